@@ -1,4 +1,5 @@
-import { t, translateServerMessage } from "./i18n/messages.js";
+import { language } from "./i18n/language.js";
+import { t } from "./i18n/messages.js";
 
 /** An error response from the server, or a network failure. */
 export class APIError extends Error {
@@ -85,6 +86,7 @@ export class API {
       const request = new XMLHttpRequest();
       request.open("POST", this.#root + path);
       request.setRequestHeader("X-Quorum-Request", "1");
+      request.setRequestHeader("Quorum-Language", language);
       request.upload.addEventListener("progress", (event) => {
         if (event.lengthComputable && event.total > 0) onProgress(event.loaded / event.total);
       });
@@ -130,7 +132,8 @@ export class API {
   async #fetch(url, options) {
     let response;
     try {
-      response = await fetch(url, { credentials: "same-origin", ...options });
+      const headers = { "Quorum-Language": language, ...options.headers };
+      response = await fetch(url, { credentials: "same-origin", ...options, headers });
     } catch {
       throw new APIError(0, UNREACHABLE);
     }
@@ -168,6 +171,6 @@ function parse(text) {
 /** Converts an error response (RFC 9457) into an `APIError`. */
 export function parseProblem(status, text) {
   const body = parse(text);
-  const detail = body?.detail ? translateServerMessage(body.detail) : t("api.failed", { status });
+  const detail = body?.detail || t("api.failed", { status });
   return new APIError(status, detail, body?.field);
 }

@@ -4,6 +4,7 @@ import { showOriginNotice } from "./check/origin-notice.js";
 import { byId, element, renderIfChanged } from "./dom.js";
 import { Delivery } from "./download/delivery.js";
 import { purposesFor, purposeTitle } from "./download/purposes.js";
+import { showVersions } from "./download/versions-section.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { pageURL } from "./frame/project-nav.js";
 import { t } from "./i18n/messages.js";
@@ -35,6 +36,7 @@ await openProjectPage("download", (page) => {
     showHeadline(byId("headline"), answer, waiting > 0 ? t("download.waiting", { count: waiting }) : null);
     form.hidden = tasks.settled === 0;
     byId("next-step").hidden = tasks.settled > 0;
+    await showVersions(page);
     return false;
   }
 

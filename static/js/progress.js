@@ -5,9 +5,10 @@ import { showOriginNotice } from "./check/origin-notice.js";
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { showJoinRequests } from "./people/join-requests.js";
-import { ActivityView } from "./progress/activity-view.js";
-import { ModelAlert } from "./progress/model-alert.js";
-import { OverviewView } from "./progress/overview-view.js";
+import { showLabelCounts } from "./progress/label-counts.js";
+import { showModelAlert } from "./progress/model-alert.js";
+import { showOverview } from "./progress/overview-view.js";
+import { showPeople } from "./progress/people-section.js";
 import { showMarkdown } from "./ui/markdown.js";
 
 /** The pages that used to be sections of this one. Bookmarks and printed links still name them. */
@@ -35,5 +36,6 @@ function build(page) {
   showMarkdown(byId("guidelines"), project.guidelines_html);
   showOriginNotice(page);
   const joining = { load: () => page.may("people") && showJoinRequests(page, () => refresher.now()) };
-  const refresher = page.keepFresh(joining, new OverviewView(page), new ActivityView(page), new ModelAlert(page));
+  const parts = [showOverview, showLabelCounts, showPeople, showModelAlert].map((show) => ({ load: () => show(page) }));
+  const refresher = page.keepFresh(joining, ...parts);
 }

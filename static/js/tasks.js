@@ -2,6 +2,7 @@ import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { useKeysOf } from "./keys/keys.js";
 import { Address } from "./tasks/address.js";
+import { votedQuestions } from "./tasks/questions.js";
 import { TasksView } from "./tasks/tasks-view.js";
 
 /** Defers loading a dialog's modules until it is opened, so that the table appears sooner. */
@@ -13,6 +14,9 @@ const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog"
 await openProjectPage("tasks", (page) => {
   useKeysOf(page.session.user);
   const address = new Address();
+  // A bookmark may be from when the project had only its first question.
+  const [label, [first]] = [address.get("label"), votedQuestions(page.project)];
+  if (first && label && !label.includes("/")) address.change({ label: `${first.name}/${label}` }, { replace: true });
   const view = new TasksView(page, address);
   page.keepFresh(view);
 

@@ -215,6 +215,7 @@ def test_tasks_are_similar_only_if_every_field_is(site_on_each_database):
 def test_the_pages_go_by_question(site, new_page):
     team, page = chats(site), new_page(site.base)
     log_in(page, "lead", f"{team.path}/quality")
+    page.get_by_text("All figures").click()
     expect(page.get_by_role("group", name="Quality by question").locator("tbody tr")).to_have_count(4)
     expect(page.get_by_role("group", name="Models by question")).to_contain_text("1 of 2")
     assert faults_of(page) == []

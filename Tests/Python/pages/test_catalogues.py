@@ -2,6 +2,7 @@
 
 import json
 import re
+import runpy
 
 import pytest
 
@@ -19,21 +20,21 @@ def catalogue(language):
     for key, text in json.loads((STATIC / "locales" / f"{language}.json").read_text()).items():
         name, _, form = key.rpartition("_")
         name, form = (name, form) if form in PLURAL_FORMS["ar"] else (key, None)
-        if not key.startswith("sent."):
-            messages.setdefault(name, {})[form] = text
+        messages.setdefault(name, {})[form] = text
     return messages
+
+
+def server_catalogue(language):
+    return json.loads((STATIC / "locales/messages" / f"{language}.json").read_text())
+
+
+@pytest.fixture(scope="module")
+def swift_messages():
+    return runpy.run_path(REPOSITORY / "scripts/swift_messages.py")["find_messages"]()
 
 
 def placeholders(texts):
     return {name for text in texts.values() for name in PLACEHOLDER.findall(text)}
-
-
-def literals(key, text):
-    """A server message's fixed text. The server builds a `server.joined-` one from clauses that it writes apart."""
-    parts = PLACEHOLDER.split(text)[::2]
-    if not key.startswith("server.joined-"):
-        return parts
-    return [clause for part in parts for clause in re.split(r"[;,.] (?:not )?|\.$|^this is ", part)]
 
 
 @pytest.fixture(scope="module")
@@ -58,20 +59,27 @@ def test_every_key_that_a_page_names_exists(page_source):
 
 def test_every_message_is_used(page_source):
     # A template literal such as `state.${state}` uses every key with its prefix.
-    prefixes = ("server.", *re.findall(r"`([a-z-]+\.[\w.-]*)\$\{", page_source))
+    prefixes = tuple(re.findall(r"`([a-z-]+\.[\w.-]*)\$\{", page_source))
     assert [key for key in catalogue("en") if f'"{key}"' not in page_source and not key.startswith(prefixes)] == []
 
 
-def test_every_translated_server_message_is_one_that_the_server_has():
-    source = "\n".join(path.read_text() for path in (REPOSITORY / "Sources").rglob("*.swift"))
-    # Join string literals that continue on the next line.
-    source = re.sub(r'"\s*\+ "|\\\n\s*', "", source).replace('\\"', '"')
-    english = json.loads((STATIC / "locales" / "en.json").read_text())
-    sentences = {
-        key: english.get(key.replace("server.", "sent.", 1), text)
-        for key, text in english.items() if key.startswith("server.")
-    }
-    assert [key for key, text in sentences.items() if not all(part in source for part in literals(key, text))] == []
+@pytest.mark.parametrize("language", PLURAL_FORMS)
+def test_every_message_of_the_server_is_translated_with_its_arguments_and_without_its_options(language, swift_messages):
+    translated = server_catalogue(language)
+    assert set(translated) <= set(swift_messages), "run scripts/swift_messages.py"
+    for key, arguments in swift_messages.items():
+        text = translated.get(key, key) if language == "en" else translated[key]
+        used = {int(number) for number in re.findall(r"\{(\d+)\}", text)}
+        options = {number for number, source in enumerate(arguments) if source.startswith("option")}
+        grammar = {number for number, source in enumerate(arguments) if re.search(r"^plural:|^[^M]* \? \"", source)}
+        assert used <= set(range(len(arguments))) - options, key
+        # Advice about an option may go with it.
+        assert options or used | grammar == set(range(len(arguments))), key
+
+
+def test_a_message_names_a_flag_only_through_its_option(swift_messages):
+    of_other_commands = r"\b(tar|zstd|quorum) .*"
+    assert [key for key in swift_messages if re.search(r"--[a-z]", re.sub(of_other_commands, "", key))] == []
 
 
 @pytest.mark.parametrize("language, words", [
@@ -81,10 +89,12 @@ def test_every_translated_server_message_is_one_that_the_server_has():
 ])
 def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(language, words):
     texts = {key: PLACEHOLDER.sub("", " ".join(forms.values())) for key, forms in catalogue(language).items()}
+    # What is quoted names a column or a field.
+    texts |= {key: re.sub(r"[\"'„«].*?[\"'“»]", "", text) for key, text in server_catalogue(language).items()}
     assert [key for key, text in texts.items() if re.search(words + "|--[a-z]", text, re.IGNORECASE)] == []
 
 
 def test_the_pages_use_the_words_of_the_field():
-    texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items() if not key.startswith("server.")}
+    texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items()}
     avoided = r"\b(expert|picture|data set|rewording|recogniser|flaw|final label)"
     assert [key for key, text in texts.items() if re.search(avoided, PLACEHOLDER.sub("", text), re.IGNORECASE)] == []

@@ -109,7 +109,7 @@ def test_a_check_that_passes_says_what_it_found(site, new_page):
     drop(page, **{"train.csv": as_csv(rows), "test.csv": as_csv([[f"9{row[0]}", *row[1:]] for row in TEST[2:]])})
     expect(page.get_by_text("Rows removed: 1.")).to_be_visible()
     page.get_by_text("checks passed").click()
-    expect(open_finding(page, "Duplicates").get_by_text(sentence(-1))).to_have_count(2)
+    expect(open_finding(page, "Exact duplicates").get_by_text(sentence(-1))).to_have_count(2)
     expect(page.get_by_role("region", name="Likely wrong labels")).to_contain_text("Other wrong labels are not found")
 
 

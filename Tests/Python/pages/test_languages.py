@@ -1,6 +1,7 @@
 """The pages follow the browser's language, also in what the server says."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -10,7 +11,7 @@ from support.program import REPOSITORY
 
 
 def catalogue(language):
-    return json.loads((REPOSITORY / "static" / "locales" / f"{language}.json").read_text())
+    return json.loads((REPOSITORY / "static" / "locales" / "messages" / f"{language}.json").read_text())
 
 
 @pytest.mark.parametrize(("locale", "direction"), [("de-CH", "ltr"), ("ar-EG", "rtl")])
@@ -40,3 +41,16 @@ def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(s
           return new API().upload(path, table, () => {}).catch((error) => error.message);
         }""", project["id"])
     assert message.startswith("votes.csv: Zeile ") and "Log in first" in message, message
+
+
+@pytest.mark.parametrize("name, content", [("notes.wav", b"No recording.\n"), ("noise.wav", bytes(range(256)) * 9)])
+def test_a_file_that_cannot_be_read_is_explained_in_german_and_leaves_no_project(site, new_page, name, content):
+    page = new_page(site.base, locale="de-DE")
+    log_in(page, "lead", "/new")
+    before = site.lead.call("GET", "/api/v1/projects")
+    page.locator("input[type=file]").first.set_input_files({"name": name, "mimeType": "audio/wav", "buffer": content})
+    page.locator("#settings button.primary").click()
+    expect(page.get_by_role("link", name="Andere Dateien wählen")).to_be_visible()
+    shown = page.locator("#outcome [role=alert]").inner_text()
+    assert shown.startswith(name) and " Sie " in shown and not re.search(r"\b(it|the|not)\b|--", shown), shown
+    assert site.lead.call("GET", "/api/v1/projects") == before

@@ -20,7 +20,7 @@ def page(sqlite_team, new_page):
 
 def expect_step(page, project: Project, title: str, address: str) -> None:
     page.goto(f"/projects/{project.id}")
-    step = page.locator("#next-step")
+    step = page.locator("#next-step li").first
     expect(step.get_by_role("heading")).to_have_text(title)
     expect(step.get_by_role("link")).to_have_attribute("href", address.format(project.id))
 
@@ -80,7 +80,12 @@ def test_the_forecast_is_shown_and_who_needs_a_look_leads_to_their_answers(sqlit
         "24 of 48 tasks are settled. At this week’s pace the rest takes until")
     expect(page.get_by_role("img", name="rising to 24 of 48 today")).to_be_visible()
     expect(page.locator("#timeline")).to_contain_text("6 a day this week")
-    expect(page.locator("#concerns")).to_contain_text("quorum in 0% of 24 recent answers (others: 100%)")
+    expect(page.locator("#team")).to_contain_text("quorum in 0% of 24 recent answers (others: 100%)")
+    expect(page.locator("#label-counts li")).to_have_text("good24")
+    page.get_by_role("button", name="Get an invite link").click()
+    expect(page.locator("#secret")).to_contain_text("/invitation#")
+    page.get_by_role("link", name="See why").click()
+    expect(page.locator("#people li").first).to_contain_text("dora 24 answers0%")
     expect(page.get_by_role("link", name="See the answers: dora")).to_have_attribute(
         "href", f"/projects/{project.id}/tasks?annotator={project.ids['dora']}")
     expect(page.locator("#disagreements li")).to_have_text("bad or good24")

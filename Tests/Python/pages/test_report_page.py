@@ -75,7 +75,7 @@ def test_doubted_labels_are_asked_again(site, new_page):
     finding = open_finding(page, "Conflicting labels")
     finding.get_by_role("button", name="Send 2 tasks to people").click()
     expect(finding).to_contain_text("2 tasks are waiting for a new decision.")
-    expect(page.get_by_role("article", name="Duplicates", exact=True)).to_contain_text("have different labels")
+    expect(page.get_by_role("article", name="Exact duplicates", exact=True)).to_contain_text("have different labels")
     # Nobody else is in the project, so the tasks come back to the lead.
     for _ in range(2):
         served = project.call("POST", "assignments")
@@ -130,7 +130,7 @@ def test_low_agreement_says_what_experts_have_decided(site, new_page):
     project.add_answers("di", [others[row["label"]] if at < 3 else row["label"] for at, row in enumerate(rows)])
     project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"state": "contested"}})
     page = open_report(site, new_page, project.freeze())
-    finding = open_finding(page, "Low agreement")
+    finding = open_finding(page, "Inter-annotator agreement")
     expect(finding).to_contain_text("does not change them")
     expect(finding).to_contain_text("Nothing is left to decide")
     expect(finding.get_by_role("link", name="Export anyway")).to_be_visible()

@@ -1,6 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDate, formatList } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { COPY_CHECKS, isAlarm, LABEL_CHECKS, verdictsOf } from "../report/checks.js";
 import { progressOf, reportBody, reportSummary, showVerdict } from "../report/report-view.js";
 import { confirmed } from "../ui/confirm.js";
@@ -97,6 +97,7 @@ export class CheckView {
     try {
       const isNew = this.#id === null;
       if (isNew) this.#id = String((await this.#api.post("/data-checks")).id);
+      const known = isNew ? 0 : (await this.#api.get(this.#path)).files.length;
       // The server takes lists of words only once it has the settings that may name them.
       for (const file of [...files].sort((a, b) => Number(isSettingsFile(b.name)) - Number(isSettingsFile(a.name)))) {
         const text = t("check.uploading", { name: file.name });
@@ -104,8 +105,11 @@ export class CheckView {
         const show = (share) => renderIfChanged(byId("status"), [text, share], () => progressOf(text, share));
         show(0);
         try {
-          await this.#api.upload(`${this.#path}/files?filename=${encodeURIComponent(file.name)}`, file, show);
-          added.push({ name: file.name, split: guessSplit(file.name) ?? "train" });
+          const url = `${this.#path}/files?filename=${encodeURIComponent(file.name)}`;
+          // An archive adds several files.
+          for (const { name } of (await this.#api.upload(url, file, show)).files.slice(known + added.length)) {
+            added.push({ name, split: guessSplit(name) ?? "train" });
+          }
         } catch (error) {
           failures.push(t("check.refused", { name: file.name, reason: /** @type {Error} */ (error).message }));
         }
@@ -146,7 +150,8 @@ export class CheckView {
     const { state, outcome, project } = check;
     byId("earlier").hidden = true;
     byId("subject").hidden = false;
-    byId("subject").textContent = fileNames(check.files);
+    const unread = check.unread.length > 0 ? ` · ${t("check.unread", { names: formatList(check.unread) })}` : "";
+    byId("subject").textContent = fileNames(check.files) + unread;
     if (!outcome) this.#report = null;
     else this.#report ??= await this.#loadReport(outcome);
     const report = this.#report;
@@ -172,7 +177,7 @@ export class CheckView {
     showHeadline(byId("headline"), t(`check.state.${state}`));
     renderIfChanged(byId("status"), [state, progress, failure], () => {
       if (state === "checking") return progressOf(t(progress === null ? "check.waiting" : "check.running"), progress);
-      return failure ? element("p", { class: "error", role: "alert" }, failureText(failure)) : [];
+      return failure ? element("p", { class: "error", role: "alert" }, failure) : [];
     });
   }
 
@@ -207,7 +212,7 @@ export class CheckView {
   async #showOutcomes(check) {
     const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
     const onChange = () => this.load();
-    const context = { api: this.#api, path: this.#path, onChange, failureText, report: this.#report };
+    const context = { api: this.#api, path: this.#path, onChange, report: this.#report };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
       element("div", { id: "cleaned" }, cleanedSection(context, check)),
@@ -241,16 +246,6 @@ function hasTableName({ name }) {
 /** @param {{name: string}[]} files */
 function fileNames(files) {
   return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
-}
-
-/**
- * A failure without the remedies that only the command line has.
- *
- * @param {string} message
- */
-function failureText(message) {
-  const [problem, ...remedies] = String(translateServerMessage(message)).split("; ");
-  return [problem, ...remedies.filter((remedy) => !/\s--[a-z]/.test(remedy))].join("; ");
 }
 
 /** @param {any} error */

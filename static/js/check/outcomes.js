@@ -14,7 +14,6 @@ import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
  * @property {any} api
  * @property {string} path the check's
  * @property {() => Promise<void>} onChange
- * @property {(message: string) => string} failureText
  * @property {any} report
  */
 
@@ -80,7 +79,7 @@ export function doubtedSection(context, check, tasks, hasModel) {
     title,
     note(t("check.settled", { settled: tasks.settled, total: count })),
     state === "correcting" && progressOf(t("check.correcting"), check.progress),
-    state === "failed" && element("p", { class: "error", role: "alert" }, context.failureText(check.failure)),
+    state === "failed" && element("p", { class: "error", role: "alert" }, check.failure),
     corrected && state !== "correcting" && correctedFiles(context, check, isCurrent),
     element(
       "div",

@@ -3,7 +3,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { splitName } from "../report/checks.js";
-import { field, select } from "../ui/field.js";
+import { field, labeledBox, select } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 
 const SPLIT_WORDS = {
@@ -62,10 +62,7 @@ export function setupForm(check, report, run) {
     settingsFile && element("p", { class: "hint" }, t("check.settings-hint", { name: settingsFile })),
     names.length > 1 && element("div", { class: "columns" }, names.map((name, at) => splitField(name, at, settings))),
     element("div", { class: "columns" }, ROLES.map((role) => roleField(role, settings[role], report))),
-    options.map((name) => {
-      const box = element("input", { type: "checkbox", name, checked: settings[name] === true });
-      return element("label", { class: "check" }, box, t(`check.option.${name}`));
-    }),
+    options.map((name) => labeledBox({ name, checked: settings[name] === true }, t(`check.option.${name}`))),
     element("div", { class: "row" }, element("button", { class: "button" }, t("check.again"))),
   );
   const chosenFiles = () =>

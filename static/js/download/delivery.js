@@ -86,7 +86,7 @@ export class Delivery {
     const job = await api.post(`${versionPath}/exports`, request);
     const again = (/** @type {object} */ next) => this.#startExport(next, title).then(this.#refresh);
     const reportURL = pageURL(this.#page.project, "report", { version: this.#version?.name });
-    const entry = new ExportEntry(api, versionPath, title, reportURL, again);
+    const entry = new ExportEntry(this.#page, versionPath, title, reportURL, again);
     this.#export = { name: job.export_name, job: job.id, entry, isSaved: false };
     byId("export").replaceChildren(entry.element);
   }

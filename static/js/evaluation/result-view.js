@@ -2,7 +2,7 @@
 
 import { element } from "../dom.js";
 import { formatCount, formatDecimal, formatRate } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { table } from "../ui/table.js";
 
@@ -61,7 +61,7 @@ export function resultSections(result) {
   const isCompared = models.length > 1;
   const subsets = [...new Set(scores.map(({ subset }) => subset))];
   const isUnchecked = leakage.every(({ verdict }) => verdict === "skipped");
-  const cautions = [...warnings.map(translateServerMessage), ...(isUnchecked ? [t("evaluation.unchecked")] : [])];
+  const cautions = [...warnings, ...(isUnchecked ? [t("evaluation.unchecked")] : [])];
   const worse = result.slices.filter((slice) => slice.worse);
   if (worse.length > 0) cautions.push(t("evaluation.worse-in", { slice: sliceName(worse[0]), model: worse[0].model }));
   const errors = models.slice(isCompared ? 1 : 0).filter(({ examples }) => examples.length > 0);

@@ -1,3 +1,5 @@
+import { language } from "../i18n/language.js";
+
 /**
  * Subscribes to a project's server-sent events while the page is visible. Browsers allow only a few connections per
  * server, and background tabs would use them up.
@@ -12,7 +14,7 @@ export class LiveFeed {
    * @param {() => void} onChange called on connecting and after every change
    */
   constructor(path, onChange) {
-    this.#url = `/api/v1${path}/events`;
+    this.#url = `/api/v1${path}/events?language=${language}`;
     this.#onChange = onChange;
     document.addEventListener("visibilitychange", () => this.#updateConnection());
     // Close cleanly, or the browser reports the interrupted connection as an error.

@@ -37,6 +37,13 @@ export function formatUnit(value, unit, digits = 0) {
   return formatter(Intl.NumberFormat, { style: "unit", unit, unitDisplay, ...fixed(digits) }).format(value);
 }
 
+/** A length of time, in the unit that suits it. */
+export function formatDuration(seconds) {
+  const size = Math.abs(seconds);
+  if (size < 120) return formatUnit(seconds, "second", size < 20 ? 1 : 0);
+  return size < 7200 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds / 3600, "hour", 1);
+}
+
 /** An amount in an ISO 4217 currency. A fraction of a cent keeps two digits, so that it does not look like nothing. */
 export function formatMoney(amount, currency) {
   const digits = amount > 0 && amount < 0.01 ? { maximumSignificantDigits: 2 } : {};

@@ -5,20 +5,11 @@
 import { direction, isolate, language, locale } from "./language.js";
 
 const PLACEHOLDER = /\{\{(\w+)\}\}/;
-const COMMAND_LINE_ADVICE = /(?:;|, or) (?:[^;"]*[ (`])?--[a-z][^;"]*?(?=\.?$)/;
 const TRANSLATED_ATTRIBUTES = ["aria-label", "placeholder", "title", "label"];
 
 const plurals = new Intl.PluralRules(locale);
 const numbers = new Intl.NumberFormat(locale);
-const [messages, english] = await Promise.all([load(language), language === "en" ? null : load("en")]);
-/** The server's sentences by their `server.` keys. A `sent.` message has one that the pages word differently. */
-const sent = Object.fromEntries(
-  Object.entries(english ?? messages)
-    .filter(([key]) => key.startsWith("server."))
-    .map(([key, text]) => [key, (english ?? messages)[key.replace(/^server/, "sent")] ?? text]),
-);
-const isFrame = (key) => sent[key].includes("{{sentence}}");
-let sortedKeys = null;
+const messages = await loadCatalogue(language);
 
 document.documentElement.lang = language;
 document.documentElement.dir = direction;
@@ -47,54 +38,6 @@ export function hasMessage(key) {
   return key in messages;
 }
 
-/**
- * Translates a sentence from the server by finding it among the English `server.` messages. Others stay in English,
- * without a last clause that names a command-line flag.
- * A message with the placeholder `{{sentence}}`, such as "row {{row}}: {{sentence}}", is a frame: it applies only if
- * that value is a known sentence too, which is translated in turn. No other value is, because it may be a user's text.
- */
-export function translateServerMessage(sentence) {
-  return translateKnown(sentence) ?? sentence.replace(COMMAND_LINE_ADVICE, "");
-}
-
-function translateKnown(sentence) {
-  const frame = findMessage(serverKeys().filter(isFrame), sentence);
-  const inner = frame && translateKnown(frame.values.sentence);
-  if (inner) return t(frame.key, { ...frame.values, sentence: inner });
-  const message = findMessage(serverKeys().filter((key) => !isFrame(key)), sentence);
-  return message && t(message.key, message.values);
-}
-
-function findMessage(keys, sentence) {
-  for (const key of keys) {
-    const values = matchTemplate(sent[key], sentence);
-    if (values) return { key, values };
-  }
-  return null;
-}
-
-/** The keys of the English `server.` messages, those with the most fixed text first, so that the best match wins. */
-function serverKeys() {
-  const fixedLength = (key) => sent[key].replace(new RegExp(PLACEHOLDER, "g"), "").length;
-  return (sortedKeys ??= Object.keys(sent).sort((first, second) => fixedLength(second) - fixedLength(first)));
-}
-
-/** The values that turn the template into the sentence, or null if there are none. */
-function matchTemplate(source, sentence) {
-  const parts = source.split(PLACEHOLDER);
-  if (!sentence.startsWith(parts[0]) || !sentence.endsWith(parts.at(-1))) return null;
-  const values = {};
-  let position = parts[0].length;
-  for (let index = 1; index < parts.length; index += 2) {
-    const literal = parts[index + 1];
-    const end = index + 2 === parts.length ? sentence.length - literal.length : sentence.indexOf(literal, position);
-    if (end < position) return null;
-    values[parts[index]] = sentence.slice(position, end);
-    position = end + literal.length;
-  }
-  return position === sentence.length ? values : null;
-}
-
 function template(key, count) {
   const plural = typeof count === "number" ? (messages[`${key}_${plurals.select(count)}`] ?? null) : null;
   const message = plural ?? messages[key];
@@ -107,8 +50,8 @@ function display(value) {
   return typeof value === "string" ? isolate(value) : value;
 }
 
-async function load(tag) {
-  return (await fetch(new URL(`../../locales/${tag}.json`, import.meta.url))).json();
+export async function loadCatalogue(name) {
+  return (await fetch(new URL(`../../locales/${name}.json`, import.meta.url))).json();
 }
 
 /** Fills in the message that `data-t` names as an element's text, and `data-t-title` and the like as attributes. */

@@ -1,6 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { rowAction } from "../ui/row-action.js";
 
@@ -65,7 +65,7 @@ export class JobList {
       "li",
       {},
       element("span", { class: "subject muted" }, summary),
-      failure && element("span", { class: "muted" }, t("jobs.retrying", { reason: translateServerMessage(failure) })),
+      failure && element("span", { class: "muted" }, t("jobs.retrying", { reason: failure })),
       this.#cancelButton(jobs, summary),
     );
   }

@@ -1,7 +1,7 @@
 // The opening sentence and the main figures of a model's savings.
 
 import { element } from "../dom.js";
-import { formatDecimal, formatMoney, formatPercent, formatRate, formatUnit } from "../i18n/format.js";
+import { formatDecimal, formatDuration, formatMoney, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { formatInterval } from "../quality/rate-cells.js";
 
@@ -70,10 +70,4 @@ function accuracyFigure(accuracy, holdout, hasWords) {
     t("savings.compared", { labels: accuracy.labels.compared }),
     range && t("savings.held-out-rate", { rate: formatRate(heldOut.value), range }),
   );
-}
-
-function formatDuration(seconds) {
-  const size = Math.abs(seconds);
-  if (size < 120) return formatUnit(seconds, "second", size < 20 ? 1 : 0);
-  return size < 7200 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds / 3600, "hour", 1);
 }

@@ -6,7 +6,6 @@ import { ALONE } from "../projects/quorums.js";
 import { importOptions, uploadOptions, waitUntilCut } from "../sources/cutting.js";
 import { takesSegments } from "../sources/form-sources.js";
 import { importOutcome } from "../sources/import-result.js";
-import { translateOmissions, translateRemark } from "../sources/omissions.js";
 import { sourceRemarks } from "../sources/source-remarks.js";
 import { UploadQueue } from "../sources/upload-queue.js";
 import { shownName, withShownName } from "../ui/folders.js";
@@ -17,14 +16,14 @@ const POLL_INTERVAL_MS = 500;
 const PATIENCE_MS = 10_000;
 
 /** @typedef {import("./project-request.js").Request & {upload: Record<string, string>}} Choices */
-/** @typedef {{notices: HTMLElement[], isComplete: boolean, hasFailures?: boolean}} Outcome */
+/** @typedef {{notices: HTMLElement[], isComplete: boolean, hasFailures?: boolean, isEmpty?: boolean}} Outcome */
 
 /** Creates the project, adds the files, and goes on to the next page unless there is something to tell. */
 export class Launch {
   #api;
   /** @type {import("./dropped-files.js").Dropped} */
   #dropped;
-  /** @type {{id: number} | null} */
+  /** @type {{id: number, name: string} | null} */
   #project = null;
   #settings = "";
 
@@ -57,13 +56,15 @@ export class Launch {
     this.#settings = JSON.stringify(choices.settings);
     onCreate();
     const adding = this.#dropped.sort === "table" ? this.#import(choices) : this.#upload(choices);
-    const { notices, isComplete, hasFailures } = await adding;
+    const { notices, isComplete, hasFailures, isEmpty } = await adding;
+    if (isEmpty) return this.#abandon(notices);
     const { tasks } = await this.#api.get(`${this.#path}/counts`);
     byId("proposal").hidden = true;
     const work = choices.settings.policy === ALONE ? "annotate" : "people";
     const rest = tasks.contested > 0 ? "adjudicate" : tasks.settled > 0 ? "download" : "sources";
     const page = tasks.open > 0 ? work : rest;
-    if (isComplete) return location.assign(pageURL(project, page));
+    const href = pageURL(project, page) + (page === "people" ? "#team" : "");
+    if (isComplete) return location.assign(href);
     const names = {
       sources: t("progress.next.action.sources"),
       adjudicate: t("progress.next.action.adjudicate"),
@@ -71,11 +72,21 @@ export class Launch {
       annotate: t("start.label"),
       people: t("start.invite"),
     };
-    const link = element("a", { class: "button primary", href: pageURL(project, page) }, names[page]);
+    const link = element("a", { class: "button primary", href }, names[page]);
     const sources = element("a", { class: "button", href: pageURL(project, "sources") }, t("nav.sources"));
     const links = element("div", { class: "row" }, link, hasFailures && page !== "sources" && sources);
     byId("outcome").replaceChildren(...notices, links);
     link.focus();
+  }
+
+  /** @param {HTMLElement[]} notices why no file could be read, which leaves no use for the new project */
+  async #abandon(notices) {
+    const confirmation = { name: this.#project?.name };
+    await this.#api.post(`${this.#path}/deletion`, confirmation);
+    await this.#api.post(`/deleted-projects/${this.#project?.id}/purge`, confirmation);
+    const again = element("a", { class: "button primary", href: "/new" }, t("start.other-files"));
+    byId("outcome").replaceChildren(...notices, element("p", {}, t("start.not-created")), element("p", {}, again));
+    again.focus();
   }
 
   /**
@@ -95,7 +106,7 @@ export class Launch {
         if (bringsAnswers(preview) || isRemarkable(result, choices)) notices.push(importOutcome(name, result));
       }
     } catch (/** @type {any} */ error) {
-      error.message = this.#dropped.files.reduce(withShownName, translateOmissions(error.message));
+      error.message = this.#dropped.files.reduce(withShownName, error.message);
       throw error;
     } finally {
       showStatus("");
@@ -124,7 +135,8 @@ export class Launch {
     showStatus("");
     const notices = sources.flatMap(sourceNotice);
     const hasFailures = sources.some(({ state }) => state === "failed");
-    return { notices, hasFailures, isComplete: notices.length === 0 && uploaded === files.length };
+    const isEmpty = uploaded === files.length && sources.every(({ state }) => state === "failed");
+    return { notices, hasFailures, isEmpty, isComplete: notices.length === 0 && uploaded === files.length };
   }
 
   /** @returns {Promise<Record<string, any>[]>} the project's files, once no transcript is being applied */
@@ -168,7 +180,7 @@ function isRemarkable({ left_out: leftOut, fields, items_present: present }, { l
  */
 function sourceNotice(source) {
   const { filename, state, failure, companion } = source;
-  if (state === "failed") return [element("p", { class: "notice warn", role: "alert" }, translateRemark(failure))];
+  if (state === "failed") return [element("p", { class: "notice warn", role: "alert" }, failure)];
   const remarks = sourceRemarks(source);
   if (remarks.length === 0) return [];
   const content = [element("p", {}, element("bdi", {}, filename)), element("ul", { class: "remarks" }, remarks)];

@@ -1,8 +1,8 @@
 import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
-import { copyButton } from "../ui/copy-button.js";
 import { FormDialog } from "../ui/form-dialog.js";
+import { secretNotice } from "../ui/secret-notice.js";
 import { roleOptions } from "./roles.js";
 
 // Omits characters that are easily confused.
@@ -37,17 +37,8 @@ function credentialsNotice(link, name, password) {
     element("dt", {}, term),
     element("dd", {}, element("code", { class: "unbroken", tabindex: 0 }, element("bdi", {}, value))),
   ]);
-  return element(
-    "div",
-    { class: "notice good" },
-    element(
-      "div",
-      { class: "stack tight" },
-      element("p", {}, t("people.account-created", { name })),
-      element("dl", { class: "credentials" }, entries),
-    ),
-    copyButton(facts.map((fact) => fact.join(": ")).join("\n")),
-  );
+  const text = facts.map((fact) => fact.join(": ")).join("\n");
+  return secretNotice(t("people.account-created", { name }), text, element("dl", { class: "credentials" }, entries));
 }
 
 function generatePassword() {

@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { FormDialog } from "../ui/form-dialog.js";
-import { actionsHeader, deleteIfPresent, rowAction } from "../ui/row-action.js";
+import { actionsHeader, deleteIfPresent, rowAction, withAction } from "../ui/row-action.js";
 import { secretNotice } from "../ui/secret-notice.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
@@ -10,15 +10,28 @@ import { roleName, roleOptions } from "./roles.js";
 
 const HEADERS = ["people.for", "people.role", "people.invited-by", "people.created", "people.expires"];
 
+const TEAM_LINK = { role: "annotator", uses: 20, hours: 7 * 24 };
+
+/** A button that creates a link for a whole team, and shows it in `target`. */
+export function teamLinkButton(page, target) {
+  const button = element("button", { class: "button small", type: "button" }, t("progress.team-link"));
+  return withAction(button, () => createLink(page, TEAM_LINK, target));
+}
+
+async function createLink({ api, path }, request, target) {
+  const { name, token } = await api.post(`${path}/invitations`, request);
+  const message = t(request.uses ? "join.send-link" : name === null ? "people.send-link" : "people.send-link-to", { name });
+  // Browsers never send the fragment, so the token cannot end up in a log.
+  target.replaceChildren(secretNotice(message, `${location.origin}/invitation#${token}`));
+  target.scrollIntoView({ block: "nearest" });
+}
+
 /** Sets up the dialog that creates an invitation link. */
-export function enableInvitationForm({ api, path }, roles, reload) {
+export function enableInvitationForm(page, roles, reload) {
   async function invite(form) {
     const [uses, hours] = [form.number("uses"), form.number("hours")];
     const request = uses > 1 ? { role: "annotator", uses } : { name: form.text("name"), role: form.text("role") };
-    const { name, token } = await api.post(`${path}/invitations`, { ...request, hours });
-    const message = t(uses > 1 ? "join.send-link" : name === null ? "people.send-link" : "people.send-link-to", { name });
-    // Browsers never send the fragment, so the token cannot end up in a log.
-    byId("secret").replaceChildren(secretNotice(message, `${location.origin}/invitation#${token}`));
+    await createLink(page, { ...request, hours }, byId("secret"));
     await reload();
   }
 
@@ -30,6 +43,7 @@ export function enableInvitationForm({ api, path }, roles, reload) {
   };
   for (const event of ["input", "focusin"]) byId("invite-dialog").addEventListener(event, showFields);
   byId("invite").addEventListener("click", () => dialog.open());
+  if (location.hash === "#team") byId("invitation-uses").defaultValue = TEAM_LINK.uses;
 }
 
 /** The invitations that nobody has accepted yet. */

@@ -1,10 +1,11 @@
-// The one thing that would move the project on most.
+// What would move the project on, the most urgent first.
 
 import { totalOf } from "../charts/progress-bar.js";
 import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
+import { line } from "../ui/section.js";
 
 /** The server examines this many waiting tasks, so more may be stuck. */
 const MAX_STUCK_TASKS = 500;
@@ -17,8 +18,18 @@ const MAX_STUCK_TASKS = 500;
  * @property {object} [values] for the messages
  */
 
-/** @returns {Step} */
-export function nextStep(project, { timeline, versions, allocations, sources }) {
+/** @returns {Step[]} */
+export function nextSteps(project, state) {
+  const [first, { tasks }] = [nextStep(project, state), state.timeline];
+  const others = [
+    tasks.contested > 0 && { name: "settle", page: "adjudicate", values: { count: tasks.contested } },
+    tasks.settled > 0 && { name: "download", page: "download" },
+    tasks.settled > 0 && tasks.open > 0 && { name: "model", page: "model" },
+  ];
+  return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
+}
+
+function nextStep(project, { timeline, versions, allocations, sources }) {
   const { tasks } = timeline;
   if (totalOf(tasks) === 0) return firstStep(sources);
   if (timeline.withheld_tasks > 0) {
@@ -66,19 +77,13 @@ function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
 }
 
 /** @param {Step} step */
-export function renderNextStep({ api, project, may }, { name, page, query, values }) {
+export function renderNextStep({ api, project, may }, { name, page, query, values }, isFirst) {
   const kind = name === "many-stuck" ? "stuck" : name;
-  const link = { class: "button primary", href: pageURL(project, page, query) };
+  const link = { class: isFirst ? "button small tinted" : "button small", href: pageURL(project, page, query) };
   const action = t(name === "label" ? "start.label" : `progress.next.action.${page}`);
   const mayWorkAlone = ["invite", "too-few"].includes(name) && project.policy !== ALONE && may("curate");
-  return [
-    element("h2", { id: "next-step-title" }, t(`progress.next.${name}.title`, values)),
-    element("p", {}, t(`progress.next.${kind}.text`, values)),
-    element(
-      "div",
-      { class: "row" },
-      mayOpen(project, page) && element("a", link, action),
-      mayWorkAlone && quorumButton(api, project, ALONE, t("quorum.alone")),
-    ),
-  ];
+  return line(t(`progress.next.${name}.title`, values), t(`progress.next.${kind}.text`, values), [
+    mayOpen(project, page) && element("a", link, action),
+    mayWorkAlone && quorumButton(api, project, ALONE, t("quorum.alone")),
+  ]);
 }

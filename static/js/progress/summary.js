@@ -4,6 +4,7 @@ import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { headline } from "../ui/headline.js";
 import { taskState } from "../ui/status.js";
 
 /** How far the project is, as a sentence, a bar and a count for each state. */
@@ -22,10 +23,6 @@ export function summary(project, timeline) {
       return element("li", {}, element("a", { href }, taskState(state), " ", formatCount(tasks[state])));
     });
   return [sentence, progressBar(tasks), element("ul", { class: "row number legend" }, legend)];
-}
-
-function headline(sentence, addition = null) {
-  return element("h1", { class: "headline" }, sentence, addition && [" ", element("span", {}, addition)]);
 }
 
 function outlook({ today, tasks, pace, finish }) {

@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { formatCount, formatDecimal } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
-import { sectionHeading } from "./section.js";
+import { sectionHeading } from "../ui/section.js";
 
 const MAX_LISTED_DAYS = 180;
 

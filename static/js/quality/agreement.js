@@ -1,55 +1,45 @@
 import { element } from "../dom.js";
+import { titleOf } from "../fields/values.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
-import { formatList, formatPercent } from "../i18n/format.js";
+import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
-import { alphaOf, questionTable } from "./questions.js";
-import { formatCoefficient, formatInterval } from "./rate-cells.js";
+import { headline } from "../ui/headline.js";
+import { alphaOf } from "./questions.js";
+import { formatCoefficient, gaugeLine } from "./rate-cells.js";
 
 /** Krippendorff (2004): alpha of 0.8 or more is reliable, and below 0.667 supports no conclusions. */
 const RELIABLE = 0.8;
 const TENTATIVE = 0.667;
 const WORST_FIRST = ["low", "tentative", "unsure", "reliable", "one-label"];
 
-/** How well people agree: a sentence, the next step, and the coefficients. */
-export function agreementSummary(project, agreement) {
-  if (agreement.tasks === 0) return withoutAgreement(project);
-  const alpha = alphaOf(agreement);
-  const verdict = verdictOf(alpha);
-  const isText = project.answer_shape === "text";
-  const share = formatPercent(agreement.percent.value);
-  const pairsHint = isText ? t("quality.pairs-text") : t("quality.pairs-hint");
-  const figures = element(
-    "dl",
-    { class: "figures" },
-    figure(t("quality.alpha"), alpha, formatCoefficient, isText ? t("quality.alpha-words") : t("quality.alpha-hint")),
-    figure(t("quality.pairs"), agreement.percent, formatPercent, pairsHint),
-    figure(t("quality.kappa"), agreement.fleiss_kappa, formatCoefficient, t("quality.kappa-hint", agreement)),
-  );
-  const needsWork = verdict === "low" || verdict === "tentative";
-  return [
-    headline(t(`quality.verdict.${verdict}`), t("quality.share", { share })),
-    needsWork && step(project, "progress", t("quality.next.disagreements")),
-    figures,
-  ].filter(Boolean);
+/** A project's questions with their titles. One of a single kind has one. */
+export function questionsOf(project, { agreement, questions }) {
+  const title = titleOf({ name: "label", title: project.question, kind: project.kind });
+  return questions?.map((each) => ({ ...each, title: questionTitle(project, each.name) })) ?? [{ title, agreement }];
 }
 
-/** The same for a form, which is as reliable as its weakest question. */
-export function formSummary(project, { agreement, questions }) {
-  if (agreement.tasks === 0) return withoutAgreement(project);
+/** How well people agree on each question. A project is as reliable as its weakest one. */
+export function agreementSummary(project, questions) {
   const judged = questions
-    .filter((question) => question.agreement?.tasks > 0)
-    .map((question) => ({ name: question.name, verdict: verdictOf(alphaOf(question.agreement)) }));
-  const verdict = WORST_FIRST.find((each) => judged.some((question) => question.verdict === each));
-  const titles = judged.filter((each) => each.verdict === verdict).map(({ name }) => questionTitle(project, name));
-  const scope =
-    verdict && titles.length < questions.length && t("quality.questions.scope", { names: formatList(titles) });
-  return [
-    headline(verdict ? t(`quality.verdict.${verdict}`) : t("quality.questions.table"), scope),
-    (verdict === "low" || verdict === "tentative") && step(project, "progress", t("quality.next.disagreements")),
-    questionTable(project, questions),
-    element("p", { class: "hint" }, t("quality.questions.hint")),
-  ].filter(Boolean);
+    .filter(({ agreement }) => agreement?.tasks > 0)
+    .map(({ title, agreement }) => ({ title, alpha: alphaOf(agreement), verdict: verdictOf(alphaOf(agreement)) }))
+    .sort((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict));
+  if (judged.length === 0) return withoutAgreement(project);
+  const worst = judged[0].verdict;
+  const titles = judged.filter(({ verdict }) => verdict === worst).map(({ title }) => title);
+  const scope = titles.length < questions.length && t("quality.questions.scope", { names: formatList(titles) });
+  const link = { class: "button small", href: pageURL(project, "tasks", { state: "contested" }) };
+  const lines = judged.map(({ title, alpha, verdict }) => gaugeLine({
+    title: element("b", {}, element("bdi", {}, title)),
+    estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",
+    remark: [t(`quality.word.${verdict}`), " ", alpha.isSimilarity && t("quality.by-similarity")],
+    action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-contested")),
+  }));
+  const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"));
+  const heading = element("div", { class: "row heading" }, element("h2", {}, t("quality.by-question")), hint);
+  const list = element("ul", { class: "lines gauges" }, lines);
+  return [headline(t(`quality.verdict.${worst}`), scope), element("section", {}, heading, list)];
 }
 
 function withoutAgreement(project) {
@@ -67,21 +57,7 @@ function verdictOf({ value, interval }) {
   return value >= TENTATIVE ? "tentative" : "low";
 }
 
-function headline(sentence, addition) {
-  return element("h1", { class: "headline" }, sentence, " ", element("span", {}, addition));
-}
-
 function step(project, page, label) {
   const link = element("a", { class: "button primary", href: pageURL(project, page) }, label);
   return mayOpen(project, page) && element("p", {}, link);
-}
-
-function figure(title, { value, interval }, format, hint) {
-  return element(
-    "div",
-    {},
-    element("dt", {}, title),
-    element("dd", {}, element("b", {}, value === null ? "–" : format(value)), " ", formatInterval(interval, format)),
-    element("dd", { class: "hint" }, hint),
-  );
 }

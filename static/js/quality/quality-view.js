@@ -1,11 +1,14 @@
+import { inLocalDays } from "../charts/days.js";
 import { byId, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
+import { showSection } from "../ui/section.js";
 import { showToast } from "../ui/toast.js";
-import { agreementSummary, formSummary } from "./agreement.js";
+import { agreementSummary, questionsOf } from "./agreement.js";
 import { ModelView } from "./model-view.js";
-import { accuracyByQuestion } from "./questions.js";
+import { disagreements, peopleLines } from "./people.js";
+import { accuracyByQuestion, questionTable } from "./questions.js";
 import { reliabilityTable } from "./reliability-table.js";
 
 /** The quality page. A large project opens with a sample, and is measured whole on request. */
@@ -34,17 +37,17 @@ export class QualityView {
   }
 
   async #show(quality) {
-    const { project, may } = this.#page;
-    const { agreement, annotators, models, questions } = quality;
+    const { api, path, project, may } = this.#page;
+    const [{ annotators, models }, questions] = [quality, questionsOf(project, quality)];
+    const activity = await inLocalDays((query) => api.get(`${path}/activity${query}`));
     const onPause = may("people") ? (annotator) => this.#togglePause(annotator) : null;
     this.#quality = quality;
-    renderIfChanged(byId("agreement"), [agreement, questions], () =>
-      questions ? formSummary(project, quality) : agreementSummary(project, agreement),
-    );
-    renderIfChanged(byId("by-question"), quality, () => accuracyByQuestion(project, quality));
-    byId("by-question").hidden = byId("by-question").childElementCount === 0;
-    byId("whole-forms").hidden = !questions;
-    byId("reliability-section").hidden = annotators.length === 0;
+    renderIfChanged(byId("agreement"), questions, () => agreementSummary(project, questions));
+    renderIfChanged(byId("people"), [annotators, activity], () => peopleLines(project, annotators, activity.people));
+    showSection("disagreements", activity.disagreements.length > 0 ? activity : null, () => disagreements(project, activity));
+    renderIfChanged(byId("by-question"), quality, () => [questionTable(questions), ...accuracyByQuestion(project, quality)]);
+    byId("whole-forms").hidden = !quality.questions;
+    byId("reliability-section").hidden = byId("figures").hidden = annotators.length === 0;
     renderIfChanged(byId("reliability"), annotators, () => reliabilityTable(project, annotators, onPause));
     await this.#models.show(models);
   }

@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { table } from "../ui/table.js";
-import { formatCoefficient, formatInterval, matchRateCell } from "./rate-cells.js";
+import { errorRateCell, formatCoefficient, matchRateCell } from "./rate-cells.js";
 
 /**
  * @typedef {{name: string, annotators: any[], models: any[]}} Accuracies those on one question
@@ -25,20 +25,20 @@ export function alphaOf(agreement) {
 /**
  * How often each question settles, and how well people agree on it.
  *
- * @param {any} project
  * @param {any[]} questions
  */
-export function questionTable(project, questions) {
-  const hasTexts = questions.some(({ accepted }) => accepted);
-  const headers = [t("quality.questions.question"), t("quality.questions.settled"), t("quality.alpha")];
-  if (hasTexts) headers.push(t("quality.questions.accepted"));
-  const rows = questions.map(({ name, settled, agreement, accepted }) => [
-    element("bdi", {}, questionTitle(project, name)),
-    matchRateCell(settled),
-    agreement ? alphaCell(alphaOf(agreement)) : "–",
-    ...(hasTexts ? [accepted ? matchRateCell(accepted) : "–"] : []),
+export function questionTable(questions) {
+  const keys = ["quality.questions.question", "quality.questions.settled", "quality.pairs", "quality.kappa", "quality.questions.accepted"];
+  const rows = questions.map(({ title, settled, agreement, accepted }) => [
+    element("bdi", {}, title),
+    settled ? matchRateCell(settled) : "–",
+    agreement ? errorRateCell(agreement.percent) : "–",
+    formatCoefficient(agreement?.fleiss_kappa.value ?? null),
+    accepted ? matchRateCell(accepted) : "–",
   ]);
-  return table(t("quality.questions.table"), headers, rows, [1, 2, 3]);
+  const isFilled = (/** @type {unknown} */ _, /** @type {number} */ column) => rows.some((row) => row[column] !== "–");
+  const headers = keys.filter(isFilled).map((key) => t(key));
+  return table(t("quality.questions.table"), headers, rows.map((row) => row.filter(isFilled)), [1, 2, 3, 4]);
 }
 
 /**
@@ -71,11 +71,4 @@ export function accuracyByQuestion(project, { questions = [], annotators, models
     ...section(t("quality.questions.gold"), annotators, ofPerson("gold")),
     ...section(t("quality.questions.models"), models, ofModel),
   ];
-}
-
-/** @param {{value: number | null, interval: object | null, isSimilarity?: boolean}} alpha */
-function alphaCell({ value, interval, isSimilarity }) {
-  if (isSimilarity) return t("quality.questions.similarity", { value: formatCoefficient(value) });
-  const range = element("span", { class: "interval" }, formatInterval(interval, formatCoefficient));
-  return [formatCoefficient(value), " ", range];
 }

@@ -36,6 +36,19 @@ export function withTrend(text, { interval }, baseline, isLowBetter) {
   return [text, " ", trend];
 }
 
+/** An item with a figure from 0 to 1, its interval on a gauge with a stroke at `mark`, a remark and an action. */
+export function gaugeLine({ title, estimate: { value, interval }, format, mark, isLow, remark, action }) {
+  const style = { "--at": value, "--low": interval?.low ?? value, "--high": interval?.high ?? value, "--mark": mark };
+  const range = formatInterval(interval, format);
+  return element("li", { class: isLow ? "low" : null }, [
+    element("p", {}, title),
+    element("b", { class: "number" }, value === null ? "–" : format(value)),
+    element("span", range ? { class: "gauge", style, role: "img", title: range } : {}),
+    element("p", {}, remark),
+    action,
+  ]);
+}
+
 function withDetail(text, detail) {
   return [text, " ", element("span", { class: "interval" }, detail)];
 }

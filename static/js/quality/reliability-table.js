@@ -9,7 +9,6 @@ import { errorRateCell, formatCoefficient, matchRateCell, withTrend } from "./ra
 /** The columns after the name. One that is empty for everybody is left out. */
 const COLUMNS = {
   answers: (person) => formatCount(person.answers),
-  score: ({ score }) => (score.value === null ? "–" : formatPercent(score.value)),
   labels: (person) => matchRateCell(person.labels),
   "word-errors": (person) => (person.word_error_rate ? errorRateCell(person.word_error_rate) : "–"),
   spammer: (person) => formatCoefficient(person.spammer_score),
@@ -23,8 +22,6 @@ const COLUMNS = {
 export function reliabilityTable(project, annotators, onPause) {
   const columns = Object.entries(COLUMNS)
     .map(([name, cell]) => ({ name, cells: annotators.map(cell) }))
-    // Without partial credit, the score would only repeat the share of matches.
-    .filter(({ name }) => name !== "score" || annotators.some(({ score, labels }) => score.value !== labels.share.value))
     .filter(({ cells }) => cells.some((cell) => cell !== "–"));
   return table(
     t("quality.people-table"),

@@ -1,4 +1,5 @@
 // What the pages say about each check. A check has three messages: `finding.ID.name`, `.meaning` and `.advice`.
+// `make generate` copies the English name and advice from the check itself.
 // The checks of rules and changes share the last two with their family.
 
 import { hasMessage, t } from "../i18n/messages.js";
@@ -7,7 +8,7 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
  * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
- *   findings?: Finding[]}} Check
+ *   findings?: Finding[], missing?: string | null}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string}} Report
  *
@@ -37,31 +38,6 @@ export const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling
 
 /** The checks that compare the examples of different splits. */
 const LEAKAGE_CHECKS = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.audio"];
-/** Examples of any shape can have pictures, so only this reason for skipping shows that there are none. */
-const NO_PICTURES = "no column of pictures was found";
-
-/** @type {(report: Report) => unknown} A form has a label for each question instead of one column. */
-const hasLabels = ({ settings, checks }) => settings.columns.label || checks.some(({ values }) => values.questions);
-
-/** @type {[string, RegExp, (report: Report) => unknown][]} What can be missing, which checks need it, and a test. */
-const NEEDS = [
-  ["recordings", /audio$|transcripts$/, ({ settings: s }) => s.columns.audio || s.examples.shape === "recording"],
-  ["pictures", /\.pictures$/, ({ checks }) => checks.every(({ summary }) => summary !== NO_PICTURES)],
-  ["benchmark", /reference$/, () => false],
-  ["shape", /parts$|windows$|examples$/, () => false],
-  ["times", /time$|series$/, ({ settings }) => settings.columns.time],
-  ["labels", /errors$/, hasLabels],
-  ["probabilities", /errors$/, ({ settings }) => settings.columns.probabilities],
-  ["protected", /label_rate$/, ({ settings }) => settings.columns.protected.length > 0],
-  ["votes", /agreement$|workers$/, () => false],
-  ["splits", /overlap$|ngram$|leakage\.(audio|group|time)$|oversampling$|^drift|^splits/, (r) => r.inputs.length > 1],
-  ["splits", /leakage\.(semantic|pictures|neighbours)$/, ({ inputs }) => inputs.length > 1],
-  ["texts", /semantic$|transcripts$|texts$/, ({ settings }) => settings.columns.text],
-  ["groups", /group$/, ({ settings }) => settings.columns.groups.length > 0],
-  ["labels", /labels$|target$|order$|oversampling$|conflicts$|shortcuts$|alignment$|baseline$/, hasLabels],
-  ["texts", /text$|zipf$|perplexity$|near|ngram$|vocabulary$|npmi$|unsafe$/, ({ settings }) => settings.columns.text],
-];
-
 /**
  * @param {string} id
  * @param {"name" | "meaning" | "advice"} part
@@ -112,13 +88,9 @@ export function isTooSmall({ inputs }) {
   return inputs.reduce((sum, { rows }) => sum + rows, 0) < MIN_EXAMPLES;
 }
 
-/**
- * @param {string} id a check that was skipped
- * @param {Report} report
- */
-export function reasonForSkipping(id, report) {
-  const [need = "data"] = NEEDS.find(([, checks, isMet]) => checks.test(id) && !isMet(report)) ?? [];
-  return t(`report.lacks.${need}`);
+/** @param {Check} check one that was skipped */
+export function reasonForSkipping({ missing }) {
+  return t(hasMessage(`report.lacks.${missing}`) ? `report.lacks.${missing}` : "report.lacks.data");
 }
 
 /** @param {string} split a split's name in a report */

@@ -136,8 +136,9 @@ const CHARTS = {
  * @param {import("./checks.js").Check} check
  * @param {import("./checks.js").Rows | undefined} rows those that it flags
  * @param {Report} report
+ * @param {(question: string) => string} [titleOf]
  */
-export function evidence(check, rows, report) {
+export function evidence(check, rows, report, titleOf = String) {
   /** @type {(values: any) => any[]} */
   const chartsOf = (values) => (CHARTS[check.id]?.(values, report) ?? []).map((chart) => barChart(chart, false));
   /** @type {[string, any][]} */
@@ -145,7 +146,7 @@ export function evidence(check, rows, report) {
   const byQuestion = questions
     .filter(([, { verdict }]) => isAlarm(verdict) || verdict === check.verdict)
     .flatMap(([question, { values }]) => [
-      element("h3", {}, t("versions.named-value", { name: t("export.question"), value: question })),
+      element("h3", {}, t("versions.named-value", { name: t("export.question"), value: titleOf(question) })),
       ...chartsOf({ ...values, question }),
     ]);
   const charts = questions.length > 0 ? byQuestion : chartsOf(check.values);

@@ -1,7 +1,7 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
 import { element, renderIfChanged } from "../dom.js";
-import { formatCount, formatList, formatRate, formatUnit } from "../i18n/format.js";
+import { formatCount, formatDuration, formatList, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
 import {
@@ -23,7 +23,8 @@ import { exampleList } from "./examples.js";
  * @typedef {import("./checks.js").Check} Check
  * @typedef {import("./checks.js").Rows} Rows
  * @typedef {{main?: Node | false, more?: Node | false}} Actions `main` stands in the finding's line
- * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Actions}} Subject
+ * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Actions,
+ *   titleOf?: (question: string) => string}} Subject
  */
 
 /**
@@ -137,12 +138,6 @@ function compared({ inputs, checks }) {
   );
 }
 
-/** @param {number} seconds */
-function formatDuration(seconds) {
-  if (seconds >= 3600) return formatUnit(seconds / 3600, "hour", 1);
-  return seconds >= 60 ? formatUnit(seconds / 60, "minute") : formatUnit(seconds, "second");
-}
-
 /**
  * @param {Check} check
  * @param {Rows | undefined} rows
@@ -169,7 +164,7 @@ function finding(check, rows, report, subject) {
     report.settings_file && isAlarm(check.verdict) && linesToAccept(check),
   );
   const examples = rows && exampleList(rows.examples, subject);
-  const figures = element("div", { class: "stack" }, evidence(check, rows, report), examples);
+  const figures = element("div", { class: "stack" }, evidence(check, rows, report, subject.titleOf), examples);
   const total = report.inputs.reduce((sum, input) => sum + input.rows, 0);
   const size = rows && [element("b", {}, t("report.rows", { count: rows.rows })), " ", formatRate(rows.rows / total)];
   const summary = element(
@@ -225,12 +220,11 @@ export function comparesTranscripts({ id }, { settings }) {
 
 /** @param {Report} report */
 function skippedChecks(report) {
-  /** @param {string[]} ids */
-  const names = (ids) => ids.map((id) => describeCheck(id, "name"));
-  const skipped = report.checks.filter((check) => check.verdict === "skipped").map(({ id }) => id);
-  const reasons = [...new Set(skipped.map((id) => reasonForSkipping(id, report)))].map((reason) => {
-    const ids = skipped.filter((id) => reasonForSkipping(id, report) === reason);
-    return [element("dt", {}, reason), element("dd", { class: "muted" }, names(ids).join(" · "))];
+  const skipped = report.checks.filter((check) => check.verdict === "skipped");
+  const reasons = [...new Set(skipped.map(reasonForSkipping))].map((reason) => {
+    const checks = skipped.filter((check) => reasonForSkipping(check) === reason);
+    const names = checks.map(({ id }) => describeCheck(id, "name"));
+    return [element("dt", {}, reason), element("dd", { class: "muted" }, names.join(" · "))];
   });
   return fold("skipped", skipped.length, element("dl", {}, reasons));
 }

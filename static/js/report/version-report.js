@@ -2,7 +2,8 @@ import { answerText } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
+import { questionTitle } from "../tasks/questions.js";
 import { showHeadline } from "../ui/headline.js";
 import { withAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
@@ -102,7 +103,7 @@ export class VersionReport {
       return true;
     }
     showHeadline(byId("headline"), t("fitness.unmeasured", { name }));
-    const notes = [job?.failure && translateServerMessage(job.failure), !may("curate") && t("report.ask-manager")];
+    const notes = [job?.failure, !may("curate") && t("report.ask-manager")];
     const check = () => this.#button(t("versions.check", { name }), () => start().then(this.#reload), true);
     this.#show(notes.filter(Boolean), () => (may("curate") ? [check()] : []));
     return false;
@@ -158,6 +159,7 @@ export class VersionReport {
     const agreement = report.checks.find((/** @type {any} */ { id }) => id === "labels.agreement");
     const disagreement = isAlarm(agreement?.verdict) ? await disagreementAdvice(this.#page, version) : null;
     const body = reportBody(report, findings, {
+      titleOf: (question) => questionTitle(project, question),
       locate: ({ task }) => {
         const href = pageURL(project, "tasks", { q: `#${task}`, task });
         return element("a", { href }, t("report.task", { task: String(task) }));

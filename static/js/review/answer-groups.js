@@ -5,9 +5,6 @@ import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { markAgainst, markDisagreements } from "./differences.js";
 
-/** More votes than this are shown as a number. */
-const MAX_DOTS = 5;
-
 /**
  * Lists a task's answers. Equal answers are one row with their count, and the words that differ are marked.
  *
@@ -58,12 +55,10 @@ export function groupAnswers(annotations) {
     .sort((a, b) => a.isSetAside - b.isSetAside);
 }
 
-/** A number of votes as dots. */
+/** A number of votes as in "2 ×". */
 export function voteCount(count) {
   const name = { role: "img", "aria-label": t("review.votes", { count }) };
-  if (count > MAX_DOTS) return element("span", { class: "vote-count number", ...name }, formatCount(count));
-  const style = { "--a": count, "--b": 0, "--need": 0, "--of": count };
-  return element("span", { class: "vote-count votes", style, ...name });
+  return element("span", { class: "vote-count number", ...name }, `${formatCount(count)} ×`);
 }
 
 function largestFirst(items, keyOf) {

@@ -18,42 +18,47 @@ import { playable } from "./task-facts.js";
  * @returns {Promise<boolean>} whether the label was changed
  */
 export function correctLabel(api, project, task, { onUndo } = {}) {
-  const replaces = task.consensus.label;
+  const [replaces, reasons, values] = [task.consensus.label, new Reasons(project), { task: String(task.id) }];
+  const texts = { title: t("review.correct.title", values), hint: t("review.correct.hint"), action: t("review.correct.submit") };
+  return askForLabel({ api, project }, task, { ...texts, reasons }, async (label) => {
+    const { adjudication } = await api.post(`/tasks/${task.id}/corrections`, { label, replaces, ...reasons.value });
+    const undo = onUndo && (() => api.delete(`/adjudications/${adjudication.id}`).then(onUndo));
+    return () => showToast(t("review.correct.done", values), { undo });
+  });
+}
+
+/**
+ * Asks for a label in a dialog, and resolves to whether one was saved.
+ *
+ * @param {{api: any, project: any}} page
+ * @param {any} task none if the label is for several
+ * @param {{title: string, hint: string, action: string, reasons?: Reasons}} parts
+ * @param {(label: string) => Promise<(() => void) | void>} save may return what to do once the dialog has closed
+ */
+export function askForLabel({ api, project }, task, { title, hint, action, reasons }, save) {
   const container = element("div");
-  const reasons = new Reasons(project);
-  const form = element(
-    "form",
-    { class: "stack", novalidate: true },
-    reasons.element,
-    element("p", { class: "hint" }, t("review.correct.hint")),
-    element(
-      "div",
-      { class: "row" },
-      element("button", { class: "button primary" }, t("review.correct.submit")),
-      element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel")),
-    ),
-  );
-  const dialog = openDialog(t("review.correct.title", { task: String(task.id) }), container, form);
+  const back = element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel"));
+  const buttons = element("div", { class: "row" }, element("button", { class: "button primary" }, action), back);
+  const parts = [reasons?.element, element("p", { class: "hint" }, hint), buttons];
+  const form = element("form", { class: "stack", novalidate: true }, parts);
+  const dialog = openDialog(title, container, form);
   dialog.classList.add("correct-label");
   dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
-  const player = task.chunk.text === null ? addPlayer(api, task, dialog, container) : undefined;
+  const player = task?.chunk.text === null ? addPlayer(api, task, dialog, container) : undefined;
   const input = answerInput(project, { api, player, container, isLabel: true });
-  input.show(task, replaces);
+  input.show(task ?? { id: 0, chunk: { text: "", a: "", b: "", fields: {} } }, task?.consensus?.label ?? "");
   input.focus();
   const initial = input.draft;
-  const cancel = askBeforeClosing(dialog, () => input.draft !== initial || !reasons.isEmpty);
-
+  const cancel = askBeforeClosing(dialog, () => input.draft !== initial || reasons?.isEmpty === false);
   new Form(form, {
     check: () => (input.value === "" ? ["label", input.missingMessage] : null),
     async submit() {
-      const draft = { label: input.value, replaces, ...reasons.value };
-      const { adjudication } = await api.post(`/tasks/${task.id}/corrections`, draft);
-      dialog.close("corrected");
-      const undo = onUndo && (() => api.delete(`/adjudications/${adjudication.id}`).then(onUndo));
-      showToast(t("review.correct.done", { task: String(task.id) }), { undo });
+      const report = await save(input.value);
+      dialog.close("saved");
+      report?.();
     },
   });
-  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "corrected")));
+  return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "saved")));
 }
 
 /** The page's own player cannot be reached behind a modal dialog. */

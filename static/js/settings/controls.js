@@ -1,7 +1,7 @@
 // Builds the fields of forms in the markup that `Form` expects.
 
 import { element } from "../dom.js";
-import { field as labeled } from "../ui/field.js";
+import { field as labeled, labeledBox } from "../ui/field.js";
 
 /**
  * A labeled input.
@@ -22,14 +22,12 @@ export function numberField(name, label, properties) {
 }
 
 export function checkbox(name, label, checked = false) {
-  return element("label", { class: "check" }, element("input", { type: "checkbox", name, checked }), label);
+  return labeledBox({ name, checked }, label);
 }
 
 export function radio(name, value, title, description, checked) {
-  return element(
-    "label",
-    { class: "check" },
-    element("input", { type: "radio", name, value, checked }),
+  return labeledBox(
+    { type: "radio", name, value, checked },
     element("span", {}, element("strong", {}, title), " ", element("span", { class: "muted" }, description)),
   );
 }

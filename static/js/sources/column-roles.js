@@ -3,6 +3,7 @@ import { byId, element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { field as labeled, select as selectOf } from "../ui/field.js";
 import { formOf, takesSegments } from "./form-sources.js";
 import { formatName } from "./import-result.js";
 import { CONTENT_ROLES, previewTable } from "./preview-table.js";
@@ -222,15 +223,10 @@ function withoutOwnColumns(preview, { fields, questions }) {
 }
 
 function field(label, name, control) {
-  Object.assign(control, { name, id: `import-${name}` });
-  return element("div", { class: "field" }, element("label", { for: control.id }, label), control);
+  return labeled(label, Object.assign(control, { name, id: `import-${name}` }));
 }
 
-function select(names, selected, isRequired) {
-  return element(
-    "select",
-    { class: "input", required: isRequired },
-    element("option", { value: "" }, t(isRequired ? "import.choose" : "import.no-column")),
-    names.map((name) => element("option", { value: name, selected: name === selected }, name)),
-  );
+function select(names, selected, required) {
+  const options = [["", t(required ? "import.choose" : "import.no-column")], ...names.map((name) => [name, name])];
+  return Object.assign(selectOf(null, options, selected), { required });
 }

@@ -9,7 +9,6 @@ import { ColumnRoles } from "./column-roles.js";
 import { DETAILS, importOptions, waitUntilCut } from "./cutting.js";
 import { cutMedium, formOf } from "./form-sources.js";
 import { importOutcome } from "./import-result.js";
-import { translateOmissions } from "./omissions.js";
 import { uploadEntries } from "./upload-form.js";
 
 /** The tables whose texts the server can also cut into passages. */
@@ -136,7 +135,7 @@ export class ImportForm {
       this.#onImport();
     } catch (error) {
       // If every row was left out, the error says why.
-      error.message = withShownName(translateOmissions(error.message), file);
+      error.message = withShownName(error.message, file);
       throw error;
     } finally {
       byId("import-cancel").disabled = false;

@@ -1,12 +1,14 @@
 import { byId, element } from "../dom.js";
 import { mayOpen } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { serverMessage } from "../i18n/server-messages.js";
 import { withAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
-import { translateRemark } from "./omissions.js";
 
-/** The end of the importer's note that its suggestions are not shown. */
-const NOT_PREFILLED = "because the project does not prefill answers";
+const NOT_PREFILLED = serverMessage(
+  "annotators do not see the predictions, because the project does not prefill answers; " +
+    'turn on "Prefill answers" in its settings',
+);
 
 /**
  * The importer's notes as list items. The one about hidden suggestions gets a button, and goes once they are shown.
@@ -17,7 +19,7 @@ const NOT_PREFILLED = "because the project does not prefill answers";
  */
 export function noteItems(notes, page) {
   return notes.flatMap((note) => {
-    if (!note.includes(NOT_PREFILLED)) return [element("li", { dir: "auto" }, translateRemark(note))];
+    if (note !== NOT_PREFILLED) return [element("li", { dir: "auto" }, note)];
     if (page?.project.dispatch.prefill) return [];
     const button = page && mayOpen(page.project, "settings") && prefillButton(page);
     return [element("li", { "data-prefill-offer": true }, element("p", {}, t("model.prefill-off")), button)];

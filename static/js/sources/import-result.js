@@ -2,7 +2,6 @@ import { element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { noteItems } from "./import-notes.js";
-import { translateReason, translateRemark } from "./omissions.js";
 
 /** The counts of an import's result that also have a `…_present` count. */
 const ROW_KINDS = ["items", "predictions", "annotations", "gold"];
@@ -32,13 +31,9 @@ export function importOutcome(name, result, page) {
   /** @type {Field[]} */
   const fields = result.fields;
   const taken = fields.flatMap(({ name: field, taken_as: use }) =>
-    use ? [t("import.field-taken", { field, use: describeUse(use) })] : [],
+    use ? [t("import.field-taken", { field, use })] : [],
   );
-  const missed = fields.flatMap(({ name: field, reason }) =>
-    reason ? [t("import.field-left-out", { field, reason: translateReason(reason) })] : [],
-  );
-  // The server's lines start with one for each of those fields.
-  const leftOut = [...missed, ...result.left_out.slice(missed.length).map(translateRemark)];
+  const leftOut = result.left_out;
   const lines = [
     t("import.read-as", { format: formatName(result.format, result.read_as), count: result.records }),
     ...(taken.length > 0 ? [t("import.taken", { fields: formatList(taken) })] : []),
@@ -47,12 +42,6 @@ export function importOutcome(name, result, page) {
   const list = element("ul", { class: "remarks" }, items(lines), noteItems(result.notes, page), items(leftOut));
   const tone = leftOut.length > 0 ? { class: "notice warn", role: "alert" } : { class: "notice good", role: "status" };
   return element("div", tone, element("div", { class: "stack tight" }, element("p", {}, summary(name, result)), list));
-}
-
-/** @param {string} use such as "gold answers" */
-function describeUse(use) {
-  const key = `import-use.${use.replace("drafts", "predictions").replaceAll(" ", "-").toLowerCase()}`;
-  return hasMessage(key) ? t(key) : translateRemark(use);
 }
 
 /**

@@ -9,7 +9,6 @@ import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
 import { DETAILS } from "./cutting.js";
-import { translateRemark } from "./omissions.js";
 import { sourceRemarks } from "./source-remarks.js";
 
 const PAGE_SIZE = 50;
@@ -140,6 +139,6 @@ function state(source, page) {
     const list = remarks.length > 0 && element("ul", { class: "remarks muted" }, remarks);
     return [element("span", { class: name === "ready" ? null : "muted" }, text), list];
   }
-  const reason = translateRemark(source.failure ?? "");
+  const reason = source.failure ?? "";
   return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, reason)];
 }

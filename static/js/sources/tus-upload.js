@@ -1,4 +1,5 @@
 import { APIError, parseProblem, UNREACHABLE } from "../api.js";
+import { language } from "../i18n/language.js";
 
 const CHUNK_BYTES = 8 * 1024 * 1024;
 const INITIAL_DELAY_MS = 500;
@@ -108,6 +109,7 @@ export class TusUpload {
       const request = new XMLHttpRequest();
       request.open(method, url);
       request.setRequestHeader("X-Quorum-Request", "1");
+      request.setRequestHeader("Quorum-Language", language);
       request.setRequestHeader("Tus-Resumable", "1.0.0");
       for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value);
       request.upload.addEventListener("progress", (event) => onSent(event.loaded));

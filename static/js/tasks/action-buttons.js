@@ -44,8 +44,10 @@ export function actionButtons(page, target, onChange) {
 
   const setLabel = button(t("tasks.action.label"), async (act, chosen) => {
     // The answer inputs are many modules, which the list should not wait for.
-    const { askForLabel } = await import("./label-dialog.js");
-    return askForLabel(page, chosen, (label) => act({ action: "label", label }));
+    const { askForLabel } = await import("../review/correct-label.js");
+    const title = t("tasks.action.label-title", { count: chosen.count });
+    const texts = { title, hint: t("tasks.action.label-hint"), action: t("tasks.action.label") };
+    return askForLabel(page, chosen.row, texts, async (label) => void (await act({ action: "label", label })));
   });
   // Where one answer settles a task, there is no number of people to ask about.
   const askMore =

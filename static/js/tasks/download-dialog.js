@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { field, select } from "../ui/field.js";
+import { field, labeledBox, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { matchCount } from "./filter-bar.js";
 
@@ -12,12 +12,7 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
     element("p", {}, t("tasks.download.explanation")),
     field(t("tasks.download.format"), select("format", formats)),
     may("label") && [
-      element(
-        "label",
-        { class: "check" },
-        element("input", { type: "checkbox", name: "reveal", value: "true" }),
-        t("tasks.download.reveal"),
-      ),
+      labeledBox({ name: "reveal", value: "true" }, t("tasks.download.reveal")),
       element("p", { class: "notice" }, t("tasks.download.warning")),
     ],
   ];

@@ -8,7 +8,7 @@ import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
 import { personName } from "./columns.js";
 import { COMPARISONS, openFilterDialog } from "./filter-dialog.js";
-import { splitLabel, votedQuestions } from "./questions.js";
+import { splitLabel, questionTitle, votedQuestions } from "./questions.js";
 import { openViewDialog } from "./view-dialog.js";
 
 const STATES = ["settled", "open", "contested", "discarded"];
@@ -102,7 +102,7 @@ export class FilterBar {
       return votedQuestions(project).flatMap((question) =>
         this.#labels(questionAsProject(project, question)).map(({ id, name }) => ({
           id: `${question.name}/${id}`,
-          name: t("versions.named-value", { name: question.name, value: name }),
+          name: t("versions.named-value", { name: questionTitle(project, question.name), value: name }),
         })),
       );
     }

@@ -63,7 +63,7 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
 
   function findRecording(recording) {
     if (!recording) return;
-    if (recording.size > MAX_MEGABYTES * 1e6) notice.show("bad", t("server.lookup-too-large", { max: MAX_MEGABYTES }));
+    if (recording.size > MAX_MEGABYTES * 1e6) notice.show("bad", t("tasks.lookup-too-large", { max: MAX_MEGABYTES }));
     else run(api.upload(url("recording"), recording, () => {}), t("tasks.lookup.comparing", { name: recording.name }));
     file.value = "";
   }

@@ -20,7 +20,7 @@ export function votedQuestions(project) {
  * @param {string} name
  */
 export function questionTitle(project, name) {
-  return titleOf(project.form.questions.find((question) => question.name === name) ?? { name });
+  return titleOf(project.form?.questions.find((question) => question.name === name) ?? { name });
 }
 
 /**

@@ -1,7 +1,7 @@
 import { shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { field, select } from "../ui/field.js";
+import { field, labeledBox, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { BY_NUMBER, fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
 import { comparedFields } from "./filter-dialog.js";
@@ -15,12 +15,7 @@ export function openViewDialog(project, address, choices) {
   const sorted = sortable.find((column) => isSortedBy(address, column));
   const directions = [["", t("tasks.view.ascending")], ["desc", t("tasks.view.descending")]];
   const checkbox = ({ id, title }) =>
-    element(
-      "label",
-      { class: "check" },
-      element("input", { type: "checkbox", name: "show", value: id, checked: address.shownColumns?.includes(id) }),
-      element("bdi", {}, title),
-    );
+    labeledBox({ name: "show", value: id, checked: address.shownColumns?.includes(id) }, element("bdi", {}, title));
   const content = [
     element(
       "div",

@@ -12,3 +12,8 @@ export function select(name, options, chosen) {
   const option = ([value, text]) => element("option", { value, selected: value === chosen }, text);
   return element("select", { name }, options.map(option));
 }
+
+/** A checkbox or, with `type`, a radio button inside its label. */
+export function labeledBox(attributes, ...label) {
+  return element("label", { class: "check" }, element("input", { type: "checkbox", ...attributes }), label);
+}

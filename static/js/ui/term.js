@@ -13,7 +13,7 @@ const NAMES = [
   "span", "group", "agreement", "allocation", "version", "split", "leakage", "seed", "gate",
 ];
 /** Headlines, what people wrote, and what a pointer cannot rest on. */
-const SKIPPED = "h1, .said, bdi, .markdown, .visually-hidden, td, textarea, select, code";
+const SKIPPED = "h1, h2, h3, .button, .said, bdi, .markdown, .visually-hidden, td, textarea, select, code";
 const SCAN_DELAY_MS = 300;
 
 const patterns = NAMES.map((name) => ({ name, pattern: new RegExp(t(`term.${name}.pattern`), "iu") }));

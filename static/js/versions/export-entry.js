@@ -9,6 +9,7 @@ import { failureMessage, gateFindings, gateVerdict, isActive, jobState } from ".
 export class ExportEntry {
   element;
   #api;
+  #project;
   #path;
   #reportURL;
   #onExport;
@@ -16,9 +17,13 @@ export class ExportEntry {
   #status = element("span", { role: "status" });
   #result = element("div", { class: "stack tight" });
 
-  /** @param {((request: object) => Promise<void>) | null} onExport null if the user may not start exports */
-  constructor(api, path, title, reportURL, onExport) {
+  /**
+   * @param {{api: any, project: any}} page
+   * @param {((request: object) => Promise<void>) | null} onExport null if the user may not start exports
+   */
+  constructor({ api, project }, path, title, reportURL, onExport) {
     this.#api = api;
+    this.#project = project;
     this.#path = path;
     this.#reportURL = reportURL;
     this.#onExport = onExport;
@@ -39,7 +44,7 @@ export class ExportEntry {
     const [latest] = jobs;
     const done = jobs.find((job) => job.state === "done");
     const hasVerdict = latest === done || isStopped(latest);
-    this.#options.textContent = describeOptions(latest.options ?? {});
+    this.#options.textContent = describeOptions(latest.options ?? {}, this.#project);
     renderIfChanged(this.#status, [latest.state, latest.gate, versionVerdict], () =>
       hasVerdict ? gateVerdict(latest.gate, versionVerdict) : jobState(latest),
     );

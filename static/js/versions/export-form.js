@@ -1,7 +1,8 @@
 import { element } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
-import { field, select } from "../ui/field.js";
+import { t } from "../i18n/messages.js";
+import { questionTitle } from "../tasks/questions.js";
+import { field, labeledBox, select } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { FormDraft } from "../ui/unsaved.js";
 
@@ -29,14 +30,14 @@ export class ExportForm {
    * @param {object} choices the project's export options, from the server
    * @param {(request: object) => Promise<void>} onSubmit
    */
-  constructor(name, choices, onSubmit) {
+  constructor(name, choices, onSubmit, project) {
     this.#choices = choices;
-    const formats = choices.formats.map((format) => [format.name, translateServerMessage(format.title)]);
+    const formats = choices.formats.map((format) => [format.name, format.title]);
     this.element = element(
       "form",
       { class: "stack export-form", novalidate: true, on: { change: () => this.#update() } },
       field(t("export.format"), select("format", formats), this.#summary),
-      field(t("export.question"), select("question", questionChoices(choices))),
+      field(t("export.question"), select("question", questionChoices(choices, project))),
       element("details", {}, element("summary", {}, t("export.options")), optionFields(choices)),
       element("div", { class: "row" }, this.#button),
     );
@@ -59,8 +60,8 @@ export class ExportForm {
   #update() {
     const { format, features, dtype } = this.element.elements;
     const { title, summary, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
-    this.#summary.textContent = translateServerMessage(summary);
-    this.#button.textContent = t("export.generate", { format: translateServerMessage(title) });
+    this.#summary.textContent = summary;
+    this.#button.textContent = t("export.generate", { format: title });
     const offersFeatures = stores_features && this.#choices.features.length > 0;
     if (!offersFeatures) features.value = "";
     features.closest(".field").hidden = !offersFeatures;
@@ -102,10 +103,10 @@ export class ExportForm {
 }
 
 /** A request's options in the words of this form. Its `format` and `reason` are shown elsewhere. */
-export function describeOptions(options) {
+export function describeOptions(options, project) {
   const gate = (rules) => GATES.find(([value]) => value === rules)?.[1] ?? rules;
   const parts = [
-    ["question", t("export.question"), String],
+    ["question", t("export.question"), (name) => questionTitle(project, name)],
     ["fail_on", t("gate.stop-on"), gate],
     ["features", t("export.features"), String],
     ["dtype", t("export.precision"), String],
@@ -139,9 +140,9 @@ export function reasonForm(name, onSubmit) {
   return form;
 }
 
-function questionChoices({ formats }) {
+function questionChoices({ formats }, project) {
   const names = new Set(formats.flatMap(({ questions }) => questions ?? []));
-  return [["", t("export.all-questions")], ...[...names].map((name) => [name, name])];
+  return [["", t("export.all-questions")], ...[...names].map((name) => [name, questionTitle(project, name)])];
 }
 
 function optionFields({ formats, features, dtypes, columns, models }) {
@@ -176,23 +177,15 @@ function optionFields({ formats, features, dtypes, columns, models }) {
       "div",
       { class: "stack", hidden: models.length === 0 },
       field(t("export.since-model"), select("since_model", [["", t("export.any-time")], ...verbatim(models)])),
-      element(
-        "label",
-        { class: "check" },
-        element("input", { type: "checkbox", name: "corrected" }),
-        element("span", {}, t("export.corrected")),
-      ),
+      labeledBox({ name: "corrected" }, element("span", {}, t("export.corrected"))),
     ),
   );
 }
 
 function columnCheckbox({ name, summary }) {
-  const description = translateServerMessage(summary);
-  return element(
-    "label",
-    { class: "check" },
-    element("input", { type: "checkbox", name: "columns", value: name }),
-    element("span", {}, element("code", {}, name), " ", element("span", { class: "muted" }, description)),
+  return labeledBox(
+    { name: "columns", value: name },
+    element("span", {}, element("code", {}, name), " ", element("span", { class: "muted" }, summary)),
   );
 }
 

@@ -1,11 +1,13 @@
 import { element } from "../dom.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
+import { serverMessage } from "../i18n/server-messages.js";
 
 /**
  * @typedef {object} Manifest
  * @property {number} [truncated]
  * @property {{reason: string, rows: number}[]} [skipped]
- * @property {string[]} [warnings]
+ * @property {{reason: string, rows: number}[]} [caveats]
+ * @property {string[]} [warnings] all that older exports have of their caveats
  * @property {{count: number, most_common: {tag: string}[]}} [removed_tags]
  */
 
@@ -15,12 +17,13 @@ import { t, translateServerMessage } from "../i18n/messages.js";
  * @param {Manifest} manifest
  * @returns {HTMLElement[]}
  */
-export function exportWarnings({ truncated, skipped, warnings: caveats, removed_tags: removed }) {
+export function exportWarnings({ truncated, skipped, caveats, warnings: sentences, removed_tags: removed }) {
   const warnings = (skipped ?? []).map(({ reason, rows }) =>
-    t("export.warning.skipped", { number: rows, reason: translateServerMessage(reason) }),
+    t("export.warning.skipped", { number: rows, reason: serverMessage(reason) }),
   );
   if (truncated) warnings.push(t("export.warning.truncated", { number: truncated }));
-  warnings.push(...(caveats ?? []).map(translateServerMessage));
+  const told = caveats?.map(({ reason, rows }) => t("export.warning.caveat", { rows, reason: serverMessage(reason) }));
+  warnings.push(...(told ?? sentences ?? []));
   const notices = warnings.map((warning) => element("p", { class: "notice warn", role: "status" }, warning));
   if (!removed) return notices;
   const tags = removed.most_common.map(({ tag }) => tag).join(" ");

@@ -1,7 +1,7 @@
 // Whether a version keeps the splits that its items were imported with.
 
 import { element } from "../dom.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 
 /**
  * A new version follows the latest one, so that no example changes its split. The first keeps imported splits.
@@ -35,5 +35,5 @@ export function keepSplitsField({ count, keeps }) {
  * @param {{notes?: string[]}} version
  */
 export function splitNotes({ notes = [] }) {
-  return notes.map(translateServerMessage).join(" ");
+  return notes.join(" ");
 }

@@ -1,6 +1,6 @@
 import { element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { rowAction } from "../ui/row-action.js";
 import { ExportEntry } from "./export-entry.js";
 import { ExportForm } from "./export-form.js";
@@ -10,6 +10,7 @@ import { checkVerdict, failureMessage, isActive, jobState, verdictOfReport, verd
 export class OutputList {
   element;
   #api;
+  #project;
   #path;
   #reportURL;
   #mayGenerate;
@@ -25,6 +26,7 @@ export class OutputList {
   /** @param {() => Promise<unknown>} onChange called after a job is queued, to refresh the list */
   constructor({ api, path, project, may }, name, onChange) {
     this.#api = api;
+    this.#project = project;
     this.#path = `${path}/versions/${name}`;
     this.#reportURL = pageURL(project, "report", { version: name });
     this.#mayGenerate = may("curate");
@@ -45,7 +47,7 @@ export class OutputList {
   show(version, jobs, choices) {
     if (this.#mayGenerate) {
       const onSubmit = (request) => this.#export(request);
-      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit).element);
+      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit, this.#project).element);
     }
     this.#showReport(jobs.find((job) => job.kind === "measure"), version);
     for (const job of jobs.toReversed()) {
@@ -68,9 +70,9 @@ export class OutputList {
   }
 
   #addExport(job, { formats }) {
-    const title = translateServerMessage(formats.find((format) => format.name === job.format)?.title ?? job.format);
+    const title = formats.find((format) => format.name === job.format)?.title ?? job.format;
     const onExport = this.#mayGenerate ? (request) => this.#export(request) : null;
-    const entry = new ExportEntry(this.#api, this.#path, title, this.#reportURL, onExport);
+    const entry = new ExportEntry({ api: this.#api, project: this.#project }, this.#path, title, this.#reportURL, onExport);
     this.#exports.set(job.export_name, entry);
     this.#list.append(entry.element);
   }

@@ -2,7 +2,7 @@
 // is written, and stops it on a failure unless the user gives a reason to go on.
 
 import { element } from "../dom.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { MIN_EXAMPLES, describeCheck, isLeakageChecked, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
@@ -74,5 +74,5 @@ export function jobState({ state }) {
 }
 
 export function failureMessage(text) {
-  return element("p", { class: "error", role: "alert" }, translateServerMessage(text ?? t("jobs.failed")));
+  return element("p", { class: "error", role: "alert" }, text ?? t("jobs.failed"));
 }

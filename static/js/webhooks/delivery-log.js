@@ -1,6 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
@@ -89,7 +89,7 @@ export class DeliveryLog {
     const { id, event, state, attempts, status, failure } = delivery;
     const isWaiting = state === "pending" && attempts > 0;
     const note = (text) => element("div", { class: "note muted nowrap" }, text);
-    const response = failure ? translateServerMessage(failure) : status && t("webhooks.accepted", { status });
+    const response = failure || (status && t("webhooks.accepted", { status }));
     const canResend = state !== "pending" || isWaiting;
     return [
       [element("div", { class: "nowrap" }, eventName(event)), this.#content(delivery)],

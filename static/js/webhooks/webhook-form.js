@@ -1,5 +1,6 @@
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { labeledBox } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { secretNotice } from "../ui/secret-notice.js";
@@ -26,10 +27,8 @@ export class WebhookForm {
     this.#onChange = onChange;
     byId("webhook-events").append(
       ...EVENTS.map((event) =>
-        element(
-          "label",
-          { class: "check" },
-          element("input", { type: "checkbox", name: "event", value: event }),
+        labeledBox(
+          { name: "event", value: event },
           element("span", {}, eventName(event), " ", element("code", { class: "muted" }, event)),
         ),
       ),

@@ -1,6 +1,6 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
-import { t, translateServerMessage } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
@@ -115,5 +115,5 @@ function state({ paused, disabled_at: disabledAt }) {
 }
 
 function describeStop({ disabled_at: disabledAt, disabled_because: reason }) {
-  return t("webhooks.stopped-since", { time: formatDateTime(disabledAt), reason: translateServerMessage(reason) });
+  return t("webhooks.stopped-since", { time: formatDateTime(disabledAt), reason });
 }

@@ -17,3 +17,9 @@ export function showSection(id, value, render) {
 export function sectionHeading(id, text, action = null) {
   return element("div", { class: "row heading" }, element("h2", { id: `${id}-title` }, text), action);
 }
+
+/** An item of a list of `lines`: what it is about, a remark below that, and what can be done about it. */
+export function line(title, remark, ...actions) {
+  const text = element("div", {}, element("h3", {}, title), element("p", { class: "note muted" }, remark));
+  return element("li", {}, text, actions);
+}
