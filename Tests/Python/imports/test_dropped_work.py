@@ -71,7 +71,7 @@ def test_an_export_proposes_its_project_and_accounts_for_the_other_question(site
     start.get_by_role("button", name="Create the project").click()
     expect(start.locator("#outcome")).to_contain_text("A Label Studio export, with 2 records.")
     expect(start.locator("#outcome")).to_contain_text("“topic” as answers")
-    expect(start.locator("#outcome")).to_contain_text("“mood” left out")
+    expect(start.locator("#outcome")).to_contain_text('"mood" left out')
     expect(start.locator("#outcome")).not_to_contain_text("--")
     assert [task["consensus"]["label"] for task in tasks_of(site, project_of(site, start))] == ["food", "staff"]
 

@@ -107,7 +107,7 @@ def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project,
     page.get_by_label("Compare the others with").select_option("run.csv")
     page.get_by_role("button", name="Compare").click()
     expect(page.locator("h1")).to_contain_text("tuned is better than run.csv. 2-run.csv does not clearly differ")
-    expect(page.locator("#result")).to_contain_text("without a suggestion from run.csv, left out for all models: 1")
+    expect(page.locator("#result")).to_contain_text("run.csv has no suggestion for 1 row, left out for all models")
     expect(page.get_by_role("group", name="language: de").locator("tbody tr")).to_have_count(5)
 
 

@@ -90,7 +90,7 @@ def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
     assert project.export()["state"] == "done"
     page = open_report(site, new_page, project)
     expect(page.get_by_role("heading", level=1)).to_contain_text("Leakage was not checked.")
-    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}"):
+    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}/download"):
         page.goto(address)
         expect(page.get_by_text("Leakage not checked").first).to_be_visible()
         expect(page.locator("main")).not_to_contain_text("fit to train")
@@ -103,7 +103,7 @@ def test_a_small_version_is_not_called_fit_on_any_page(site, new_page):
     page = open_report(site, new_page, project)
     expect(page.get_by_role("heading", level=1)).to_contain_text("This is too small to tell.")
     expect(page.locator("#status")).to_contain_text("at least 50 examples")
-    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}"):
+    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}/download"):
         page.goto(address)
         expect(page.get_by_text("Too small to tell", exact=True).first).to_be_visible()
         expect(page.locator("main")).not_to_contain_text("fit to train")

@@ -150,7 +150,7 @@ def watching(site, new_page, name: str, annotator: str):
     page = new_page(site.base, is_fresh=True)
     page.clock.install()
     log_in(page, "lead", f"/projects/{project['id']}")
-    with page.expect_response(lambda response: response.url.endswith("/events")):
+    with page.expect_response(lambda response: response.url.endswith("/events?language=en")):
         page.reload()
     expect(page.get_by_role("link", name="Settled 0")).to_be_visible()
     return project, page
