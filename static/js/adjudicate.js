@@ -44,7 +44,6 @@ function showBar(project) {
     element("a", { class: "project-name", href: pageURL(project, "progress"), dir: "auto" }, project.name),
     document.querySelector(".subnav"),
     element("p", { class: "note muted number", id: "remaining" }),
-    element("a", { class: "note", href: pageURL(project, "tasks", { state: "contested" }) }, t("adjudicate.list")),
     element(
       "div",
       { class: "row push" },

@@ -1,6 +1,5 @@
 // A project's general settings, and the actions that copy, archive and delete it.
 
-import { describeQuestions } from "./answers/kinds.js";
 import { transcriptionAidsForm } from "./answers/transcription-aids-form.js";
 import { byId, element } from "./dom.js";
 import { setTitle } from "./frame/header.js";
@@ -24,7 +23,7 @@ await openProjectPage("settings", async (page) => {
 });
 
 function showProject(project) {
-  byId("headline").replaceChildren(t("nav.settings"), element("span", {}, describeQuestions(project)));
+  byId("headline").replaceChildren(t("nav.settings"), element("span", {}, element("bdi", {}, project.name)));
   byId("project-name").replaceChildren(element("bdi", {}, project.name));
   setTitle(t("page.settings"), project.name);
 }

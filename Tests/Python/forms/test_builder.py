@@ -175,7 +175,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     page.get_by_role("button", name="Add a question").click()
     added = page.locator(".form-parts > details[open]").last
     added.get_by_label("Kind of answer").select_option(label="Rating")
-    added.get_by_label("Tasks that already have answers").select_option(label="Ask them again, only this question")
+    added.get_by_label("Tasks that people have answered").select_option(label="Ask them again, only this question")
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
     assert faults_of(page) == []

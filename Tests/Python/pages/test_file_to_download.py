@@ -137,7 +137,7 @@ def test_files_and_rows_that_are_left_out_are_named(start):
     start.get_by_role("button", name="Invite your team").click()
     expect(start.locator("#outcome")).to_contain_text("1 record left out: no text (row 2)")
     start.get_by_role("link", name="Invite your team").click()
-    start.wait_for_url("**/people#team")
+    expect(start.get_by_role("dialog").get_by_role("spinbutton")).to_have_value("20")
 
 
 def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_team(site, start):

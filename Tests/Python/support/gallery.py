@@ -123,7 +123,7 @@ class LabeledJob:
         if "audio" in self.rows[0]:
             # A corpus first reports what was taken.
             page.get_by_role("link", name="Invite your team").click()
-        page.wait_for_url("**/people#team")
+        page.wait_for_url("**/people*")
         path = f"/api/v1/projects/{page.url.split('/')[-2]}"
         headers = {"X-Quorum-Request": "1", "If-Match": page.request.get(path).headers["etag"]}
         headers["Content-Type"] = "application/merge-patch+json"

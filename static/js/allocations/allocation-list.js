@@ -3,6 +3,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { headline } from "../ui/headline.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { describeState, describeTasks, describeTerms } from "./descriptions.js";
@@ -18,7 +19,7 @@ export class AllocationList {
 
   async load() {
     const { allocations } = await this.#page.api.get(`${this.#page.path}/allocations`);
-    renderIfChanged(byId("summary"), allocations, headline);
+    renderIfChanged(byId("summary"), allocations, summary);
     byId("allocations").hidden = allocations.length === 0;
     renderIfChanged(byId("allocations"), allocations, () => allocations.map((allocation) => this.#item(allocation)));
     return false;
@@ -91,14 +92,11 @@ export class AllocationList {
   }
 }
 
-function headline(allocations) {
+function summary(allocations) {
   const openIn = (...states) =>
     allocations.filter(({ state }) => states.includes(state)).reduce((sum, { tasks }) => sum + tasks.open, 0);
   const [reserved, blocked] = [openIn("active", "blocked"), openIn("blocked")];
   const rest = blocked > 0 ? t("allocations.headline.blocked", { count: blocked }) : t("allocations.headline.rest");
-  const [sentence, addition] =
-    reserved > 0
-      ? [t("allocations.headline.reserved", { count: reserved }), rest]
-      : [t("allocations.headline.pool"), t("allocations.headline.offer")];
-  return element("h1", { class: "headline" }, sentence, " ", element("span", {}, addition));
+  if (reserved > 0) return headline(t("allocations.headline.reserved", { count: reserved }), rest);
+  return headline(t("allocations.headline.pool"), t("allocations.headline.offer"));
 }

@@ -122,10 +122,11 @@ export class FormEditor {
    */
   #growthInput(question, path) {
     const inputs = new PartInputs(question, path, false);
-    if (this.locked.has(question)) return inputs.toggle("retired", t("builder.retire"));
+    const retire = this.locked.has(question) && inputs.toggle("retired", t("builder.retire"));
     const choices = ["blank", "ask"].map((value) => [value, t(`builder.earlier.${value}`)]);
     const options = { value: question.earlier_tasks ?? "blank", hint: t("builder.earlier-hint") };
-    return inputs.choice("earlier_tasks", t("builder.earlier"), choices, options);
+    const isAdded = !retire || Boolean(question.earlier_tasks);
+    return [isAdded && inputs.choice("earlier_tasks", t("builder.earlier"), choices, options), retire];
   }
 
   /** @type {(field: Field, inputs: PartInputs) => HTMLElement[]} */

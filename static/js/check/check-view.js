@@ -215,7 +215,8 @@ export class CheckView {
     const context = { api: this.#api, path: this.#path, onChange, report: this.#report };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
-      element("div", { id: "cleaned" }, cleanedSection(context, check)),
+      // Once labels are corrected, these files are out of date.
+      element("div", { id: "cleaned", style: { order: check.corrected ? 1 : 0 } }, cleanedSection(context, check)),
       element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel)),
     ]);
   }

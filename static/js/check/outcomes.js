@@ -8,6 +8,7 @@ import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { withAction } from "../ui/row-action.js";
 import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
+import { guessSplit } from "./setup.js";
 
 /**
  * @typedef {object} Context
@@ -114,7 +115,8 @@ function correctedFiles(context, check, isCurrent) {
  * @param {any} check
  */
 async function openProjectDialog({ api, path, onChange }, { files, outcome }) {
-  const value = t("check.project-name", { file: files[0].name }).replace(/[\u2066-\u2069]/g, "");
+  const main = files.find((/** @type {any} */ file) => guessSplit(file.name) === "train") ?? files[0];
+  const value = t("check.project-name", { file: main.name }).replace(/[\u2066-\u2069]/g, "");
   const name = element("input", { name: "name", value, required: true, dir: "auto" });
   const policy = select("policy", [["1/1", t("check.just-me")], ["2/3", t("check.team")]], "1/1");
   await openFormDialog({

@@ -8,6 +8,7 @@ import { ALONE } from "../projects/quorums.js";
 export const PAGES = {
   progress: { path: "/projects/:id", permission: "results", topic: "data-lead" },
   tasks: { path: "/projects/:id/tasks", permission: "results", topic: "projects/find" },
+  contested: { path: "/projects/:id/tasks?state=contested&review=1", permission: "adjudicate", topic: "projects/review" },
   adjudicate: { path: "/adjudicate/:id", permission: "adjudicate", topic: "projects/review" },
   groups: { path: "/groups/:id", permission: "adjudicate", topic: "projects/review" },
   "spot-checks": { path: "/projects/:id/spot-checks", permission: "adjudicate", topic: "projects/review" },
@@ -32,13 +33,13 @@ export const PAGES = {
 const PLACES = [
   { name: "overview", pages: ["progress"] },
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
-  { name: "review", pages: ["adjudicate", "flags", "groups", "spot-checks"], count: toReview },
+  { name: "review", pages: ["contested", "adjudicate", "flags", "groups", "spot-checks"], count: toReview },
   { name: "quality", pages: ["quality", "model", "report", "evaluation"] },
   { name: "export", pages: ["download", "versions"] },
   { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
 ];
 
-const TEAM_PAGES = ["adjudicate", "flags", "groups", "spot-checks", "quality", "allocations"];
+const TEAM_PAGES = ["contested", "adjudicate", "flags", "groups", "spot-checks", "quality", "allocations"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {

@@ -43,7 +43,11 @@ export function enableInvitationForm(page, roles, reload) {
   };
   for (const event of ["input", "focusin"]) byId("invite-dialog").addEventListener(event, showFields);
   byId("invite").addEventListener("click", () => dialog.open());
-  if (location.hash === "#team") byId("invitation-uses").defaultValue = TEAM_LINK.uses;
+  if (location.hash !== "#team") return;
+  history.replaceState(null, "", location.pathname);
+  dialog.open();
+  byId("invitation-uses").value = TEAM_LINK.uses;
+  showFields();
 }
 
 /** The invitations that nobody has accepted yet. */

@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { questionTitle, splitLabel } from "../tasks/questions.js";
+import { questionTitle } from "../tasks/questions.js";
 import { sectionHeading, showSection } from "../ui/section.js";
 
 const MAX_LABELS = 8;
@@ -15,7 +15,7 @@ export async function showLabelCounts({ api, path, project }) {
     const own = used.filter((label) => label.question === question);
     const title = project.kind === "form" && question && questionTitle(project, question);
     const items = own.slice(0, MAX_LABELS).map(({ name, tasks }) => element("li", {}, [
-      element("bdi", {}, title ? splitLabel(name).label : name),
+      element("bdi", {}, name),
       element("i", { style: { "--share": tasks / own[0].tasks } }),
       element("span", { class: "number" }, estimated ? "≈ " : "", formatCount(tasks)),
     ]));

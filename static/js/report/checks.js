@@ -47,15 +47,6 @@ export function describeCheck(id, part) {
   return t(keys.find(hasMessage) ?? `finding.unknown.${part}`);
 }
 
-/**
- * Whether only a check's own summary can say what it is about, because that depends on a settings file.
- *
- * @param {string} id
- */
-export function isDeclared(id) {
-  return /^(rules|changes)\./.test(id);
-}
-
 /** @param {string | undefined} verdict */
 export function isAlarm(verdict) {
   return verdict === "warn" || verdict === "fail";

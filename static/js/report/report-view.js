@@ -9,7 +9,6 @@ import {
   MIN_EXAMPLES,
   describeCheck,
   isAlarm,
-  isDeclared,
   isTooSmall,
   leakageGap,
   reasonForSkipping,
@@ -152,7 +151,8 @@ function finding(check, rows, report, subject) {
     "div",
     { class: "stack" },
     element("p", {}, describeCheck(check.id, "meaning")),
-    isDeclared(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
+    // Only its own summary can say what a rule or a change is about.
+    /^(rules|changes)\./.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
     repeats.length > 0 &&
       element(

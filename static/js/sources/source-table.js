@@ -139,6 +139,5 @@ function state(source, page) {
     const list = remarks.length > 0 && element("ul", { class: "remarks muted" }, remarks);
     return [element("span", { class: name === "ready" ? null : "muted" }, text), list];
   }
-  const reason = source.failure ?? "";
-  return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, reason)];
+  return [verdict("fail", text), element("p", { class: "failure", dir: "auto" }, source.failure)];
 }

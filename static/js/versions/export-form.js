@@ -128,7 +128,7 @@ export function describeOptions(options, project) {
 /** A form that asks why a stopped export should be written anyway. `name` identifies its draft. */
 export function reasonForm(name, onSubmit) {
   const hint = element("p", { class: "hint" }, t("export.reason-hint"));
-  const reason = input("reason", { required: true, maxlength: 1000, dir: "auto" });
+  const reason = element("input", { name: "reason", required: true, maxlength: 1000, dir: "auto" });
   const form = element(
     "form",
     { class: "stack tight", novalidate: true },
@@ -168,8 +168,8 @@ function optionFields({ formats, features, dtypes, columns, models }) {
     element(
       "div",
       { class: "columns" },
-      field(t("export.min-support"), input("min_support", { type: "number", min: 0, step: 1 })),
-      field(t("export.min-agreement"), input("min_agreement", { type: "number", min: 0, max: 1, step: "any" })),
+      field(t("export.min-support"), element("input", { name: "min_support", type: "number", min: 0, step: 1 })),
+      field(t("export.min-agreement"), element("input", { name: "min_agreement", type: "number", min: 0, max: 1, step: "any" })),
       field(t("export.languages"), lines("languages")),
       field(t("export.groups"), lines("groups")),
     ),
@@ -187,8 +187,4 @@ function columnCheckbox({ name, summary }) {
     { name: "columns", value: name },
     element("span", {}, element("code", {}, name), " ", element("span", { class: "muted" }, summary)),
   );
-}
-
-function input(name, attributes) {
-  return element("input", { class: "input", name, ...attributes });
 }
