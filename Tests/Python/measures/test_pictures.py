@@ -193,5 +193,5 @@ def test_search_takes_a_picture(tmp_path):
     query.write_bytes(EDITS["askew.jpg"](scene(7)))
     assert [Path(text).name for text in quorum_data.search(data, picture=query)["text"]] == ["7.png"]
     query.write_bytes(b"no picture")
-    with pytest.raises(quorum_data.CommandError, match=r"query\.jpg: the picture is unreadable"):
+    with pytest.raises(quorum_data.CommandError, match=r"query\.jpg: the image is unreadable"):
         quorum_data.search(data, picture=query)
