@@ -49,3 +49,12 @@ def test_a_stored_failure_is_read_in_any_language_and_its_file_name_stays_as_it_
     site.sql("UPDATE source SET failure = 'As an earlier release {0} stored it.'")
     (source,) = site.call("GET", f"{root}/sources", headers=GERMAN)["sources"]
     assert source["failure"] == "As an earlier release {0} stored it."
+
+
+def test_erasure_finds_a_name_that_is_escaped_in_a_stored_message(site):
+    root, name = site.project("Escaped"), 'Jo "Jay" Marsh'
+    site.load(root, [{"text": "hers", "group": name}, {"text": "another", "group": "other"}], "escaped.jsonl")
+    site.sql(f"UPDATE source SET warnings = '{json.dumps(['left out: ', name, ''])}' WHERE filename = 'escaped.jsonl'")
+    assert "source.warnings" in site.columns_with("Marsh")
+    site.erase(root, speaker=name)
+    assert "source.warnings" not in site.columns_with("Marsh")
