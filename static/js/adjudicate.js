@@ -15,7 +15,8 @@ await openProjectPage("adjudicate", async (page) => {
   const { project, session } = page;
   useKeysOf(session.user);
   showBar(project);
-  const adjudication = new Adjudication(page);
+  const query = new URLSearchParams(location.search);
+  const adjudication = new Adjudication(page, query.get("tasks")?.split(",").map(Number) ?? null);
   bindCommands({
     submit: () => adjudication.decide(),
     "ask-more": () => adjudication.askMore(),
@@ -33,7 +34,7 @@ await openProjectPage("adjudicate", async (page) => {
     event.preventDefault();
     adjudication.decide();
   });
-  await adjudication.start(Number(new URLSearchParams(location.search).get("task")));
+  await adjudication.start(Number(query.get("task")));
 });
 
 /** Replaces the side navigation with a bar, so that the recording gets the whole width. */

@@ -11,7 +11,7 @@ const openDownloadDialog = onDemand("./tasks/download-dialog.js", "openDownloadD
 const openFreezeDialog = onDemand("./tasks/freeze-dialog.js", "openFreezeDialog");
 const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog");
 
-await openProjectPage(new URLSearchParams(location.search).has("review") ? "contested" : "tasks", (page) => {
+await openProjectPage("tasks", (page) => {
   useKeysOf(page.session.user);
   const address = new Address();
   // A bookmark may be from when the project had only its first question.

@@ -61,6 +61,8 @@ SCENES = {
     "tasks-open": ("lead", "/projects/{topics}/tasks?state=open", "tbody tr"),
     "tasks-speech": ("vic", "/projects/{speech}/tasks?task=1", "canvas"),
     "tasks-empty": ("lead", "/projects/{empty}/tasks", ".empty"),
+    "review": ("rae", "/projects/{topics}/review", "tbody tr"),
+    "review-empty": ("lead", "/projects/{empty}/review", "h1 span"),
     "settle-speech": ("rae", "/adjudicate/{speech}", "canvas"),
     "settle-labels": ("rae", "/adjudicate/{topics}", ".said"),
     "groups": ("rae", "/groups/{topics}", ".said"),

@@ -6,6 +6,8 @@ from playwright.sync_api import expect
 
 from support.browser import faults_of, go_to, log_in
 from support.desk import Team
+from support.form_pages import check_look
+from support.forms import FormTeam, choice
 from support.server import PASSWORD
 
 
@@ -71,3 +73,32 @@ def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page)
         page.keyboard.press(key)
     expect(dialog).to_have_count(0)
     assert [task["consensus"]["label"] for task in team.tasks()] == ["dog", "dog", "cat", "dog"]
+
+
+def test_review_lists_the_contested_tasks_and_its_filter_narrows_the_queue(site, new_page):
+    questions = [choice("safe", title="Is it safe?"), choice("kind", title="Is it kind?")]
+    team = FormTeam(site, questions, [{"text": f"Text {number}"} for number in range(3)], policy="2/2")
+    for differing in ("safe", "kind", "safe"):
+        team.answer("ann", {"safe": "yes", "kind": "yes"})
+        team.answer("bob", {"safe": "yes", "kind": "yes", differing: "no"})
+    page = new_page(site.base)
+    log_in(page, "lead", team.path)
+    go_to(page, "Review")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("3 contested tasks wait for a reviewer.")
+    rows = page.locator("tbody tr")
+    expect(rows).to_contain_text([f"Text {number}2 answers" for number in range(3)])
+    assert all(row["hidden"] for row in team.call("lead", "GET", f"{team.path}/task-search")["tasks"])
+
+    page.get_by_role("button", name="Show answers").click()
+    expect(rows.nth(1)).to_contain_text("Text 1Is it kind?yes against no")
+    page.reload()
+    page.get_by_label("Contested question").select_option("Is it safe?")
+    check_look(page, "review")
+    page.get_by_role("link", name="Review 2 tasks").click()
+    for number in (0, 2):
+        expect(page.locator(".task-fields")).to_contain_text(f"Text {number}")
+        with page.expect_response(lambda response: response.request.method == "POST" and "adjud" in response.url):
+            page.keyboard.press("2")
+            page.get_by_role("button", name="Decide").click()
+    expect(page.get_by_text("You are through your tasks")).to_be_visible()
+    assert [task["state"] for task in team.tasks()] == ["settled", "contested", "settled"]

@@ -16,9 +16,12 @@ export class Queue {
   #seen = new Set();
   #after = null;
   #fetching = null;
+  /** The ids of the tasks that are still to be fetched, or null for all that wait. */
+  #listed;
 
   /** @param {() => boolean} isSending whether a decision is on its way, which the server's count may or may not have */
-  constructor(api, projectPath, isSending) {
+  constructor(api, projectPath, isSending, listed) {
+    this.#listed = listed;
     this.#api = api;
     this.#path = `${projectPath}/adjudication`;
     this.#isSending = isSending;
@@ -46,6 +49,7 @@ export class Queue {
 
   /** Goes back to the first task, which finds those that became contested in the meantime. */
   rewind(skipped) {
+    if (skipped.length === 0) this.#listed = null;
     this.#entries = skipped;
     this.#seen = new Set(skipped.map(({ task }) => task.id));
     this.#after = null;
@@ -57,8 +61,10 @@ export class Queue {
   }
 
   async #fetchNext() {
-    while (this.#entries.length === 0) {
-      const entry = await this.#get(this.#after && { after: this.#after });
+    while (this.#entries.length === 0 && this.#listed?.length !== 0) {
+      const entry = await this.#get(this.#listed ? { task: this.#listed[0] } : this.#after && { after: this.#after });
+      this.#listed?.shift();
+      if (!entry && this.#listed) continue;
       if (!entry) break;
       this.#after = entry.task.id;
       if (!this.#seen.has(entry.task.id)) this.#entries.push(entry);

@@ -8,7 +8,7 @@ import { ALONE } from "../projects/quorums.js";
 export const PAGES = {
   progress: { path: "/projects/:id", permission: "results", topic: "data-lead" },
   tasks: { path: "/projects/:id/tasks", permission: "results", topic: "projects/find" },
-  contested: { path: "/projects/:id/tasks?state=contested&review=1", permission: "adjudicate", topic: "projects/review" },
+  contested: { path: "/projects/:id/review", permission: "adjudicate", topic: "projects/review" },
   adjudicate: { path: "/adjudicate/:id", permission: "adjudicate", topic: "projects/review" },
   groups: { path: "/groups/:id", permission: "adjudicate", topic: "projects/review" },
   "spot-checks": { path: "/projects/:id/spot-checks", permission: "adjudicate", topic: "projects/review" },
@@ -33,13 +33,13 @@ export const PAGES = {
 const PLACES = [
   { name: "overview", pages: ["progress"] },
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
-  { name: "review", pages: ["contested", "adjudicate", "flags", "groups", "spot-checks"], count: toReview },
+  { name: "review", pages: ["contested", "flags", "groups", "spot-checks"], count: toReview },
   { name: "quality", pages: ["quality", "model", "report", "evaluation"] },
   { name: "export", pages: ["download", "versions"] },
   { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
 ];
 
-const TEAM_PAGES = ["contested", "adjudicate", "flags", "groups", "spot-checks", "quality", "allocations"];
+const TEAM_PAGES = ["contested", "flags", "groups", "spot-checks", "quality", "allocations"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {
@@ -68,7 +68,8 @@ export class ProjectNav {
 
   constructor(project, currentPage) {
     this.#project = project;
-    this.#current = currentPage;
+    // The queue is reached from the list of contested tasks.
+    this.#current = currentPage === "adjudicate" ? "contested" : currentPage;
     this.showCounts({ tasks: { contested: 0 }, flags: 0, members: 0 });
     for (const nav of [this.places, this.pages]) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
   }

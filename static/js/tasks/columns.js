@@ -42,7 +42,7 @@ export function fixedColumns(project, { hasText }) {
   const labelTitle = shapeOf(project).isTranscript && t("tasks.column.transcript");
   const questions = votedQuestions(project).map((question) => questionColumn(project, question));
   return [
-    hasText && { id: "text", cell: (row) => row.chunk.text !== null && excerpt(mainText(project, row.chunk)) },
+    hasText && { id: "text", cell: (row) => row.chunk.text !== null && textExcerpt(project, row.chunk) },
     ...(questions.length > 0 ? questions : [{ id: "label", title: labelTitle, cell: (row) => label(project, row) }]),
     { id: "state", cell: state },
     { id: "agreement", cell: (row) => votes(project, row) },
@@ -101,9 +101,9 @@ export function votes(project, { answers, consensus, leading, hidden, max_answer
 }
 
 /** A chat starts at the user's first turn, because many share their system prompt. */
-function mainText({ form }, { text, a }) {
+export function textExcerpt({ form }, { text, a }) {
   const isChat = form?.fields.some(({ type }) => type === "chat") && /^(system|developer): /.test(text);
-  return isChat ? text.slice(text.indexOf("\nuser: ") + 1) : text || (a ?? "");
+  return excerpt(isChat ? text.slice(text.indexOf("\nuser: ") + 1) : text || (a ?? ""));
 }
 
 function questionColumn(project, question) {

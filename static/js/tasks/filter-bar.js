@@ -2,7 +2,6 @@ import { questionAsProject } from "../answers/forms.js";
 import { kindOf, labelChoices } from "../answers/kinds.js";
 import { shapeOf } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
@@ -56,7 +55,6 @@ export class FilterBar {
       facet.classList.toggle("counting", count === null);
       if (count !== null) facet.firstChild.textContent = formatCount(count);
     }
-    if (counts) this.#showSettleLink(counts.contested);
     this.#showPicks();
     this.#showChips();
   }
@@ -85,15 +83,6 @@ export class FilterBar {
       " ",
       state === "" ? t("tasks.all") : taskState(state),
     );
-  }
-
-  /** The link leads to all contested tasks, so it shows their number only without a filter. */
-  #showSettleLink(count) {
-    const link = byId("settle");
-    link.hidden = !count || !this.#page.may("adjudicate");
-    link.href = pageURL(this.#page.project, "adjudicate");
-    const isComplete = this.#address.query({ state: "" }) === "";
-    link.textContent = isComplete ? t("tasks.settle-count", { count }) : t("tasks.settle-all");
   }
 
   /** Those of a form have names such as "safe/yes". */
