@@ -51,13 +51,16 @@ def test_a_question_can_only_be_about_a_field(site):
         FormTeam(site, [rating("score", about="nothing")])
 
 
-def test_on_a_phone_the_question_comes_after_both_replies(site, new_page):
+def test_on_a_phone_the_question_comes_after_both_replies_and_quotes_their_starts(site, new_page):
     team = FormTeam(site, [BETTER], [REPLIES[0] | {"prompt": "A long request. " * 120}])
     page = open_form(new_page(site.base, viewport=NARROW), "ann", team.id)
     expect(slot(page, "better")).not_to_be_in_viewport()
     slot(page, "better").scroll_into_view_if_needed()
     for reply in ("Poor reply", "Fine reply"):
         expect(page.get_by_text(reply)).to_be_in_viewport()
+    read = "(starts) => starts.map((start) => getComputedStyle(start, '::after').content)"
+    quoted = page.locator(".side-start").evaluate_all(read)
+    assert quoted == [*(f'"{text}" / ""' for text in page.locator(".sides .said").all_inner_texts()), "none"]
 
 
 def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):

@@ -6,6 +6,8 @@ import { PAIR_LABELS, swapSides } from "./kinds.js";
 import { option, question } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
+const MAX_EXCERPT_LENGTH = 200;
+
 /**
  * The input for a comparison: two texts side by side, and a choice between them.
  *
@@ -35,6 +37,8 @@ export class PairAnswer {
     this.#choices = Object.entries(PAIR_LABELS).map(([value, text], index) =>
       option({ type: "radio", name, value, text, code: String(index + 1) }),
     );
+    // On a phone the texts stand one below the other, so each choice quotes the start of its own.
+    for (const choice of this.#choices) choice.querySelector("bdi").after(element("span", { class: "side-start" }));
     const list = element("div", { class: "choice-row" }, this.#choices);
     this.#radios = new RadioGroup(list, options);
     this.parts = options.isInForm
@@ -58,7 +62,10 @@ export class PairAnswer {
     this.text.replaceChildren(side("a"), side("b"));
     for (const choice of this.#choices) {
       const answer = this.#swapped(choice.control.value);
+      const position = ["a", "b"].indexOf(answer);
+      const start = options ? optionAt(options, position).text : chunk[answer]?.slice(0, MAX_EXCERPT_LENGTH);
       choice.querySelector("bdi").textContent = PairAnswer.describe(this.#project, answer, { options }, { swapped });
+      choice.querySelector(".side-start").dataset.text = start ?? "";
     }
     this.#radios.value = this.#swapped(value);
   }
