@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW
+from support.browser import NARROW, log_in
 from support.form_pages import SELECT, answers, check_look, open_form, press, slot
 from support.forms import FormTeam, choice
 
@@ -38,6 +38,11 @@ def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
     assert orders == {True, False}
     assert answers(team) == [{"old_score": 2, "new_score": 5, "better": "b"}] * len(REPLIES)
     expect(page.get_by_text("Correct comes first.")).to_be_in_viewport()
+
+    log_in(page, "lead", team.path)
+    counts = [["10", "212", "30", "40", "50"], ["10", "20", "30", "40", "512"],
+              ["A is better0", "B is better12", "Neither is better0"]]
+    expect(page.locator("#label-counts ul")).to_have_text(["".join(each) for each in counts])
 
 
 def test_replies_keep_their_names_while_a_question_uses_them(site, new_page):

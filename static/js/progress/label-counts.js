@@ -1,27 +1,58 @@
+import { answersTo } from "../builder/outline.js";
 import { element } from "../dom.js";
+import { fieldTitle, optionFields, questionTitle } from "../fields/values.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { questionTitle } from "../tasks/questions.js";
 import { sectionHeading, showSection } from "../ui/section.js";
 
 const MAX_LABELS = 8;
+/** Each rating is counted by a search of its own, so longer scales are left out. */
+const MAX_RATINGS = 11;
+
+/** @typedef {{name: string, tasks: number, estimated?: boolean}} Count */
 
 /** @type {(page: any) => Promise<void>} shows the commonest labels of each question, by settled tasks */
-export async function showLabelCounts({ api, path, project }) {
-  /** @type {{labels: {name: string, question?: string, tasks: number}[], estimated: boolean}} */
+export async function showLabelCounts(page) {
+  const { api, path, project: { form, kind } } = page;
+  /** @type {{labels: (Count & {question?: string})[], estimated: boolean}} */
   const { labels, estimated } = await api.get(`${path}/labels`);
-  const used = labels.filter(({ tasks }) => tasks > 0).sort((a, b) => b.tasks - a.tasks);
-  const list = (/** @type {string | undefined} */ question) => {
-    const own = used.filter((label) => label.question === question);
-    const title = project.kind === "form" && question && questionTitle(project, question);
-    const items = own.slice(0, MAX_LABELS).map(({ name, tasks }) => element("li", {}, [
-      element("bdi", {}, name),
-      element("i", { style: { "--share": tasks / own[0].tasks } }),
-      element("span", { class: "number" }, estimated ? "≈ " : "", formatCount(tasks)),
-    ]));
-    const rest = own.length > MAX_LABELS && element("li", { class: "muted" }, `+ ${formatCount(own.length - MAX_LABELS)}`);
-    return own.length === 0 ? [] : [title && element("h3", { dir: "auto" }, title), element("ul", { class: "lines" }, items, rest)];
-  };
-  showSection("label-counts", used.length > 0 ? used : null, () =>
-    [sectionHeading("label-counts", t("page.labels")), ...[...new Set(labels.map(({ question }) => question))].flatMap(list)]);
+  /** @type {Parameters<typeof bars>[0][]} */
+  const lists = [];
+  for (const question of form.questions) {
+    const own = labels.filter((label) => label.tasks > 0 && (kind !== "form" || label.question === question.name));
+    const counts = ["rating", "pairwise"].includes(question.kind)
+      ? await countAnswers(page, question)
+      : own.sort((a, b) => b.tasks - a.tasks).map((label) => ({ ...label, estimated }));
+    const limit = question.kind === "rating" ? MAX_RATINGS : MAX_LABELS;
+    if (counts.some(({ tasks }) => tasks > 0)) lists.push({ title: kind === "form" && questionTitle(form, question), counts, limit });
+  }
+  showSection("label-counts", lists.length > 0 ? lists : null, () =>
+    [sectionHeading("label-counts", t("page.labels")), ...lists.flatMap(bars)]);
+}
+
+/** @type {(page: any, question: any) => Promise<Count[]>} in the order of the scale or the sides */
+async function countAnswers({ api, path, project: { form, kind } }, question) {
+  const [answers, sides] = [answersTo(question), optionFields(question)];
+  const counts = [];
+  for (const answer of answers.length > MAX_RATINGS ? [] : answers) {
+    const query = new URLSearchParams({ label: String(answer), ...(kind === "form" && { question: question.name }) });
+    const found = await api.get(`${path}/task-search/counts?${query}`);
+    const side = sides.length === 2 && sides[["a", "b"].indexOf(String(answer))];
+    const usual = typeof answer === "number" ? formatCount(answer) : t(`kind.pair.${answer}`);
+    const name = side && kind === "form" ? t("answers.form.better", { name: fieldTitle(form, side) }) : usual;
+    counts.push({ name, tasks: found.counts.settled ?? 0 });
+  }
+  return counts;
+}
+
+/** @param {{title: string | false, counts: Count[], limit: number}} list */
+function bars({ title, counts, limit }) {
+  const max = Math.max(...counts.map(({ tasks }) => tasks));
+  const items = counts.slice(0, limit).map(({ name, tasks, estimated }) => element("li", {}, [
+    element("bdi", {}, name),
+    element("i", { style: { "--share": tasks / max } }),
+    element("span", { class: "number" }, estimated ? "≈ " : "", formatCount(tasks)),
+  ]));
+  const rest = counts.length > limit && element("li", { class: "muted" }, `+ ${formatCount(counts.length - limit)}`);
+  return [title && element("h3", { dir: "auto" }, title), element("ul", { class: "lines" }, items, rest)];
 }
