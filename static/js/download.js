@@ -5,6 +5,7 @@ import { byId, element, renderIfChanged } from "./dom.js";
 import { Delivery } from "./download/delivery.js";
 import { purposesFor, purposeTitle } from "./download/purposes.js";
 import { showVersions } from "./download/versions-section.js";
+import { questionTitle } from "./fields/values.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { pageURL } from "./frame/project-nav.js";
 import { t } from "./i18n/messages.js";
@@ -20,6 +21,7 @@ await openProjectPage("download", (page) => {
   let purposes = [];
   byId("more").setAttribute("href", pageURL(project, "versions"));
   showOriginNotice(page);
+  byId("blanks").append(...blankQuestionNotices(project));
   new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))]) });
 
   async function load() {
@@ -44,3 +46,13 @@ await openProjectPage("download", (page) => {
   byId("next-step").append(element("a", progress, t("versions.see-progress")));
   const refresher = page.keepFresh({ load }, delivery);
 });
+
+/** @param {{id: number, form: import("./fields/values.js").Form}} project */
+function blankQuestionNotices(project) {
+  return project.form.questions.filter((each) => each.earlier_tasks === "blank" && !each.retired).map((question) => {
+    const text = t("download.added-later", { question: questionTitle(project.form, question) });
+    const link = element("a", { href: pageURL(project, "settings") }, t("download.ask-earlier"));
+    // A comment cannot be asked on its own.
+    return element("div", { class: "notice warn" }, element("p", {}, text), question.match !== "none" && link);
+  });
+}

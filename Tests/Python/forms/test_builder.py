@@ -175,10 +175,19 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     page.get_by_role("button", name="Add a question").click()
     added = page.locator(".form-parts > details[open]").last
     added.get_by_label("Kind of answer").select_option(label="Rating")
+    page.locator("#settings-save").click()
+    expect(page.locator("#settings-unsaved")).to_be_hidden()
+    page.goto(f"{team.path}/download")
+    expect(page.locator("#blanks")).to_contain_text("It is blank in the tasks that were answered before.")
+    page.get_by_role("link", name="Ask it there too").click()
+    added = part(page, "question")
     added.get_by_label("Tasks that people have answered").select_option(label="Ask them again, only this question")
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
     assert faults_of(page) == []
+    page.goto(f"{team.path}/download")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("has no label yet")
+    expect(page.locator("#blanks")).to_be_empty()
     form = team.call("lead", "GET", team.path)["form"]
     name = form["questions"][1]["name"]
 
