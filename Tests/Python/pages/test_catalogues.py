@@ -77,6 +77,19 @@ def test_every_message_of_the_server_is_translated_with_its_arguments_and_withou
         assert options or used | grammar == set(range(len(arguments))), key
 
 
+@pytest.mark.parametrize("language", sorted(set(PLURAL_FORMS) - {"en"}))
+def test_the_wording_of_every_template_is_translated_and_its_labels_stay_distinct(language):
+    translated, wording = json.loads((STATIC / f"locales/gallery/{language}.json").read_text()), set()
+    for path in STATIC.glob("gallery/*.json"):
+        template = json.loads(path.read_text())
+        wording.add(template["guidelines"])
+        for part in template["form"]["fields"] + template["form"]["questions"]:
+            labels, described = part.get("labels", []), part.get("scale_ends", {}) | part.get("label_descriptions", {})
+            wording.update([part["title"], *labels, *described.values()])
+            assert len({translated.get(label) for label in labels}) == len(labels), path
+    assert set(translated) == wording
+
+
 def test_a_message_names_a_flag_only_through_its_option(swift_messages):
     of_other_commands = r"\b(tar|zstd|quorum) .*"
     assert [key for key in swift_messages if re.search(r"--[a-z]", re.sub(of_other_commands, "", key))] == []

@@ -54,3 +54,15 @@ def test_a_file_that_cannot_be_read_is_explained_in_german_and_leaves_no_project
     shown = page.locator("#outcome [role=alert]").inner_text()
     assert shown.startswith(name) and " Sie " in shown and not re.search(r"\b(it|the|not)\b|--", shown), shown
     assert site.lead.call("GET", "/api/v1/projects") == before
+
+
+def test_a_project_from_a_template_has_its_wording_in_the_language_of_the_page(site, new_page):
+    page = new_page(site.base, locale="de-DE")
+    log_in(page, "lead", "/new")
+    page.locator("#gallery [value=moderate]").click()
+    page.locator("#settings button.primary:visible").click()
+    page.wait_for_url("**/annotate/*")
+    expect(page.locator("#guidelines")).to_contain_text("Lesen Sie den Kommentar")
+    page.get_by_role("radio", name="ja").click()
+    expect(page.get_by_role("group", name="Gegen welche Regeln?")).to_contain_text("Beleidigung")
+    expect(page.get_by_role("group", name="Wie schwer wiegt der Verstoß?")).to_contain_text("Leicht")

@@ -3,6 +3,7 @@
 import { UNREACHABLE } from "../api.js";
 import { element, svgElement } from "../dom.js";
 import { holdsFiles } from "../fields/values.js";
+import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 
 export const TEMPLATES = {
@@ -34,10 +35,26 @@ export async function loadTemplate(template) {
   const [settings, table] = await Promise.all([load(`${template}.json`), load(`${template}.jsonl`)]);
   /** @type {Start} */
   const plan = JSON.parse(await settings.text());
+  if (language !== "en") translate(plan, JSON.parse(await (await load(`../locales/gallery/${language}.json`)).text()));
   const rows = (await table.text()).trim().split("\n").map((line) => JSON.parse(line));
   const names = plan.form.fields.filter(holdsFiles).flatMap(({ name }) => rows.flatMap((row) => row[name]));
   const files = [table, ...(await Promise.all(names.map(load)))];
   return { ...plan, template, name: t(`gallery.name.${template}`), samples: { row: rows[0], files } };
+}
+
+/** @type {(plan: Start, texts: Record<string, string>) => void} rewords all that people read, but no column's name */
+function translate(plan, texts) {
+  const own = (/** @type {any} */ text) => texts[text] ?? text;
+  /** @type {(members: any, change: (member: [string, any]) => any[]) => any} */
+  const mapped = (members, change) => Object.fromEntries(Object.entries(members).map(change));
+  plan.guidelines = own(plan.guidelines);
+  for (const part of [...plan.form.fields, ...plan.form.questions]) part.title = own(part.title);
+  for (const question of plan.form.questions) {
+    question.labels &&= question.labels.map(own);
+    question.label_descriptions &&= mapped(question.label_descriptions, (member) => member.map(own));
+    question.scale_ends &&= mapped(question.scale_ends, ([end, text]) => [end, own(text)]);
+    question.when &&= mapped(question.when, ([name, answers]) => [name, answers.map(own)]);
+  }
 }
 
 /** @param {string} name */
