@@ -107,6 +107,12 @@ def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(languag
     assert [key for key, text in texts.items() if re.search(words + "|--[a-z]", text, re.IGNORECASE)] == []
 
 
+def test_arabic_has_one_noun_for_label_and_keeps_the_other_for_tag():
+    english, tag = catalogue("en"), r"\b[وبلف]?(ال|ل)?وسو?م(ها)?\b"
+    keys = [key for key, forms in catalogue("ar").items() if re.search(tag, " ".join(forms.values()))]
+    assert [key for key in keys if "label" in " ".join(english[key].values()).lower()] == []
+
+
 def test_the_pages_use_the_words_of_the_field():
     texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items()}
     avoided = r"\b(expert|picture|data set|rewording|recogniser|flaw|final label)"
