@@ -257,3 +257,15 @@ def test_a_recording_whose_speakers_are_marked_stays_whole(page):
     page.get_by_role("button", name="Speakers and their words").click()
     page.locator("#proposal .drop input").set_input_files(GALLERY / "speaker-turns-1.mp3")
     expect(page.locator("[name=cut]")).to_have_value("whole")
+
+
+@pytest.mark.slow
+def test_the_preview_follows_how_a_text_is_cut(page):
+    drop(page, "notes.txt", "First line\nSecond line\n\nThird line\n")
+    shown = page.locator("#first-task .task-fields .said")
+    expect(shown).to_have_text("First line Second line")
+    page.locator("[name=cut]").select_option("lines")
+    expect(shown).to_have_text("First line")
+    expect(page.locator("#first-task")).to_contain_text("Each line is one task.")
+    page.locator("[name=cut]").select_option("whole")
+    expect(shown).to_have_text("First line Second line Third line")

@@ -118,6 +118,8 @@ def start(site, new_page):
     ([["text", "rating"], ["One", "1"], ["Two", "3"], ["Three", "5"]], "Rating"),
     ([["text", "labels"], ["One", '["a", "b"]'], ["Two", "[]"]], "Multi-label"),
     ([["prompt", "a", "b"], ["Why?", "Because.", "No idea."]], "Comparison"),
+    ([["question", "answer_1", "answer_2", "topic"], ["Why?", "Because.", "No idea.", "Life"]], "Comparison"),
+    ([["prompt", "chosen", "rejected"], ["Why?", "Because.", "No idea."]], "Comparison"),
 ])
 def test_the_kind_is_proposed_from_the_columns(start, rows, kind):
     start.locator("input[type=file]").set_input_files(as_file("table.csv", rows))

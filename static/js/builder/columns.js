@@ -16,10 +16,14 @@ const SYNONYMS = [
   ["text", "sentence", "utterance", "comment", "transcript", "transcription", "caption"],
 ];
 
-const ONE_REPLY = /^(response|reply|answer|output|completion)(\d+|[a-h])$|^(chosen|rejected)$/;
+const REPLY = "(response|reply|answer|output|completion|conversation|summary)";
+const ONE_REPLY = new RegExp(`^${REPLY}(\\d+|[a-h])$|^(model)?[a-h]${REPLY}$|^${REPLY}?(chosen|rejected)${REPLY}?$`);
 
-const plain = (/** @type {Field} */ { name }) => name.toLowerCase().replace(/[\s_-]/g, "");
+const plain = (/** @type {{name: string}} */ { name }) => name.toLowerCase().replace(/[\s_-]/g, "");
 const content = (/** @type {Field} */ { type }) => (type === "markdown" ? "text" : type);
+
+export const isOneReply = (/** @type {string} */ name) => ONE_REPLY.test(plain({ name }));
+export const isPrompt = (/** @type {string} */ name) => SYNONYMS[0].includes(plain({ name }));
 
 /**
  * Every column as the field that would show it, starting with those that the server proposes.
@@ -80,7 +84,7 @@ export function matchColumns(outline, proposed) {
  * @type {(outline: import("./outline.js").Outline, columns: Field[]) => void}
  */
 function spreadLists({ fields, questions }, columns) {
-  const replies = columns.filter((column) => ONE_REPLY.test(plain(column)));
+  const replies = columns.filter(({ name }) => isOneReply(name));
   const list = fields.find((field) => field.list && questions.some(({ options }) => options.includes(field)));
   if (!list || replies.length < 2 || columns.some((column) => column.list || column.name === list.name)) return;
   const spread = replies.map(({ name }) => ({ name, type: list.type }));

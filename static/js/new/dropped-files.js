@@ -104,7 +104,7 @@ async function preview(api, file, format = "") {
  * @param {File} file a document or captions
  */
 async function sampleOf(api, file) {
-  if (PLAIN_TEXT.test(file.name)) return firstPassage(await file.slice(0, SAMPLE_BYTES).text());
+  if (PLAIN_TEXT.test(file.name)) return file.slice(0, SAMPLE_BYTES).text();
   if (file.size > MAX_PREVIEWED_BYTES) return "";
   // If the file cannot be read, its upload will say why.
   const start = await preview(api, file, sortOf(file) === "text" ? "untimed-text" : "").catch(() => null);
@@ -152,8 +152,8 @@ function sortOut(all) {
   return { sort: "table", files: [asFolder(members, tables[0])], leftOut: except(members) };
 }
 
-/** @param {string} text */
-function firstPassage(text) {
-  const [paragraph] = text.trim().split(/\n\s*\n/);
-  return paragraph.length > SAMPLE_LENGTH ? `${paragraph.slice(0, SAMPLE_LENGTH)}…` : paragraph;
+/** @type {(text: string, cut: string) => string} roughly the first task that this way of cutting gives */
+export function firstPassage(text, cut) {
+  const [passage] = cut === "whole" ? [text.trim()] : text.trim().split(cut === "lines" ? /[\r\n]/ : /\n\s*\n/);
+  return passage.length > SAMPLE_LENGTH ? `${passage.slice(0, SAMPLE_LENGTH)}…` : passage;
 }

@@ -1,5 +1,6 @@
 // Proposes a project's settings from the files that it starts with.
 
+import { isOneReply, isPrompt } from "../builder/columns.js";
 import { TEAM } from "../projects/quorums.js";
 
 const MAX_NAME_LENGTH = 90;
@@ -34,7 +35,8 @@ export function propose({ sort, files, previews: [preview] }) {
     const answers = question ? answersTo(question) : { kind, labels: preview.labels };
     return { name, columns: { ...columns, text: roles.text ?? "" }, labelColumn: question?.name ?? "", ...answers };
   }
-  if (roles.a && roles.b) return { ...plain, kind: "pairwise", columns: { ...columns, text: roles.text ?? "" } };
+  const [a, b, ...more] = roles.a && roles.b ? [roles.a, roles.b] : preview.columns.filter(isOneReply);
+  if (b && more.length === 0) return { ...plain, kind: "pairwise", columns: { a, b, text: promptColumn(preview, [a, b]) } };
   const labelColumn = [roles.label, roles.prediction].find((column) => Object.hasOwn(values, column)) ?? "";
   const text = roles.text ?? longestColumn(preview);
   return { name, columns: { ...columns, text }, labelColumn, ...answersIn(labelColumn ? values[labelColumn] : []) };
@@ -101,6 +103,11 @@ function parseList(value) {
   } catch {
     return null;
   }
+}
+
+/** @type {(preview: import("./dropped-files.js").TablePreview, replies: string[]) => string} */
+function promptColumn({ roles, columns }, replies) {
+  return roles.text && !replies.includes(roles.text) ? roles.text : (columns.find(isPrompt) ?? "");
 }
 
 /** @param {import("./dropped-files.js").TablePreview} preview */

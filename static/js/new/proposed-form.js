@@ -3,6 +3,7 @@
 import { holdsFiles } from "../fields/values.js";
 import { sortOf } from "../sources/file-sorts.js";
 import { filesIn } from "../ui/folders.js";
+import { firstPassage } from "./dropped-files.js";
 import { answersTo, bringsAnswers, propose, teamPolicy } from "./proposal.js";
 
 /** @typedef {import("./dropped-files.js").Dropped} Dropped */
@@ -32,9 +33,10 @@ export function templateFor({ files, companions, previews: [preview] }) {
  * The fields that the files have, and their values in the first task.
  *
  * @param {Dropped} dropped
+ * @param {string} cut how texts are cut into tasks
  * @returns {{fields: import("../builder/outline.js").Field[], first: Record<string, any>}}
  */
-export function contentOf({ sort, files, sample, previews: [preview] }) {
+export function contentOf({ sort, files, sample, previews: [preview] }, cut = "") {
   if (preview?.form) {
     const { form: { fields, first }, columns, rows, roles } = preview;
     const cell = (/** @type {string} */ column) => rows[0]?.[columns.indexOf(column)];
@@ -52,7 +54,7 @@ export function contentOf({ sort, files, sample, previews: [preview] }) {
     return { fields: names.map(textField), first: Object.fromEntries(cells) };
   }
   const type = sort === "recording" || preview?.media === "audio" ? "audio" : "text";
-  return { fields: [{ name: type, type }], first: { [type]: type === "text" ? sample || null : files[0].name } };
+  return { fields: [{ name: type, type }], first: { [type]: type === "text" ? firstPassage(sample, cut) || null : files[0].name } };
 }
 
 /** @type {(dropped: Dropped | null) => import("./setup-form.js").Start} */
@@ -63,12 +65,14 @@ export function proposeForm(dropped) {
   // Answers find their questions by name.
   const answered = (bringsAnswers(preview) ? preview.questions : []).map((question) =>
     ({ ...answersTo(question), name: question.name, votes: undefined }));
-  const questions = answered.length > 0 ? answered : [{ name: "label", ...proposed }];
   const isPair = proposed.kind === "pairwise";
+  const options = isPair && columns.a && columns.b ? [columns.a, columns.b] : [];
+  const questions = answered.length > 0 ? answered : [{ name: "label", ...proposed, options }];
   const own = preview?.tool ? [] : [columns.text, ...(isPair ? [columns.a, columns.b] : [])].filter(Boolean).map(textField);
   const found = contentOf(dropped).fields;
   const main = found.slice(0, isPair ? 3 : 1).map((field) => (field.type === "markdown" ? textField(field.name) : field));
-  const fields = needsForm(dropped) || answered.length > 1 ? found : own.length > 0 ? own : main;
+  const missing = options.filter((side) => !found.some((field) => field.name === side)).map(textField);
+  const fields = needsForm(dropped) || answered.length > 1 ? [...found, ...missing] : own.length > 0 ? own : main;
   const values = { people: votes > 1 ? "team" : "alone", label_column: labelColumn };
   const form = { fields: fields.length > 0 ? fields : [textField("text")], questions };
   return { name, policy: teamPolicy(votes), values, form };

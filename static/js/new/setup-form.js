@@ -46,6 +46,7 @@ export class SetupForm {
   #inputs;
   /** @type {Launch | null} the one that has created the project */
   #launch = null;
+  #hint = element("p", { class: "hint" });
   #button = element("button", { class: "button primary" });
   #editor = new FormEditor(() => {
     this.#isEdited = true;
@@ -80,8 +81,8 @@ export class SetupForm {
       if (this.#inputs[key]) this.#inputs[key][typeof value === "boolean" ? "checked" : "value"] = value ?? "";
     }
     byId("settings").replaceChildren(form);
-    const hint = dropped && t(`start.cut.${dropped.previews[0]?.tool ? "work" : dropped.sort}`);
-    byId("first-task").replaceChildren(this.#preview.element, element("p", { class: "hint" }, t("builder.try"), " ", hint));
+    byId("first-task").replaceChildren(this.#preview.element, this.#hint);
+    this.#inputs.cut?.addEventListener("input", () => this.#showTask());
     this.#showTask();
     this.#update();
     if (outline.questions[0].labels?.length === 0) this.#inputs["form.questions.0.labels"].focus({ preventScroll: true });
@@ -181,8 +182,10 @@ export class SetupForm {
   }
 
   #showTask() {
-    const dropped = this.#dropped;
-    const own = dropped && { row: contentOf(dropped).first, files: dropped.files.flatMap(filesIn) };
+    const [dropped, cut] = [this.#dropped, this.#inputs.cut?.value];
+    const unit = dropped?.previews[0]?.tool ? "work" : ["whole", "lines"].includes(cut) ? cut : dropped?.sort;
+    this.#hint.replaceChildren(t("builder.try"), " ", unit ? t(`start.cut.${unit}`) : "");
+    const own = dropped && { row: contentOf(dropped, cut).first, files: dropped.files.flatMap(filesIn) };
     this.#preview.show(this.#editor.outline, own ?? this.#start.samples);
   }
 
