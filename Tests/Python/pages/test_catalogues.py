@@ -90,6 +90,12 @@ def test_the_wording_of_every_template_is_translated_and_its_labels_stay_distinc
     assert set(translated) == wording
 
 
+def test_the_messages_that_a_page_recognises_are_the_servers(page_source, swift_messages):
+    calls = re.findall(r"\bserverMessage\(\s*([\"'].*?),?\s*\);", page_source, re.DOTALL)
+    named = {"".join(text for _, text in re.findall(r"([\"'])(.*?)\1", call)) for call in calls}
+    assert named and named <= set(swift_messages)
+
+
 def test_a_message_names_a_flag_only_through_its_option(swift_messages):
     of_other_commands = r"\b(tar|zstd|quorum) .*"
     assert [key for key in swift_messages if re.search(r"--[a-z]", re.sub(of_other_commands, "", key))] == []
