@@ -1,5 +1,7 @@
 import { byId } from "./dom.js";
+import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
+import { t } from "./i18n/messages.js";
 import { useKeysOf } from "./keys/keys.js";
 import { Address } from "./tasks/address.js";
 import { votedQuestions } from "./tasks/questions.js";
@@ -8,7 +10,7 @@ import { TasksView } from "./tasks/tasks-view.js";
 /** Defers loading a dialog's modules until it is opened, so that the table appears sooner. */
 const onDemand = (path, name) => async (...args) => (await import(path))[name](...args);
 const openDownloadDialog = onDemand("./tasks/download-dialog.js", "openDownloadDialog");
-const openFreezeDialog = onDemand("./tasks/freeze-dialog.js", "openFreezeDialog");
+const askToFreeze = onDemand("./versions/freeze-dialog.js", "askToFreeze");
 const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog");
 
 await openProjectPage("tasks", (page) => {
@@ -22,7 +24,7 @@ await openProjectPage("tasks", (page) => {
 
   byId("lookup").addEventListener("click", () => openLookupDialog(page, address));
   byId("download").addEventListener("click", () => openDownloadDialog(page, address, view.counts));
-  byId("freeze").addEventListener("click", () => openFreezeDialog(page, address, view.counts));
+  byId("freeze").addEventListener("click", () => freeze(page, address, view.counts).catch((error) => page.notice.showError(error)));
   byId("freeze").hidden = !page.may("curate");
 
   // A recording can be dropped anywhere on the page.
@@ -34,3 +36,13 @@ await openProjectPage("tasks", (page) => {
     if (!document.querySelector("dialog[open]")) openLookupDialog(page, address, event.dataTransfer.files[0]);
   });
 });
+
+async function freeze(page, address, counts) {
+  const explanation = counts ? t("tasks.freeze.count", { count: counts.settled ?? 0 }) : t("tasks.freeze.explanation");
+  const filter = { ...address.filter, state: undefined };
+  const frozen = await askToFreeze(page, { title: t("tasks.freeze.title"), explanation, filter });
+  if (!frozen) return;
+  const { outcome, version: { notes } } = frozen;
+  const open = { label: t("tasks.freeze.show"), onClick: () => location.assign(pageURL(page.project, "versions")) };
+  page.notice.show(notes ? "warn" : "good", [outcome, ...(notes ?? [])].join(" "), [open]);
+}

@@ -2,8 +2,10 @@
 
 import { byId, renderIfChanged } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
+import { t } from "./i18n/messages.js";
 import { JobList } from "./jobs/job-list.js";
-import { freezeDialog } from "./versions/freeze-dialog.js";
+import { showToast } from "./ui/toast.js";
+import { askToFreeze } from "./versions/freeze-dialog.js";
 import { LineageForm } from "./versions/lineage-form.js";
 import { showNextStep } from "./versions/next-step.js";
 import { isActive } from "./versions/verdict.js";
@@ -13,15 +15,21 @@ await openProjectPage("versions", (page) => {
   const { api, path, may } = page;
   /** The row of each version by name. Rows are kept, so that what is open or typed in them survives a refresh. */
   const rows = new Map();
-  let listed = [];
   const reload = () => refresher.now();
-  const dialog = may("curate") ? freezeDialog(page, () => listed, reload) : null;
+  const dialog = may("curate") ? { open: freeze } : null;
+
+  async function freeze() {
+    const frozen = await askToFreeze(page, { title: t("freeze.open"), explanation: t("freeze.explanation") });
+    if (!frozen) return;
+    showToast(frozen.outcome);
+    await reload();
+    if (frozen.version.notes) page.notice.show("warn", frozen.version.notes.join(" "));
+  }
 
   async function load() {
     const [{ versions }, { jobs }, choices, { tasks }] = await Promise.all(
       ["versions", "version-jobs", "export-options", "counts"].map((resource) => api.get(`${path}/${resource}`)),
     );
-    listed = versions;
     const latest = versions.at(-1);
     const jobsOf = (version) => jobs.filter((job) => job.version === version?.name);
     for (const version of versions) {

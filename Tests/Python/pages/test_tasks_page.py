@@ -101,7 +101,7 @@ def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_p
     for name, share in [("Train", "100"), ("Validation", "0"), ("Test", "0")]:
         dialog.get_by_label(name).fill(share)
     dialog.get_by_role("button", name="Freeze").click()
-    expect(page.get_by_text("v1 is frozen with 2 tasks.")).to_be_visible()
+    expect(page.get_by_text("v1 is frozen with 2 examples.")).to_be_visible()
 
     page.get_by_role("button", name="Is this in the data?").click()
     dialog.get_by_label("Text to look for").fill("quick brown fox jumps")

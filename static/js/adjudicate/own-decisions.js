@@ -1,9 +1,8 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { closeButton } from "../review/commands.js";
 import { describeDecision, historyEntry, undoButton } from "../review/history-entry.js";
 import { taskLink } from "../review/task-facts.js";
-import { openDialog } from "../ui/dialog.js";
+import { closeButton, openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
 
 /**

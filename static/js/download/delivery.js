@@ -4,7 +4,7 @@ import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ExportEntry } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
-import { importedSplits, splitNotes } from "../versions/imported-splits.js";
+import { importedSplits } from "../versions/imported-splits.js";
 import { isActive, verdictOfVersion } from "../versions/verdict.js";
 import { purposeTitle } from "./purposes.js";
 import { reportLine } from "./report-line.js";
@@ -73,7 +73,7 @@ export class Delivery {
     const { keeps } = await importedSplits(this.#page, latest);
     const draft = { ratios: latest?.ratios, seed: latest?.seed, keep_splits: keeps };
     this.#version = await api.post(`${path}/versions`, draft);
-    byId("split-notes").textContent = splitNotes(this.#version);
+    byId("split-notes").textContent = this.#version.notes?.join(" ") ?? "";
   }
 
   /**

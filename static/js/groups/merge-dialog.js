@@ -1,8 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { closeButton } from "../review/commands.js";
-import { openDialog } from "../ui/dialog.js";
-import { Form } from "../ui/form.js";
+import { closeButton, openDialog } from "../ui/dialog.js";
+import { openFormDialog } from "../ui/form-dialog.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskSummary } from "./task-summary.js";
 
@@ -28,22 +27,10 @@ export async function askForMerge({ api, project, path }, id, merge) {
       saidInOneLine(taskSummary(example, group.basis, project)),
       element("span", { class: "muted nowrap" }, t("groups.tasks", { count: group.tasks })),
     );
-  const form = element(
-    "form",
-    { class: "stack" },
-    element("div", { class: "dense merge-options" }, others.map(option)),
-    element(
-      "div",
-      { class: "row" },
-      element("button", { class: "button primary" }, t("groups.merge-submit")),
-      element("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("common.cancel")),
-    ),
-  );
-  new Form(form, {
-    async submit() {
-      await merge([...form.querySelectorAll(":checked")].map(({ value }) => Number(value)));
-      dialog.close();
-    },
+  openFormDialog({
+    title: t("groups.merge"),
+    content: [element("div", { class: "dense merge-options" }, others.map(option))],
+    action: t("groups.merge-submit"),
+    submit: (form) => merge([...form.querySelectorAll(":checked")].map(({ value }) => Number(value))),
   });
-  const dialog = openDialog(t("groups.merge"), form);
 }

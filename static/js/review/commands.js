@@ -1,7 +1,7 @@
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey, keyHint } from "../keys/keys.js";
-import { openDialog } from "../ui/dialog.js";
+import { closeButton, openDialog } from "../ui/dialog.js";
 import { showMarkdown } from "../ui/markdown.js";
 
 /** Runs each handler by the key of its action and by the button whose id is that action. See `keyHint`. */
@@ -23,8 +23,4 @@ export function openGuidelines(project) {
   const text = element("div", { class: "markdown", dir: "auto" });
   showMarkdown(text, project.guidelines_html);
   openDialog(t("review.guidelines"), text, closeButton());
-}
-
-export function closeButton() {
-  return element("form", { class: "row", method: "dialog" }, element("button", { class: "button" }, t("common.close")));
 }

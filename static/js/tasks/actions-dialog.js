@@ -3,7 +3,7 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { undoButton } from "../review/history-entry.js";
-import { openDialog } from "../ui/dialog.js";
+import { closeButton, openDialog } from "../ui/dialog.js";
 import { canUndo, describeResult, describeUnchanged, undoAction } from "./task-actions.js";
 
 const TITLES = {
@@ -45,7 +45,7 @@ export async function openActionsDialog(page, onChange) {
   const dialog = openDialog(
     t("tasks.action.recent"),
     entries.length > 0 ? element("ol", { class: "decisions" }, entries) : element("p", {}, t("tasks.action.none")),
-    element("form", { class: "row", method: "dialog" }, element("button", { class: "button" }, t("common.close"))),
+    closeButton(),
   );
 }
 

@@ -75,7 +75,7 @@ function columnConditions(names, conditions) {
   const line = (name, comparison, value) =>
     element(
       "div",
-      { class: "columns condition" },
+      { class: "columns small-fields condition" },
       field(t("tasks.filter.column"), select("name", names.map((each) => [each, each]), name)),
       field(
         t("tasks.filter.comparison"),

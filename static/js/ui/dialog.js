@@ -1,4 +1,5 @@
 import { element, uniqueID } from "../dom.js";
+import { t } from "../i18n/messages.js";
 
 /** Opens a modal dialog with a heading. It removes itself from the page when it closes. */
 export function openDialog(title, ...content) {
@@ -11,4 +12,8 @@ export function openDialog(title, ...content) {
   document.body.append(dialog);
   dialog.showModal();
   return dialog;
+}
+
+export function closeButton() {
+  return element("form", { class: "row", method: "dialog" }, element("button", { class: "button" }, t("common.close")));
 }
