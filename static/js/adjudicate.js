@@ -8,12 +8,13 @@ import { showHeader } from "./frame/header.js";
 import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
-import { bindKey, openShortcuts, useKeysOf } from "./keys/keys.js";
+import { bindKey, openShortcuts } from "./keys/keys.js";
+import { usePreferencesOf } from "./keys/preferences.js";
 import { bindCommands, openGuidelines } from "./review/commands.js";
 
 await openProjectPage("adjudicate", async (page) => {
   const { project, session } = page;
-  useKeysOf(session.user);
+  usePreferencesOf(session.user);
   showBar(project);
   const query = new URLSearchParams(location.search);
   const adjudication = new Adjudication(page, query.get("tasks")?.split(",").map(Number) ?? null);

@@ -11,7 +11,7 @@ import { Outbox } from "./annotate/outbox.js";
 import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
 import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
-import { answerInput } from "./answers/input.js";
+import { AnswerInput } from "./answers/input.js";
 import { shapeOf } from "./answers/shapes.js";
 import { byId, element, projectIdFromURL } from "./dom.js";
 import { DeskFlags } from "./flags/desk-flags.js";
@@ -19,7 +19,8 @@ import { accountLinks, setTitle, showHeader } from "./frame/header.js";
 import { mayOpen, pageURL } from "./frame/project-nav.js";
 import { Session } from "./frame/session.js";
 import { t } from "./i18n/messages.js";
-import { bindKey, keyHint, openShortcuts, useKeysOf } from "./keys/keys.js";
+import { bindKey, keyHint, openShortcuts } from "./keys/keys.js";
+import { usePreferencesOf } from "./keys/preferences.js";
 import { editCut } from "./player/cut-editor.js";
 import { Player } from "./player/player.js";
 import { TextContext } from "./player/text-context.js";
@@ -37,7 +38,7 @@ if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, 
 else if (project) start();
 
 function start() {
-  useKeysOf(user);
+  usePreferencesOf(user);
   showFrame();
   const drafts = new Drafts(user.id);
   const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id ? MAX_TASKS : 0) });
@@ -45,7 +46,7 @@ function start() {
   const history = new AnswerHistory({ api, project, outbox });
   const player = new Player(api, { tape: byId("tape"), controls: byId("player") }, { context: true });
   const flags = new DeskFlags({ api, path, user, container: byId("flags") });
-  const input = answerInput(project, {
+  const input = new AnswerInput(project, {
     api,
     player,
     container: byId("answer"),

@@ -13,6 +13,11 @@ export function svgElement(name, properties = {}, ...children) {
   return fill(document.createElementNS("http://www.w3.org/2000/svg", name), properties, children);
 }
 
+/** A button that runs `click` instead of submitting its form. `content` is one child of `element`, or a list. */
+export function actionButton(className, content, click, attributes = {}) {
+  return element("button", { class: className, type: "button", on: { click }, ...attributes }, content);
+}
+
 function fill(target, properties, children) {
   for (const [key, value] of Object.entries(properties)) {
     if (isOmitted(value)) continue;

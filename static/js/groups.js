@@ -6,10 +6,11 @@ import { openProjectPage } from "./frame/project-page.js";
 import { ActionHistory } from "./groups/action-history.js";
 import { GroupEditor } from "./groups/group-editor.js";
 import { GroupList } from "./groups/group-list.js";
-import { bindKey, openShortcuts, useKeysOf } from "./keys/keys.js";
+import { bindKey, openShortcuts } from "./keys/keys.js";
+import { usePreferencesOf } from "./keys/preferences.js";
 
 await openProjectPage("groups", async (page) => {
-  useKeysOf(page.session.user);
+  usePreferencesOf(page.session.user);
   await warnAboutReading(page);
 
   /** Shows what the address says. */

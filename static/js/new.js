@@ -7,7 +7,7 @@ import { setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
 import { formatList } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
-import { useKeysOf } from "./keys/keys.js";
+import { usePreferencesOf } from "./keys/preferences.js";
 import { lacksRecordings, readFiles } from "./new/dropped-files.js";
 import { freeName } from "./new/proposal.js";
 import { proposeForm, templateFor } from "./new/proposed-form.js";
@@ -28,7 +28,7 @@ const { api } = session;
 const notice = new Notice(byId("notice"));
 if (!session.isAdmin) location.replace("/");
 setTitle(t("projects.new"));
-useKeysOf(session.user);
+usePreferencesOf(session.user);
 /** @type {string[]} */
 let takenNames = [];
 

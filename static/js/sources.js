@@ -9,7 +9,7 @@ import { s3ImportButton } from "./sources/s3-import.js";
 import { SourceTable } from "./sources/source-table.js";
 import { enableUploadForm } from "./sources/upload-form.js";
 import { UploadQueue } from "./sources/upload-queue.js";
-import { UploadRequirements } from "./sources/upload-requirements.js";
+import { showUploadRequirements } from "./sources/upload-requirements.js";
 
 await openProjectPage("sources", (page) => {
   const reload = () => refresher.now();
@@ -24,7 +24,7 @@ await openProjectPage("sources", (page) => {
     const queue = new UploadQueue(page, onAdded);
     enableUploadForm(page.project, queue, new ImportForm(page, onAdded));
     byId("drop").append(s3ImportButton(page, onAdded));
-    views.push(new UploadRequirements(page.api, page.path), startLabelingStep(page, () => hasAdded && !queue.isBusy));
+    views.push({ load: () => showUploadRequirements(page) }, startLabelingStep(page, () => hasAdded && !queue.isBusy));
     byId("adding").hidden = false;
   }
   const refresher = page.keepFresh(...views);

@@ -7,7 +7,7 @@ import { DueList } from "./storage/due-list.js";
 import { QuotaForm } from "./storage/quota-form.js";
 import { describeRules } from "./storage/rule-descriptions.js";
 import { RulesForm } from "./storage/rules-form.js";
-import { SpeakerForm } from "./storage/speaker-form.js";
+import { showSpeakerForm } from "./storage/speaker-form.js";
 import { StorageSettings } from "./storage/storage-settings.js";
 import { TombstoneList } from "./storage/tombstone-list.js";
 import { showUsage } from "./storage/usage.js";
@@ -31,7 +31,7 @@ await openProjectPage("storage", async ({ session, api, project, path, notice, m
     else showRules(storage);
     await settings.load();
     const onErase = () => Promise.all([refresh(), refreshCounts()]);
-    if (may("people")) await new SpeakerForm(api, path, onErase).loadSuggestions();
+    if (may("people")) await showSpeakerForm({ api, path }, onErase);
   } catch (error) {
     notice.showError(error, () => location.reload());
   }

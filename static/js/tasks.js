@@ -2,10 +2,11 @@ import { byId } from "./dom.js";
 import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
-import { useKeysOf } from "./keys/keys.js";
+import { usePreferencesOf } from "./keys/preferences.js";
 import { Address } from "./tasks/address.js";
 import { votedQuestions } from "./tasks/questions.js";
 import { TasksView } from "./tasks/tasks-view.js";
+import { withAction } from "./ui/row-action.js";
 
 /** Defers loading a dialog's modules until it is opened, so that the table appears sooner. */
 const onDemand = (path, name) => async (...args) => (await import(path))[name](...args);
@@ -14,7 +15,7 @@ const askToFreeze = onDemand("./versions/freeze-dialog.js", "askToFreeze");
 const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog");
 
 await openProjectPage("tasks", (page) => {
-  useKeysOf(page.session.user);
+  usePreferencesOf(page.session.user);
   const address = new Address();
   // A bookmark may be from when the project had only its first question.
   const [label, [first]] = [address.get("label"), votedQuestions(page.project)];
@@ -24,7 +25,7 @@ await openProjectPage("tasks", (page) => {
 
   byId("lookup").addEventListener("click", () => openLookupDialog(page, address));
   byId("download").addEventListener("click", () => openDownloadDialog(page, address, view.counts));
-  byId("freeze").addEventListener("click", () => freeze(page, address, view.counts).catch((error) => page.notice.showError(error)));
+  withAction(byId("freeze"), () => freeze(page, address, view.counts));
   byId("freeze").hidden = !page.may("curate");
 
   // A recording can be dropped anywhere on the page.

@@ -6,7 +6,7 @@ import { t } from "./i18n/messages.js";
 import { JobList } from "./jobs/job-list.js";
 import { showToast } from "./ui/toast.js";
 import { askToFreeze } from "./versions/freeze-dialog.js";
-import { LineageForm } from "./versions/lineage-form.js";
+import { setUpLineageForm } from "./versions/lineage-form.js";
 import { showNextStep } from "./versions/next-step.js";
 import { isActive } from "./versions/verdict.js";
 import { VersionRow } from "./versions/version-row.js";
@@ -47,6 +47,6 @@ await openProjectPage("versions", (page) => {
     return jobs.some(isActive);
   }
 
-  new LineageForm(api, path);
+  setUpLineageForm(page);
   const refresher = page.keepFresh({ load }, new JobList(page, reload));
 });

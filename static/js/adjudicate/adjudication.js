@@ -1,4 +1,4 @@
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { emptyState } from "../ui/status.js";
@@ -176,13 +176,10 @@ export class Adjudication {
   }
 
   #emptyState() {
-    const again = (text) => {
-      const click = () => {
-        this.#queue.rewind(this.#skipped.splice(0));
-        this.#next();
-      };
-      return element("button", { class: "button primary", type: "button", on: { click } }, text);
-    };
+    const again = (text) => actionButton("button primary", text, () => {
+      this.#queue.rewind(this.#skipped.splice(0));
+      this.#next();
+    });
     if (this.#skipped.length > 0) {
       const title = t("adjudicate.done.skipped", { count: this.#skipped.length });
       return emptyState(title, t("adjudicate.done.skipped-text"), again(t("adjudicate.done.resume")));

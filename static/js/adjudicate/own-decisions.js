@@ -12,10 +12,9 @@ import { Notice } from "../ui/notice.js";
  * @param {(decision: object) => Promise<void>} undo
  */
 export async function openOwnDecisions({ api, project, path }, undo) {
-  const noticeArea = element("div", { class: "notice-area" });
-  const notice = new Notice(noticeArea);
+  const notice = new Notice();
   const list = element("ol", { class: "decisions" });
-  const dialog = openDialog(t("adjudicate.own-decisions"), noticeArea, list, closeButton());
+  const dialog = openDialog(t("adjudicate.own-decisions"), notice.element, list, closeButton());
   const entry = (decision) => {
     const isUndone = decision.undone_at !== null;
     const onUndo = () => undo(decision).then(() => dialog.close(), (error) => notice.showError(error));

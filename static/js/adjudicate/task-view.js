@@ -1,4 +1,4 @@
-import { answerInput } from "../answers/input.js";
+import { AnswerInput } from "../answers/input.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t, tNodes } from "../i18n/messages.js";
@@ -39,7 +39,7 @@ export class TaskView {
     const afterText = hasLabelList ? byId("answers") : null;
     const onChange = () => this.#showDecision();
     const options = { api, player: this.#player, container, afterText, onChange, isLabel: true, showsVotes: true };
-    this.#input = answerInput(project, options);
+    this.#input = new AnswerInput(project, options);
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
     const onChoose = (answer) => this.#take(answer);

@@ -1,5 +1,5 @@
 import { progressBar, totalOf } from "../charts/progress-bar.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -37,12 +37,7 @@ export class AllocationList {
     const title = describeTasks(allocation);
     const total = totalOf(tasks) - tasks.discarded;
     const isPast = state === "ended" || state === "overdue";
-    const end = {
-      class: "button small",
-      type: "button",
-      "aria-label": t("allocations.end-named", { title }),
-      on: { click: () => this.#end(allocation.id) },
-    };
+    const label = { "aria-label": t("allocations.end-named", { title }) };
     return element(
       "li",
       {},
@@ -60,7 +55,7 @@ export class AllocationList {
         element("p", {}, total > 0 ? t("allocations.settled", { ...tasks, total }) : t("allocations.no-tasks")),
         element("ul", { class: "row people" }, people.map((person) => this.#person(person, allocation))),
       ),
-      !isPast && element("button", end, t("allocations.end")),
+      !isPast && actionButton("button small", t("allocations.end"), () => this.#end(allocation.id), label),
     );
   }
 

@@ -1,8 +1,9 @@
 import { answerText } from "../answers/shapes.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { textOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
+import { noticeBox } from "../ui/notice.js";
 import { said, saidInOneLine } from "../ui/said.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
@@ -63,21 +64,11 @@ export class HistoryView {
     const { task, answer } = remark;
     const open = () => this.#onOpen({ assignment: null, task, answer, counted: true, changeable: false });
     const dismiss = () => this.#history.dismissRemark(remark).catch((error) => showToast(error.message));
-    const button = (text, click) => element("button", { class: "button small", type: "button", on: { click } }, text);
-    return element(
-      "div",
-      { class: "notice warn", role: "status" },
-      element(
-        "div",
-        { class: "stack tight" },
-        element("p", {}, t("desk.remark.title", {
-          answer: excerpt(answerText(this.#project, answer, task.chunk, task)),
-        })),
-        quoted(remark.remark),
-      ),
-      button(t("desk.remark.open"), open),
-      button(t("desk.dismiss"), dismiss),
-    );
+    const title = t("desk.remark.title", { answer: excerpt(answerText(this.#project, answer, task.chunk, task)) });
+    return noticeBox("warn", "status", [element("p", {}, title), quoted(remark.remark)], [
+      actionButton("button small", t("desk.remark.open"), open),
+      actionButton("button small", t("desk.dismiss"), dismiss),
+    ]);
   }
 }
 

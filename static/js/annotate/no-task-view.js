@@ -1,8 +1,8 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
-import { withAction } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { emptyState } from "../ui/status.js";
 
 /** What the desk shows without a task: why there is none, and the next step. */
@@ -82,7 +82,7 @@ export class NoTaskView {
   }
 
   #serveSkippedButton() {
-    return withAction(element("button", { class: "button", type: "button" }, t("desk.none.skipped")), async () => {
+    return busyButton("button", t("desk.none.skipped"), async () => {
       const request = { action: "serve_again", filter: { skipped: true } };
       await this.#api.post(`/projects/${this.#project.id}/task-actions`, request);
       location.reload();
@@ -90,8 +90,7 @@ export class NoTaskView {
   }
 
   #checkButton() {
-    const properties = { class: "button quiet", type: "button", on: { click: this.#onCheck } };
-    return element("button", properties, t("desk.none.check"));
+    return actionButton("button quiet", t("desk.none.check"), this.#onCheck);
   }
 
   /** @param {*} key tells the views apart, so that an unchanged one keeps the focus */

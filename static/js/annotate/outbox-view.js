@@ -1,6 +1,7 @@
 import { answerText } from "../answers/shapes.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { noticeBox } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { quoted } from "./history-view.js";
 import { answerCount } from "./outbox-storage.js";
@@ -41,37 +42,25 @@ export class OutboxView {
   }
 
   #waiting({ count, explanation, message }) {
-    return element(
-      "div",
-      { class: "notice warn", role: "status" },
-      element(
-        "div",
-        { class: "stack tight" },
-        count > 0 && element("p", {}, element("b", {}, t("desk.unsent", { count }))),
-        element("p", { title: message }, explanation),
-      ),
-      button(t("desk.send-now"), () => this.#outbox.flush()),
-    );
+    const paragraphs = [
+      count > 0 && element("p", {}, element("b", {}, t("desk.unsent", { count }))),
+      element("p", { title: message }, explanation),
+    ];
+    const send = actionButton("button small", t("desk.send-now"), () => this.#outbox.flush());
+    return noticeBox("warn", "status", paragraphs, send);
   }
 
   #refusal({ entry, isKept }) {
     const { answer, task, refusal } = entry;
-    return element(
-      "div",
-      { class: isKept ? "notice warn" : "notice bad", role: "alert" },
-      element(
-        "div",
-        { class: "stack tight" },
-        element("p", {}, element("b", {}, isKept ? t("desk.refused.kept") : t("desk.refused.title"))),
-        quoted(answerText(this.#project, answer, task.chunk, task)),
-        element("p", {}, refusal.message),
-      ),
-      !isKept && refusal.status !== 422 && button(t("desk.send-again"), () => this.#outbox.retry(entry)),
-      button(t("desk.dismiss"), () => this.#outbox.dismiss(entry)),
-    );
+    const paragraphs = [
+      element("p", {}, element("b", {}, isKept ? t("desk.refused.kept") : t("desk.refused.title"))),
+      quoted(answerText(this.#project, answer, task.chunk, task)),
+      element("p", {}, refusal.message),
+    ];
+    const mayRetry = !isKept && refusal.status !== 422;
+    return noticeBox(isKept ? "warn" : "bad", "alert", paragraphs, [
+      mayRetry && actionButton("button small", t("desk.send-again"), () => this.#outbox.retry(entry)),
+      actionButton("button small", t("desk.dismiss"), () => this.#outbox.dismiss(entry)),
+    ]);
   }
-}
-
-function button(text, click) {
-  return element("button", { class: "button small", type: "button", on: { click } }, text);
 }

@@ -1,5 +1,5 @@
 import { answerText } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
@@ -41,7 +41,7 @@ export function uncountedAnswersOnRequest(api, project, task) {
     container.replaceChildren(uncountedAnswers(api, project, task, { showsEmpty: true }));
     container.focus();
   };
-  const button = element("button", { class: "button small", type: "button", on: { click: show } }, t("record.show"));
+  const button = actionButton("button small", t("record.show"), show);
   const container = element(
     "div",
     { class: "stack tight", tabindex: -1 },

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** Keeps the chosen labels of a long list in view. A click on one removes it. */
@@ -27,9 +27,5 @@ export class ChosenLabels {
 /** A part of an answer as a button that removes it. */
 export function chip(text, onRemove, className = "") {
   const name = t("answers.remove", { text });
-  return element(
-    "button",
-    { class: `chip ${className}`, type: "button", "aria-label": name, on: { click: onRemove } },
-    element("bdi", {}, text),
-  );
+  return actionButton(`chip ${className}`, element("bdi", {}, text), onRemove, { "aria-label": name });
 }

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /**
@@ -14,8 +14,7 @@ export class DraftGate {
 
   /** @param {() => void} onConfirm */
   constructor(onConfirm) {
-    const properties = { class: "button", type: "button", on: { click: onConfirm } };
-    this.#button = element("button", properties, t("answers.form.commit"));
+    this.#button = actionButton("button", t("answers.form.commit"), onConfirm);
     const hint = element("p", { class: "hint" }, t("answers.form.commit-hint"));
     this.element = element("div", { class: "form-slot draft-gate stack tight" },
       element("div", {}, this.#button), hint);

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { isComment, partTitle, questionAsProject, storedValue } from "./forms.js";
@@ -48,8 +48,7 @@ export class FormSlot {
     const options = { api, player, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
     // Under its field, the question need not name it.
     this.widget = new Widget(questionAsProject(project, { ...question, about: null }), { ...options, onSubmit });
-    const clear = { class: "button quiet small", type: "button", on: { click: () => this.#take("") } };
-    this.#clear = element("button", clear, t("answers.form.clear"));
+    this.#clear = actionButton("button quiet small", t("answers.form.clear"), () => this.#take(""));
     const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), this.#clear);
     if (!this.#isReadOnly) this.#root.append(...this.widget.parts, question.optional ? optional : "");
     const properties = { class: "form-slot", dataset: { question: question.name } };

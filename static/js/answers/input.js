@@ -7,34 +7,30 @@ import { shapeOf } from "./shapes.js";
 const SIZES = { short: 160, medium: 500 };
 
 /**
- * Creates the input for a project's answers, of whatever kind.
+ * The input for a project's answers, of whatever kind.
  *
- * @param {object} project
- * @param {object} options
- * @param {API} options.api
- * @param {HTMLElement} options.container
- * @param {import("../player/player.js").Player} [options.player] plays the task's recording, to mark segments in it
- * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
- * @param {boolean} [options.isLabel] whether an expert writes a label, which has no comments
- * @param {boolean} [options.showsVotes] whether a form shows each question's votes, and folds the settled ones
- * @param {(draft: string) => void} [options.onChange] called when the person changes the answer
- * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
- *   the submit key, because the page's own binding does not reach there
- */
-export function answerInput(project, options) {
-  return new AnswerInput(project, options);
-}
-
-/**
- * Wraps the widget of a shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)` and
+ * It wraps the widget of a shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)` and
  * `focus()`. It may have `press(digit)`, an `isLocked` setter, `draft`, `focusMissing()`, `prefetch(tasks)`, `text` (an
  * element with more of the task's text), and `showsText` if that is all of it.
  */
-class AnswerInput {
+export class AnswerInput {
   #root = element("fieldset", { class: "answer-input", role: "none" });
   #passage = element("div", { class: "passage", hidden: true });
   #widget;
 
+  /**
+   * @param {object} project
+   * @param {object} options
+   * @param {API} options.api
+   * @param {HTMLElement} options.container
+   * @param {import("../player/player.js").Player} [options.player] plays the task's recording, to mark segments in it
+   * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
+   * @param {boolean} [options.isLabel] whether an expert writes a label, which has no comments
+   * @param {boolean} [options.showsVotes] whether a form shows each question's votes, and folds the settled ones
+   * @param {(draft: string) => void} [options.onChange] called when the person changes the answer
+   * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
+   *   the submit key, because the page's own binding does not reach there
+   */
   constructor(project, { container, afterText = null, onChange = () => {}, onSubmit = null, ...options }) {
     const Widget = shapeOf(project);
     this.#widget = new Widget(project, { ...options, root: this.#root, onChange: () => onChange(this.draft), onSubmit });

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { addToShortcuts, bindKey, keyHint } from "../keys/keys.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
@@ -83,8 +83,8 @@ export class SpanAnswer {
     const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
     this.#none = none.control;
     this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
-    const repeat = { class: "button small push", type: "button", on: { click: () => this.#markAll() } };
-    const markAll = element("button", repeat, t("keys.action.mark-all"), keyHint("mark-all"));
+    const markAllText = [t("keys.action.mark-all"), keyHint("mark-all")];
+    const markAll = actionButton("button small push", markAllText, () => this.#markAll());
     const tools = element("div", { class: "row span-tools" }, none, markAll);
     const controls = [this.#status, this.#list.element, tools, this.#chips];
     bindKey("mark-all", () => this.#markAll(), { within: root });

@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { actionButton, element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { option, question } from "./option.js";
 import { replaceText } from "./text-editing.js";
@@ -89,11 +89,10 @@ export class WrittenAnswer {
   #row(text, number) {
     const choice = option({ type: "radio", name: this.#name, value: text, text, code: number < 10 ? `${number}` : null });
     choice.querySelector("bdi").classList.add("said");
-    const edit = {
-      class: "button quiet small", type: "button", "aria-label": t("answers.written.edit", { number }),
-      on: { click: () => replaceText(this.#field, text, 0, this.#field.value.length) },
-    };
-    return element("div", { class: "offered-text" }, choice, element("button", edit, t("answers.written.edit-short")));
+    const take = () => replaceText(this.#field, text, 0, this.#field.value.length);
+    const name = { "aria-label": t("answers.written.edit", { number }) };
+    const edit = actionButton("button quiet small", t("answers.written.edit-short"), take, name);
+    return element("div", { class: "offered-text" }, choice, edit);
   }
 }
 

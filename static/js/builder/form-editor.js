@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { checkbox, columns, folded } from "../settings/controls.js";
@@ -156,8 +156,7 @@ export class FormEditor {
     /** @type {(name: string, isPossible: boolean, click: () => void) => HTMLElement | false} */
     const button = (name, isPossible, click) => {
       const style = name === "remove" ? "button quiet danger push" : "button quiet action";
-      const properties = { class: style, type: "button", name: `${path}.${name}`, on: { click } };
-      return isPossible && element("button", properties, t(`builder.action.${name}`));
+      return isPossible && actionButton(style, t(`builder.action.${name}`), click, { name: `${path}.${name}` });
     };
     const move = (/** @type {string} */ name, /** @type {number} */ upper) => {
       const [first, second] = [parts[upper], parts[upper + 1]];

@@ -1,4 +1,4 @@
-import { answerInput } from "../answers/input.js";
+import { AnswerInput } from "../answers/input.js";
 import { element } from "../dom.js";
 import { comparedFields, holdsFiles, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
@@ -50,7 +50,7 @@ export class FormPreview {
       this.#tried = new Map(keys.map(([name, key]) => [key, answer[name]]));
     };
     const kept = JSON.stringify(Object.fromEntries(keys.map(([name, key]) => [name, this.#tried.get(key)])));
-    answerInput(project, { api: this.#api, container: this.element, onChange }).show(task, kept === "{}" ? "" : kept);
+    new AnswerInput(project, { api: this.#api, container: this.element, onChange }).show(task, kept === "{}" ? "" : kept);
   }
 
   /** @type {(path: unknown, files: File[]) => string | undefined} */

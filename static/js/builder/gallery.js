@@ -1,7 +1,7 @@
 // The templates in static/gallery. Each has its form in NAME.json, and sample rows in NAME.jsonl.
 
 import { UNREACHABLE } from "../api.js";
-import { element, svgElement } from "../dom.js";
+import { actionButton, element, svgElement } from "../dom.js";
 import { holdsFiles } from "../fields/values.js";
 import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -23,8 +23,7 @@ export function galleryItems(onChoose) {
     const text = element("span", { class: "muted" }, t(`gallery.text.${template}`));
     const href = new URL(`../../gallery/pictures.svg#${template}`, import.meta.url);
     const picture = svgElement("svg", { viewBox: "0 0 200 72", "aria-hidden": "true" }, svgElement("use", { href }));
-    const properties = { type: "button", value: template, on: { click: () => onChoose(template) } };
-    return element("li", {}, element("button", properties, picture, name, " ", text));
+    return element("li", {}, actionButton(null, [picture, name, " ", text], () => onChoose(template), { value: template }));
   };
   return Object.entries(TEMPLATES).flatMap(([group, names]) =>
     [element("h3", {}, t(`gallery.group.${group}`)), element("ul", {}, names.map(item))]);

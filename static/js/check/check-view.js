@@ -6,7 +6,7 @@ import { progressOf, reportBody, reportSummary, showVerdict } from "../report/re
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
-import { deleteIfPresent, withAction } from "../ui/row-action.js";
+import { busyButton, deleteIfPresent } from "../ui/row-action.js";
 import { cleanedSection, doubtedSection } from "./outcomes.js";
 import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
 
@@ -233,7 +233,7 @@ export class CheckView {
     byId("keeping").hidden = false;
     renderIfChanged(byId("keeping"), text, () => [
       element("a", { class: "button", href: "/check" }, t("check.another")),
-      withAction(element("button", { class: "button danger", type: "button" }, t("check.delete")), remove),
+      busyButton("button danger", t("check.delete"), remove),
       element("p", { class: "muted" }, text),
     ]);
   }

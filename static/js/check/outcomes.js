@@ -6,7 +6,7 @@ import { hasMessage, t } from "../i18n/messages.js";
 import { progressOf } from "../report/report-view.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
-import { withAction } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
 import { guessSplit } from "./setup.js";
 
@@ -140,8 +140,7 @@ const section = (title, ...content) =>
 const note = (text) => element("p", {}, text);
 
 /** @type {(text: string, isPrimary: boolean, action: () => Promise<void>) => HTMLElement} */
-const button = (text, isPrimary, action) =>
-  withAction(element("button", { class: isPrimary ? "button primary" : "button", type: "button" }, text), action);
+const button = (text, isPrimary, action) => busyButton(isPrimary ? "button primary" : "button", text, action);
 
 /**
  * @param {Context} context

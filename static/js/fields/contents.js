@@ -1,6 +1,6 @@
 // One value of a field on the page. Whatever users wrote stays text, and loads nothing.
 
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { showMarkdown } from "../ui/markdown.js";
 import { showFormulas } from "./formulas.js";
@@ -53,7 +53,7 @@ export function toolText(text) {
 export function fileView(isAudio, name, load) {
   const container = element("div");
   const fail = (/** @type {string} */ reason) => {
-    const again = element("button", { class: "button small", type: "button", on: { click: show } }, t("common.try-again"));
+    const again = actionButton("button small", t("common.try-again"), show);
     container.replaceChildren(element("p", { class: "notice bad" }, t("fields.not-loaded", { reason }), again));
   };
   function show() {

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { fileView, showText, toolCall, toolText } from "./contents.js";
@@ -159,7 +159,7 @@ export class FieldsView {
       this.#showMarkdown();
     };
     const label = () => t(showsSource ? "fields.show-formatted" : "fields.show-source");
-    const button = element("button", { class: "button quiet small", type: "button", on: { click } }, label());
+    const button = actionButton("button quiet small", label(), click);
     return button;
   }
 }

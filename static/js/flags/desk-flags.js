@@ -1,4 +1,4 @@
-import { element, renderIfChanged } from "../dom.js";
+import { actionButton, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { said } from "../ui/said.js";
@@ -81,13 +81,9 @@ export class DeskFlags {
   }
 
   #item({ flag, isUnread }) {
-    const button = element(
-      "button",
-      { class: "own-flag", type: "button", on: { click: () => this.#openConversation(flag) } },
-      said(flag.comments[0].text),
-      isUnread && element("span", { class: "verdict warn note" }, t("flags.new-reply")),
-    );
-    return element("li", {}, button);
+    const mark = isUnread && element("span", { class: "verdict warn note" }, t("flags.new-reply"));
+    const open = () => this.#openConversation(flag);
+    return element("li", {}, actionButton("own-flag", [said(flag.comments[0].text), mark], open));
   }
 
   #openConversation(flag) {

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { digitOf } from "../keys/key-names.js";
 import { openDialog } from "../ui/dialog.js";
@@ -26,12 +26,7 @@ export function askForFlag(api, task) {
     { class: "stack", novalidate: true, autocomplete: "off" },
     element("div", { role: "radiogroup", "aria-label": t("flags.reason") }, reasons.map(reasonOption)),
     element("div", { class: "field" }, element("label", { for: note.id }, t("flags.note")), note),
-    element(
-      "div",
-      { class: "row" },
-      submitButton,
-      element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel")),
-    ),
+    element("div", { class: "row" }, submitButton, actionButton("button", t("common.cancel"), () => cancel())),
   );
   form.addEventListener("change", () => {
     const { value } = form.elements.reason;

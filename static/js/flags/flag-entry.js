@@ -1,5 +1,5 @@
 import { shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { FieldsView } from "../fields/fields-view.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDateTime } from "../i18n/format.js";
@@ -20,7 +20,6 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
   const { task } = flag;
   const isOpen = flag.resolved_at === null;
   const withholds = isOpen && flag.reason === "private";
-  const button = (label, click) => element("button", { class: "button", type: "button", on: { click } }, label);
   const byline = t("flags.by", { name: flag.author, time: formatDateTime(flag.created_at) });
   const moveCut = async () => (await editCut(api, project, task)) && onToggle();
   return element(
@@ -43,9 +42,9 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
       element(
         "div",
         { class: "row" },
-        withholds && button(t("flags.discard"), onDiscard),
-        button(withholds ? t("flags.release") : isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
-        isOpen && task.audio !== null && flag.reason === "cut" && button(t("flags.move-cut"), moveCut),
+        withholds && actionButton("button", t("flags.discard"), onDiscard),
+        actionButton("button", withholds ? t("flags.release") : isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
+        isOpen && task.audio !== null && flag.reason === "cut" && actionButton("button", t("flags.move-cut"), moveCut),
         element(
           "a",
           { href: pageURL(project, "tasks", { task: task.id }) },

@@ -1,9 +1,9 @@
 // The parts that the header of every page is made of.
 
-import { byId, element, svgElement } from "../dom.js";
+import { actionButton, byId, element, svgElement } from "../dom.js";
 import { LANGUAGES, language, switchLanguage } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
-import { menu, menuButton } from "../ui/menu.js";
+import { menu } from "../ui/menu.js";
 import { openTerms } from "../ui/term.js";
 
 /** Fills the page's `#header` with a skip link, the logo and the given parts. */
@@ -28,13 +28,13 @@ export function accountLinks(session, { topic, onShortcuts } = {}) {
   const help = menu({ class: "button small", id: "help" }, t("frame.help"), () => [
     topic && manual(topic, t("frame.about-page")),
     manual("data-lead", t("frame.manual")),
-    menuButton(t("terms.title"), openTerms),
-    onShortcuts && menuButton(t("desk.shortcuts"), onShortcuts),
+    actionButton(null, t("terms.title"), openTerms),
+    onShortcuts && actionButton(null, t("desk.shortcuts"), onShortcuts),
   ]);
   const face = { class: "face", id: "account-menu", "aria-label": name, dataset: { initial: Array.from(name)[0] } };
   const account = menu(face, null, () => [
     element("a", { href: "/account", dir: "auto" }, session.isAdmin ? t("frame.admin", { name }) : name),
-    menuButton(t("frame.log-out"), () => session.logOut()),
+    actionButton(null, t("frame.log-out"), () => session.logOut()),
   ]);
   return element("div", { class: "account" }, help, account);
 }

@@ -1,5 +1,5 @@
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Player } from "../player/player.js";
 import { answerGroups, voteCount } from "../review/answer-groups.js";
@@ -108,6 +108,6 @@ export class MemberList {
       byId("player").hidden = false;
       return this.#player.load(playable(this.#api, task));
     };
-    return element("button", { class: "button small", type: "button", on: { click } }, t("groups.listen"));
+    return actionButton("button small", t("groups.listen"), click);
   }
 }

@@ -1,4 +1,4 @@
-import { answerInput } from "../answers/input.js";
+import { AnswerInput } from "../answers/input.js";
 import { shapeOf } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
@@ -21,7 +21,7 @@ export class SettleForm {
     this.#project = project;
     this.#submit = submit;
     const onChange = (draft) => this.#keep(draft);
-    this.#input = answerInput(project, { api, container: byId("input"), onChange, isLabel: true });
+    this.#input = new AnswerInput(project, { api, container: byId("input"), onChange, isLabel: true });
     bindKey("submit", () => this.#form.requestSubmit(), { within: byId("settle"), name: t("groups.settle") });
   }
 

@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { ACTIONS } from "./actions.js";
 import { digitOf, isComposing, isTypingKey, keyLabel, keyOf } from "./key-names.js";
 import { keysOf } from "./keymap.js";
-import { onPreferencesChange, usePreferencesOf } from "./preferences.js";
+import { onPreferencesChange } from "./preferences.js";
 import { showShortcutsDialog } from "./shortcuts-dialog.js";
 
 const TEXT_FIELD = "textarea, select, input:not([type='radio'], [type='checkbox'], [type='range'])";
@@ -22,11 +22,6 @@ addEventListener("keydown", press);
 addEventListener("keyup", (event) => release(event.code));
 addEventListener("blur", () => [...heldKeys.keys()].forEach(release));
 onPreferencesChange(() => document.querySelectorAll("kbd[data-action]").forEach(fillHint));
-
-/** Applies a user's own keys and settings to this page. */
-export function useKeysOf(user) {
-  usePreferencesOf(user);
-}
 
 /**
  * Runs `handler` when a key of the action is pressed. Returns a function that ends the binding.

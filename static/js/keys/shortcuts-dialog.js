@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
@@ -14,7 +14,6 @@ import { preferenceSwitch } from "./preference-switch.js";
  */
 export function showShortcutsDialog(actions, sections) {
   const list = new KeyList(actions);
-  const button = (text, click) => element("button", { class: "button", type: "button", on: { click } }, text);
   const hasPlayer = actions.some(({ action }) => action === "play");
   const tabSwitch = hasPlayer && preferenceSwitch("tab-plays", t("keys.tab-plays"));
   if (tabSwitch) tabSwitch.addEventListener("change", () => list.render());
@@ -31,8 +30,8 @@ export function showShortcutsDialog(actions, sections) {
       element(
         "div",
         { class: "row" },
-        button(t("common.close"), () => dialog.close()),
-        button(t("keys.reset"), () => list.reset()),
+        actionButton("button", t("common.close"), () => dialog.close()),
+        actionButton("button", t("keys.reset"), () => list.reset()),
       ),
     ),
   );
@@ -80,24 +79,15 @@ class KeyList {
         this.#report(action, t("keys.removed", { key: keyLabel(key), action: name }));
       };
       const label = t("keys.remove", { key: keyLabel(key), action: name });
-      return element(
-        "button",
-        { class: "assigned-key", type: "button", "aria-label": label, title: label, on: { click: remove } },
-        element("kbd", { dir: "ltr" }, keyLabel(key)),
-      );
+      const shown = element("kbd", { dir: "ltr" }, keyLabel(key));
+      return actionButton("assigned-key", shown, remove, { "aria-label": label, title: label });
     });
-    const add = element(
-      "button",
-      {
-        class: "button quiet",
-        type: "button",
-        "aria-label": t("keys.add-for", { action: name }),
-        "aria-pressed": String(isWaiting),
-        dataset: { adds: action },
-        on: { click: () => this.#report(action, isWaiting ? "" : t("keys.press", { action: name }), !isWaiting) },
-      },
-      t("keys.add"),
-    );
+    const toggle = () => this.#report(action, isWaiting ? "" : t("keys.press", { action: name }), !isWaiting);
+    const add = actionButton("button quiet", t("keys.add"), toggle, {
+      "aria-label": t("keys.add-for", { action: name }),
+      "aria-pressed": String(isWaiting),
+      dataset: { adds: action },
+    });
     return element("li", {}, element("bdi", {}, name), element("span", { class: "assigned-keys" }, keys, add));
   }
 

@@ -9,6 +9,7 @@ import { importOutcome } from "../sources/import-result.js";
 import { sourceRemarks } from "../sources/source-remarks.js";
 import { UploadQueue } from "../sources/upload-queue.js";
 import { shownName, withShownName } from "../ui/folders.js";
+import { noticeBox } from "../ui/notice.js";
 import { bringsAnswers } from "./proposal.js";
 
 const POLL_INTERVAL_MS = 500;
@@ -184,8 +185,7 @@ function sourceNotice(source) {
   const remarks = sourceRemarks(source);
   if (remarks.length === 0) return [];
   const content = [element("p", {}, element("bdi", {}, filename)), element("ul", { class: "remarks" }, remarks)];
-  const tone = { class: companion?.state === "applied" ? "notice good" : "notice warn", role: "status" };
-  return [element("div", tone, element("div", { class: "stack tight" }, content))];
+  return [noticeBox(companion?.state === "applied" ? "good" : "warn", "status", content)];
 }
 
 /** @param {string} text what is going on, or "" */

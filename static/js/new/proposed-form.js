@@ -54,7 +54,8 @@ export function contentOf({ sort, files, sample, previews: [preview] }, cut = ""
     return { fields: names.map(textField), first: Object.fromEntries(cells) };
   }
   const type = sort === "recording" || preview?.media === "audio" ? "audio" : "text";
-  return { fields: [{ name: type, type }], first: { [type]: type === "text" ? firstPassage(sample, cut) || null : files[0].name } };
+  const value = type === "text" ? firstPassage(sample, cut) || null : files[0].name;
+  return { fields: [{ name: type, type }], first: { [type]: value } };
 }
 
 /** @type {(dropped: Dropped | null) => import("./setup-form.js").Start} */

@@ -5,7 +5,7 @@ import { saveFormFile } from "../builder/form-file.js";
 import { FormPreview } from "../builder/form-preview.js";
 import { TEMPLATES } from "../builder/gallery.js";
 import { Outline } from "../builder/outline.js";
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, TEAM } from "../projects/quorums.js";
 import { checkbox, columns, field, folded, radio } from "../settings/controls.js";
@@ -16,6 +16,7 @@ import { previewTable } from "../sources/preview-table.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { filesIn, shownName } from "../ui/folders.js";
 import { Form } from "../ui/form.js";
+import { noticeBox } from "../ui/notice.js";
 import { confirmedDiscard } from "../ui/unsaved.js";
 import { readFiles } from "./dropped-files.js";
 import { Launch } from "./launch.js";
@@ -129,7 +130,9 @@ export class SetupForm {
       chooser.addEventListener("change", () => this.#leave(() => onFiles([...chooser.files], this.#current)));
       chooser.click();
     };
-    const files = [button(t("builder.load"), load), button(t("builder.save"), () => saveFormFile(this.#plan))];
+    const save = () => saveFormFile(this.#plan);
+    const files = [actionButton("button", t("builder.load"), load), actionButton("button", t("builder.save"), save)];
+    const back = actionButton("button", t("builder.back"), () => this.#leave(onCancel));
     return element(
       "form",
       { class: "stack loose", novalidate: true, autocomplete: "off", on: { input: () => this.#update() } },
@@ -142,7 +145,7 @@ export class SetupForm {
       settings(peopleField(this.#teamPolicy)),
       this.#dropped && uploadFields(this.#dropped),
       folded(t("start.more"), this.#columnFields(), settings(guidelinesField(3), element("div", { class: "row" }, files))),
-      element("div", { class: "row" }, this.#button, settings(button(t("builder.back"), () => this.#leave(onCancel)))),
+      element("div", { class: "row" }, this.#button, settings(back)),
     );
   }
 
@@ -242,14 +245,8 @@ function columnSelect(name, label, names, chosen = "") {
   return result;
 }
 
-/** @type {(text: string, click: () => void) => HTMLElement} */
-function button(text, click) {
-  return element("button", { class: "button", type: "button", on: { click } }, text);
-}
-
 /** @param {string[]} sentences */
 function droppedNotice(sentences) {
   const list = element("ul", { class: "remarks" }, sentences.map((text) => element("li", { dir: "auto" }, text)));
-  const content = element("div", { class: "stack tight" }, element("p", {}, t("builder.dropped")), list);
-  return sentences.length > 0 && element("div", { class: "notice warn", role: "alert" }, content);
+  return sentences.length > 0 && noticeBox("warn", "alert", [element("p", {}, t("builder.dropped")), list]);
 }

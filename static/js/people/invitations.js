@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { FormDialog } from "../ui/form-dialog.js";
-import { actionsHeader, deleteIfPresent, rowAction, withAction } from "../ui/row-action.js";
+import { actionsHeader, busyButton, deleteIfPresent, rowAction } from "../ui/row-action.js";
 import { secretNotice } from "../ui/secret-notice.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
@@ -14,8 +14,7 @@ const TEAM_LINK = { role: "annotator", uses: 20, hours: 7 * 24 };
 
 /** A button that creates a link for a whole team, and shows it in `target`. */
 export function teamLinkButton(page, target) {
-  const button = element("button", { class: "button small", type: "button" }, t("progress.team-link"));
-  return withAction(button, () => createLink(page, TEAM_LINK, target));
+  return busyButton("button small", t("progress.team-link"), () => createLink(page, TEAM_LINK, target));
 }
 
 async function createLink({ api, path }, request, target) {

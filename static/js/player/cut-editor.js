@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
@@ -46,7 +46,7 @@ class CutDialog {
   #edge;
   #slider;
   #dialog;
-  #notice;
+  #notice = new Notice();
   #warning = element("p", { class: "notice warn", role: "status", hidden: true });
   #submitButton = element("button", { class: "button primary" }, t("cut.submit"));
   #request = null;
@@ -55,10 +55,8 @@ class CutDialog {
     this.#api = api;
     this.#project = project;
     this.#task = task;
-    const problem = element("div", { class: "notice-area" });
-    this.#notice = new Notice(problem);
     this.#slider = new CutSlider({ onChange: () => this.#update(), onError: (error) => this.#notice.showError(error) });
-    const cancel = { class: "button", type: "button", on: { click: () => this.#dialog.close() } };
+    const cancel = actionButton("button", t("common.cancel"), () => this.#dialog.close());
     const form = element(
       "form",
       { class: "stack", on: { submit: (event) => this.#submit(event) } },
@@ -70,8 +68,8 @@ class CutDialog {
       this.#slider.element,
       consequences(project),
       this.#warning,
-      problem,
-      element("div", { class: "row" }, this.#submitButton, element("button", cancel, t("common.cancel"))),
+      this.#notice.element,
+      element("div", { class: "row" }, this.#submitButton, cancel),
     );
     this.#dialog = openDialog(t("cut.title"), form);
     this.#dialog.classList.add("cut-dialog");

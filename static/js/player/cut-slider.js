@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { formatDecimal } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Scrubber } from "./scrubber.js";
@@ -26,8 +26,7 @@ export class CutSlider {
   constructor({ onChange, onError }) {
     this.#onChange = onChange;
     this.#onError = onError;
-    const button = (label, click, style = "") =>
-      element("button", { class: `button ${style}`, type: "button", on: { click } }, label);
+    const button = (label, click, style = "") => actionButton(`button ${style}`, label, click);
     this.element = element(
       "div",
       { class: "stack tight" },

@@ -24,7 +24,8 @@ export async function showLabelCounts(page) {
       ? await countAnswers(page, question)
       : own.sort((a, b) => b.tasks - a.tasks).map((label) => ({ ...label, estimated }));
     const limit = question.kind === "rating" ? MAX_RATINGS : MAX_LABELS;
-    if (counts.some(({ tasks }) => tasks > 0)) lists.push({ title: kind === "form" && questionTitle(form, question), counts, limit });
+    const title = kind === "form" && questionTitle(form, question);
+    if (counts.some(({ tasks }) => tasks > 0)) lists.push({ title, counts, limit });
   }
   showSection("label-counts", lists.length > 0 ? lists : null, () =>
     [sectionHeading("label-counts", t("page.labels")), ...lists.flatMap(bars)]);

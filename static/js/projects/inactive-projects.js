@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -69,8 +69,7 @@ export class InactiveProjects {
 
   #button(action, { name }, perform, tone = "") {
     const label = t("lifecycle.action-on", { action, name });
-    const on = { click: () => this.#change(perform) };
-    return element("button", { class: `button quiet ${tone}`, type: "button", "aria-label": label, on }, action);
+    return actionButton(`button quiet ${tone}`, action, () => this.#change(perform), { "aria-label": label });
   }
 
   async #change(perform) {

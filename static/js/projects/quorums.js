@@ -1,7 +1,6 @@
 // The two quorums that the pages offer by name, and the switch between them.
 
-import { element } from "../dom.js";
-import { withAction } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 
 /** One answer settles a task. */
 export const ALONE = "1/1";
@@ -18,7 +17,7 @@ export const TEAM = "2/3";
  * @returns {HTMLElement}
  */
 export function quorumButton(api, project, policy, text) {
-  return withAction(element("button", { class: "button", type: "button" }, text), async () => {
+  return busyButton("button", text, async () => {
     const path = `/projects/${project.id}`;
     const { etag } = await api.getWithETag(path);
     await api.patch(path, { policy }, etag);

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -34,18 +34,15 @@ export function reliabilityTable(project, annotators, onPause) {
 /** The pause button is in the first column, so that it stays visible in a narrow window. */
 function nameCell(project, person, onPause) {
   const { id, name, paused } = person;
-  const button = {
-    class: "button small",
-    type: "button",
-    "aria-label": paused === null ? t("quality.pause-name", { name }) : t("quality.resume-name", { name }),
-    on: { click: () => onPause(person) },
-  };
+  const [text, label] = paused === null
+    ? [t("quality.pause"), t("quality.pause-name", { name })]
+    : [t("quality.resume"), t("quality.resume-name", { name })];
   return element(
     "div",
     { class: "person nowrap" },
     element("a", { href: pageURL(project, "tasks", { annotator: id }), dir: "auto" }, name),
     paused !== null && verdict("warn", t(`quality.paused.${paused}`)),
-    onPause && element("button", button, paused === null ? t("quality.pause") : t("quality.resume")),
+    onPause && actionButton("button small", text, () => onPause(person), { "aria-label": label }),
   );
 }
 

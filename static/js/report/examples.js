@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
 import { said } from "../ui/said.js";
@@ -63,8 +63,7 @@ function exampleRow(example, { locate, recordingURL, labelText = String }) {
  * @param {string} label
  */
 function playButton(url, label) {
-  const button = element("button", { class: "button quiet icon", type: "button", "aria-label": label }, icon("play"));
-  button.addEventListener("click", async () => {
+  const button = actionButton("button quiet icon", icon("play"), async () => {
     const wasPlaying = playing === button;
     stop();
     if (wasPlaying) return;
@@ -78,7 +77,7 @@ function playButton(url, label) {
       stop();
       showToast(t("report.unplayable"));
     }
-  });
+  }, { "aria-label": label });
   return button;
 }
 

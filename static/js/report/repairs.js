@@ -2,7 +2,7 @@ import { element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { actOnTasks } from "../tasks/task-actions.js";
-import { deleteIfPresent, withAction } from "../ui/row-action.js";
+import { busyButton, deleteIfPresent } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { COPY_CHECKS } from "./checks.js";
@@ -94,7 +94,7 @@ export class Repairs {
       // Discarding the copies and keeping them together are alternatives.
       const offered = open.filter(({ name }) => name === "ask" || made.every((other) => other.name === "ask"));
       const buttons = offered.map(({ name, count, run }) =>
-        withAction(element("button", { class: "button", type: "button" }, t(`repair.${name}`, { count })), run),
+        busyButton("button", t(`repair.${name}`, { count }), run),
       );
       if (mayRepair && made.length > 0) buttons.unshift(nextStep());
       // Nobody should discard conflicting copies without having read the warning.

@@ -5,7 +5,7 @@ import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { showHeadline } from "../ui/headline.js";
-import { withAction } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { isActive } from "../versions/verdict.js";
 import { isAlarm } from "./checks.js";
@@ -104,7 +104,7 @@ export class VersionReport {
     }
     showHeadline(byId("headline"), t("fitness.unmeasured", { name }));
     const notes = [job?.failure, !may("curate") && t("report.ask-manager")];
-    const check = () => this.#button(t("versions.check", { name }), () => start().then(this.#reload), true);
+    const check = () => busyButton("button primary", t("versions.check", { name }), () => start().then(this.#reload));
     this.#show(notes.filter(Boolean), () => (may("curate") ? [check()] : []));
     return false;
   }
@@ -120,7 +120,8 @@ export class VersionReport {
     const shown = this.#shown && this.#shown.job === job.id ? this.#shown : await this.#build(version, job, folder);
     const [{ ties }, { tasks }] = await Promise.all([api.get(`${path}/split-ties`), api.get(`${path}/counts`)]);
     /** @param {boolean} isPrimary */
-    const next = (isPrimary) => this.#button(t("report.next-version"), () => this.#freezeAfter(version), isPrimary);
+    const next = (isPrimary) =>
+      busyButton(isPrimary ? "button primary" : "button", t("report.next-version"), () => this.#freezeAfter(version));
     const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next(false))));
     const isRepaired = done.includes(true);
     const fitness = fitnessOf(shown.report);
@@ -211,15 +212,5 @@ export class VersionReport {
   #link(text, page, query, isPrimary) {
     const href = pageURL(this.#page.project, page, query);
     return element("a", { class: isPrimary ? "button primary" : "button", href }, text);
-  }
-
-  /**
-   * @param {string} text
-   * @param {() => Promise<unknown>} action
-   * @param {boolean} isPrimary
-   */
-  #button(text, action, isPrimary) {
-    const look = { class: isPrimary ? "button primary" : "button", type: "button" };
-    return withAction(element("button", look, text), action);
   }
 }

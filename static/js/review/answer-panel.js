@@ -1,7 +1,7 @@
 import { returnAnswer } from "../annotate/return-answer.js";
 import { digitHint } from "../answers/option.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindDigits } from "../keys/keys.js";
 import { answerGroups, groupAnswers } from "./answer-groups.js";
@@ -81,7 +81,6 @@ export class AnswerPanel {
   #returnButton(annotation) {
     const click = async () => (await returnAnswer(this.#api, this.#project, annotation)) && this.#onReturn();
     const name = t("review.return-to", { name: annotation.annotator });
-    const properties = { class: "button quiet small", type: "button", title: name, on: { click } };
-    return element("button", properties, t("review.return"));
+    return actionButton("button quiet small", t("review.return"), click, { title: name });
   }
 }

@@ -117,17 +117,18 @@ function openRow(project, task) {
   }
   const votes = new FormVotes(project, task);
   const questions = votedQuestions(project).filter(({ name }) => task.questions?.[name]?.state === "contested");
-  const answers = questions.flatMap((question) =>
-    partsOf(form, question, fieldValues(form, task), votes.settledValues)
-      .filter((part) => votes.standing(part)?.state === "contested")
-      .map((part) => against(votes.answers(part).map((each) => answerText(questionAsProject(project, question), each, part)))));
-  return { ...row, questions: questions.map((question) => questionTitle(form, question)), answers: answers.join(" · ") };
+  const answers = questions
+    .flatMap((question) => partsOf(form, question, fieldValues(form, task), votes.settledValues))
+    .filter((part) => votes.standing(part)?.state === "contested")
+    .map((part) => votes.answers(part).map((each) => answerText(questionAsProject(project, part.question), each, part)));
+  const titles = questions.map((question) => questionTitle(form, question));
+  return { ...row, questions: titles, answers: answers.map(against).join(" · ") };
 }
 
 /** @type {(project: any, rows: Row[]) => HTMLElement} */
 function rowTable(project, rows) {
   const hasQuestions = rows.some(({ questions }) => questions.length > 0);
-  const headers = [t("tasks.column.id"), t("tasks.column.text"), hasQuestions && t("contested.question"), t("review.answers")];
+  const keys = ["tasks.column.id", "tasks.column.text", ...(hasQuestions ? ["contested.question"] : []), "review.answers"];
   const cells = rows.map(({ id, chunk, questions, answers }) => {
     const link = { href: pageURL(project, "adjudicate", { task: id }), "aria-label": t("tasks.task", { task: String(id) }) };
     return [
@@ -137,5 +138,5 @@ function rowTable(project, rows) {
       saidInOneLine(answers),
     ].filter(Boolean);
   });
-  return table(t("page.contested"), headers.filter((header) => header !== false), cells);
+  return table(t("page.contested"), keys.map((key) => t(key)), cells);
 }

@@ -1,5 +1,5 @@
-import { answerInput } from "../answers/input.js";
-import { element } from "../dom.js";
+import { AnswerInput } from "../answers/input.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
 import { Player } from "../player/player.js";
@@ -37,7 +37,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
  */
 export function askForLabel({ api, project }, task, { title, hint, action, reasons }, save) {
   const container = element("div");
-  const back = element("button", { class: "button", type: "button", on: { click: () => cancel() } }, t("common.cancel"));
+  const back = actionButton("button", t("common.cancel"), () => cancel());
   const buttons = element("div", { class: "row" }, element("button", { class: "button primary" }, action), back);
   const parts = [reasons?.element, element("p", { class: "hint" }, hint), buttons];
   const form = element("form", { class: "stack", novalidate: true }, parts);
@@ -45,7 +45,7 @@ export function askForLabel({ api, project }, task, { title, hint, action, reaso
   dialog.classList.add("correct-label");
   dialog.addEventListener("close", bindKey("submit", () => form.requestSubmit(), { within: dialog }));
   const player = task?.chunk.text === null ? addPlayer(api, task, dialog, container) : undefined;
-  const input = answerInput(project, { api, player, container, isLabel: true });
+  const input = new AnswerInput(project, { api, player, container, isLabel: true });
   input.show(task ?? { id: 0, chunk: { text: "", a: "", b: "", fields: {} } }, task?.consensus?.label ?? "");
   input.focus();
   const initial = input.draft;

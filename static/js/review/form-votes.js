@@ -3,7 +3,7 @@ import {
   valueAt, writeValues,
 } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/question-shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { fieldValues } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
@@ -149,8 +149,7 @@ export class FormVotes {
 
   /** @param {Part[]} parts */
   #moreButton(parts) {
-    const button = element("button", { class: "button quiet", type: "button" }, t("common.more"));
-    button.addEventListener("click", () => {
+    const button = actionButton("button quiet", t("common.more"), () => {
       const rows = this.#rows(parts);
       button.replaceWith(...rows);
       rows[0]?.querySelector("summary")?.focus();

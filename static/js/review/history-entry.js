@@ -1,7 +1,7 @@
 // The lines of a history: who did what, and when.
 
 import { answerText } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { formatDateTime, formatList } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
@@ -36,7 +36,7 @@ export function historyEntry(sentence, { at, undone, errors = [], note = "", act
 }
 
 export function undoButton(onClick) {
-  return element("button", { class: "button small", type: "button", on: { click: onClick } }, t("common.undo"));
+  return actionButton("button small", t("common.undo"), onClick);
 }
 
 /** What an expert did, as a sentence. `replaces` is the earlier label if the decision is a correction. */

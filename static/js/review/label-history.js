@@ -13,8 +13,7 @@ import { describeDecision, historyEntry, undoButton } from "./history-entry.js";
  * @param {{onChange?: () => void}} [options] `onChange` is called after an undo
  */
 export function labelHistory(api, project, task, { onChange = () => {} } = {}) {
-  const noticeArea = element("div", { class: "notice-area" });
-  const notice = new Notice(noticeArea);
+  const notice = new Notice();
   const content = element("div", { tabindex: -1 });
 
   async function load() {
@@ -44,7 +43,7 @@ export function labelHistory(api, project, task, { onChange = () => {} } = {}) {
   }
 
   load();
-  return element("div", { class: "stack tight" }, noticeArea, content);
+  return element("div", { class: "stack tight" }, notice.element, content);
 }
 
 function entriesOf({ label, decisions, spot_check: check }, project, { chunk }, undo) {

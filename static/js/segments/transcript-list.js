@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
@@ -49,13 +49,11 @@ export class TranscriptList {
       axis.visit(segment);
       this.#editor.focusWords();
     };
-    const line = element("li", { class: colorClass(timeline.tracks.indexOf(segment.track)) }, element(
-      "button",
-      { type: "button", tabindex: -1, on: { click } },
+    const line = element("li", { class: colorClass(timeline.tracks.indexOf(segment.track)) }, actionButton(null, [
       element("span", { class: "number muted" }, formatSeconds(segment.start / 1000)),
       element("bdi", {}, segment.track),
       said(segment.answers[timeline.writtenQuestion] ?? ""),
-    ));
+    ], click, { tabindex: -1 }));
     this.#lines.set(segment, line);
     return line;
   }

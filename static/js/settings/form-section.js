@@ -2,7 +2,7 @@ import { FormEditor } from "../builder/form-editor.js";
 import { saveFormFile } from "../builder/form-file.js";
 import { FormPreview } from "../builder/form-preview.js";
 import { Outline } from "../builder/outline.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { section } from "./controls.js";
 
@@ -27,7 +27,7 @@ export class FormSection {
       { class: "stack", "data-transient": true },
       this.editor.element,
       element("details", {}, element("summary", {}, t("builder.preview")), task),
-      element("p", {}, element("button", { class: "button", type: "button", on: { click } }, t("builder.save"))),
+      element("p", {}, actionButton("button", t("builder.save"), click)),
     );
     this.element = section(t("builder.form"), t("builder.form-text"), this.#input, content);
   }

@@ -1,6 +1,6 @@
 // The sections that copy, archive and delete a project.
 
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -15,8 +15,7 @@ export function lifecycleSections(page, mayLeave) {
     const click = async () => {
       if (await mayLeave()) await action(page).catch((error) => showError(page, error));
     };
-    const button = element("button", { class: className, type: "button", on: { click } }, text);
-    return element("div", { class: "row" }, button);
+    return element("div", { class: "row" }, actionButton(className, text, click));
   };
   const onlyFor = (text) => element("p", { class: "muted" }, text);
   return [

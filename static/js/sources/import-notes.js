@@ -2,7 +2,7 @@ import { byId, element } from "../dom.js";
 import { mayOpen } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { serverMessage } from "../i18n/server-messages.js";
-import { withAction } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 
 const NOT_PREFILLED = serverMessage(
@@ -28,7 +28,7 @@ export function noteItems(notes, page) {
 
 /** @param {import("../frame/project-page.js").ProjectPage} page */
 function prefillButton({ api, path, project }) {
-  return withAction(element("button", { class: "button small", type: "button" }, t("sources.prefill")), async () => {
+  return busyButton("button small", t("sources.prefill"), async () => {
     const { etag } = await api.getWithETag(path);
     await api.patch(path, { dispatch: { prefill: true } }, etag);
     project.dispatch.prefill = true;

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
+import { noticeBox } from "../ui/notice.js";
 import { noteItems } from "./import-notes.js";
 
 /** The counts of an import's result that also have a `…_present` count. */
@@ -40,8 +41,8 @@ export function importOutcome(name, result, page) {
   ];
   const items = (/** @type {string[]} */ texts) => texts.map((text) => element("li", { dir: "auto" }, text));
   const list = element("ul", { class: "remarks" }, items(lines), noteItems(result.notes, page), items(leftOut));
-  const tone = leftOut.length > 0 ? { class: "notice warn", role: "alert" } : { class: "notice good", role: "status" };
-  return element("div", tone, element("div", { class: "stack tight" }, element("p", {}, summary(name, result)), list));
+  const [tone, role] = leftOut.length > 0 ? ["warn", "alert"] : ["good", "status"];
+  return noticeBox(tone, role, [element("p", {}, summary(name, result)), list]);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -33,5 +33,5 @@ export function s3ImportButton(page, onImport) {
       },
     });
   }
-  return element("button", { class: "button quiet", type: "button", on: { click: open } }, t("import.s3.title"));
+  return actionButton("button quiet", t("import.s3.title"), open);
 }

@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatBytes, formatDateTime, formatSeconds, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { Eraser } from "../storage/eraser.js";
+import { erase } from "../storage/eraser.js";
 import { showHeadline } from "../ui/headline.js";
 import { actionsHeader, rowAction } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
@@ -105,10 +105,10 @@ export class SourceTable {
   #deleteButton({ id, filename: name, state }) {
     const { api, path, may } = this.#page;
     const remove = () => api.delete(`${path}/sources/${id}`).then(() => t("sources.removed", { name }));
-    const erase = () => new Eraser(api, path).erase({ source: id }, name);
+    const wipe = () => erase({ api, path }, { source: id }, name);
     return state === "failed"
       ? may("curate") && rowAction(t("sources.remove"), t("sources.remove-named", { name }), () => this.#delete(remove))
-      : may("people") && rowAction(t("sources.erase"), t("sources.erase-named", { name }), () => this.#delete(erase));
+      : may("people") && rowAction(t("sources.erase"), t("sources.erase-named", { name }), () => this.#delete(wipe));
   }
 
   /** @param {() => Promise<string | null>} deletion resolves to what happened, or to null if the user cancelled */

@@ -4,22 +4,11 @@ import { t } from "../i18n/messages.js";
 import { requirements } from "../storage/rule-descriptions.js";
 
 /** Shows the project's upload requirements and remaining quota in the upload form. */
-export class UploadRequirements {
-  #api;
-  #path;
-
-  constructor(api, path) {
-    this.#api = api;
-    this.#path = path;
-  }
-
-  async load() {
-    const storage = await this.#api.get(`${this.#path}/storage`);
-    const { quota, bytes, pending_bytes: pending } = storage;
-    const room = quota === null ? [] : [t("upload.room", { size: formatBytes(Math.max(0, quota - bytes - pending)) })];
-    const facts = [...requirements(storage), ...room];
-    byId("demands").hidden = facts.length === 0;
-    renderIfChanged(byId("demands"), facts, () => facts.map((fact) => element("li", {}, fact)));
-    return false;
-  }
+export async function showUploadRequirements({ api, path }) {
+  const storage = await api.get(`${path}/storage`);
+  const { quota, bytes, pending_bytes: pending } = storage;
+  const room = quota === null ? [] : [t("upload.room", { size: formatBytes(Math.max(0, quota - bytes - pending)) })];
+  const facts = [...requirements(storage), ...room];
+  byId("demands").hidden = facts.length === 0;
+  renderIfChanged(byId("demands"), facts, () => facts.map((fact) => element("li", {}, fact)));
 }

@@ -1,4 +1,4 @@
-import { answerInput } from "../answers/input.js";
+import { AnswerInput } from "../answers/input.js";
 import { shapeOf } from "../answers/shapes.js";
 import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
@@ -38,7 +38,7 @@ export class Checker {
     this.#overview = overview;
     this.#player = new Player(api, { tape: byId("tape"), controls: byId("controls") }, { context: true });
     const onChange = () => this.#showVerdict();
-    this.#input = answerInput(project, { api, player: this.#player, container: byId("input"), onChange, isLabel: true });
+    this.#input = new AnswerInput(project, { api, player: this.#player, container: byId("input"), onChange, isLabel: true });
     const onChoose = (answer) => this.#take(answer);
     this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose, onReturn: () => this.next() });
     this.#reasons = new Reasons(project);

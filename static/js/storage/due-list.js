@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { table } from "../ui/table.js";
@@ -25,11 +25,11 @@ export class DueList {
 
   /** @param {object[]} due */
   #spared(due) {
-    const properties = { class: "button", type: "button", on: { click: () => this.#confirm(due) } };
+    const confirm = actionButton("button", t("storage.spared.confirm"), () => this.#confirm(due));
     return [
       element("p", { class: "notice warn" }, t("storage.spared.text")),
       list(t("storage.spared.due"), due),
-      this.#options.mayConfirm && element("div", {}, element("button", properties, t("storage.spared.confirm"))),
+      this.#options.mayConfirm && element("div", {}, confirm),
     ];
   }
 

@@ -2,33 +2,24 @@ import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 
-/** Erases a file or a speaker's data, after showing what would be deleted and asking for confirmation. */
-export class Eraser {
-  #api;
-  #path;
-
-  constructor(api, path) {
-    this.#api = api;
-    this.#path = `${path}/erasures`;
-  }
-
-  /**
-   * @param {{source: number} | {speaker: string}} subject
-   * @param {string} name the subject's display name
-   * @returns {Promise<string | null>} a summary of what was erased, or null if the user cancelled
-   * @throws {APIError} for example if the project has no data for the subject
-   */
-  async erase(subject, name) {
-    // Without `confirm`, the request is a dry run that only counts.
-    const preview = await this.#api.post(this.#path, subject);
-    const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
-    if (preview.examples > 0) warnings.push(t("erasure.versions"));
-    if (preview.unread_files) warnings.push(t("erasure.unread"));
-    const title = "speaker" in subject ? t("erasure.speaker-title", { name }) : t("erasure.file-title", { name });
-    if (!(await confirmed(title, warnings, t("erasure.erase")))) return null;
-    const erased = await this.#api.post(this.#path, { ...subject, confirm: true });
-    return t("erasure.done", { counts: describeErasure(erased) });
-  }
+/**
+ * Erases a file or a speaker's data, after showing what would be deleted and asking for confirmation.
+ *
+ * @param {{source: number} | {speaker: string}} subject
+ * @param {string} name the subject's display name
+ * @returns {Promise<string | null>} a summary of what was erased, or null if the user cancelled
+ * @throws {APIError} for example if the project has no data for the subject
+ */
+export async function erase({ api, path }, subject, name) {
+  // Without `confirm`, the request is a dry run that only counts.
+  const preview = await api.post(`${path}/erasures`, subject);
+  const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
+  if (preview.examples > 0) warnings.push(t("erasure.versions"));
+  if (preview.unread_files) warnings.push(t("erasure.unread"));
+  const title = "speaker" in subject ? t("erasure.speaker-title", { name }) : t("erasure.file-title", { name });
+  if (!(await confirmed(title, warnings, t("erasure.erase")))) return null;
+  const erased = await api.post(`${path}/erasures`, { ...subject, confirm: true });
+  return t("erasure.done", { counts: describeErasure(erased) });
 }
 
 /** Lists the counts of an erasure, such as "2 files and 14 tasks". */

@@ -1,6 +1,7 @@
 import { askForMoreAnswers } from "../adjudicate/ask-more.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { withAction } from "../ui/row-action.js";
 import { actOnTasks } from "./task-actions.js";
 
 /**
@@ -19,27 +20,15 @@ import { actOnTasks } from "./task-actions.js";
  */
 export function actionButtons(page, target, onChange) {
   /** @typedef {(request: import("./task-actions.js").ActionRequest) => Promise<unknown>} Act */
-  /**
-   * Ignores clicks while its action runs. Disabling it would take the focus away.
-   *
-   * @param {string} text
-   * @param {(act: Act, target: Target) => Promise<unknown>} run
-   */
+  /** @type {(text: string, run: (act: Act, target: Target) => Promise<unknown>, className?: string) => HTMLElement} */
   function button(text, run, className = "button") {
-    const control = element("button", { class: className, type: "button" }, text);
-    control.addEventListener("click", async () => {
-      if (control.ariaDisabled) return;
-      control.ariaDisabled = "true";
+    const act = () => {
       // The table may be refreshed while a dialog is open.
       const chosen = target();
-      try {
-        await run((request) => actOnTasks(page, { ...chosen.selection, ...request }, onChange), chosen);
-      } catch (error) {
-        page.notice.showError(error);
-      }
-      control.ariaDisabled = null;
-    });
-    return control;
+      return run((request) => actOnTasks(page, { ...chosen.selection, ...request }, onChange), chosen);
+    };
+    const control = element("button", { class: className, type: "button" }, text);
+    return withAction(control, act, (error) => page.notice.showError(error));
   }
 
   const setLabel = button(t("tasks.action.label"), async (act, chosen) => {

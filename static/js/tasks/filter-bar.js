@@ -1,7 +1,7 @@
 import { questionAsProject } from "../answers/forms.js";
 import { kindOf, labelChoices } from "../answers/kinds.js";
 import { shapeOf } from "../answers/shapes.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
@@ -76,13 +76,8 @@ export class FilterBar {
   }
 
   #facet(state) {
-    return element(
-      "button",
-      { class: "facet", type: "button", value: state, on: { click: () => this.#address.change({ state }) } },
-      element("b", {}, "\u00a0"),
-      " ",
-      state === "" ? t("tasks.all") : taskState(state),
-    );
+    const content = [element("b", {}, "\u00a0"), " ", state === "" ? t("tasks.all") : taskState(state)];
+    return actionButton("facet", content, () => this.#address.change({ state }), { value: state });
   }
 
   /** Those of a form have names such as "safe/yes". */
@@ -103,8 +98,7 @@ export class FilterBar {
   #showPicks() {
     const picks = { label: this.#labels(), source: this.choices.sources, annotator: this.choices.annotators };
     const values = Object.keys(picks).map((name) => this.#picked(name));
-    const button = (key, open) =>
-      element("button", { class: "button quiet", type: "button", "aria-label": t(key), on: { click: open } }, t(key));
+    const button = (key, open) => actionButton("button quiet", t(key), open, { "aria-label": t(key) });
     renderIfChanged(byId("picks"), [picks, values], () => [
       ...Object.entries(picks).flatMap(([name, options]) => this.#pick(name, options)),
       button("tasks.filter.open", () => openFilterDialog(this.#address, this.choices)),
@@ -174,7 +168,6 @@ export class FilterBar {
       this.#address.change(removal);
       this.#search.focus();
     };
-    const chip = { class: "button small chip", type: "button", "aria-label": t("tasks.chip.remove", { text }) };
-    return element("button", { ...chip, on: { click: remove } }, text);
+    return actionButton("button small chip", text, remove, { "aria-label": t("tasks.chip.remove", { text }) });
   }
 }

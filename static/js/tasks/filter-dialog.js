@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -87,8 +87,7 @@ function columnConditions(names, conditions) {
     COMPARISONS.filter((each) => condition[each]).map((each) => line(condition.name, each, condition[each])),
   );
   const lines = element("div", { class: "stack" }, existing.length > 0 ? existing : line());
-  const add = element("button", { class: "button", type: "button" }, t("tasks.filter.add"));
-  add.addEventListener("click", () => {
+  const add = actionButton("button", t("tasks.filter.add"), () => {
     lines.appendChild(line()).querySelector("select").focus();
     add.disabled = lines.children.length >= MAX_CONDITIONS;
   });

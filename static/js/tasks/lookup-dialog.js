@@ -1,5 +1,5 @@
 import { kindOf } from "../answers/kinds.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatList, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -22,10 +22,8 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
   const text = element("textarea", { class: "said", rows: 3, dir: "auto", maxlength: MAX_TEXT_LENGTH, required: true });
   const file = element("input", { type: "file", hidden: true, on: { change: () => findRecording(file.files[0]) } });
   const onlyMatches = element("input", { type: "checkbox" });
-  const noticeArea = element("div", { class: "notice-area" });
-  const notice = new Notice(noticeArea);
+  const notice = new Notice();
   const result = element("div", { class: "stack", role: "status" });
-  const button = (key, click) => element("button", { class: "button", type: "button", on: { click } }, t(key));
   const takesAudio = kindOf(project).medium !== "text";
   const form = element(
     "form",
@@ -36,12 +34,12 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
       "div",
       { class: "row" },
       element("button", { class: "button primary" }, t("tasks.lookup.submit")),
-      takesAudio && [button("tasks.lookup.choose", () => file.click()), file],
-      button("common.close", () => dialog.close()),
+      takesAudio && [actionButton("button", t("tasks.lookup.choose"), () => file.click()), file],
+      actionButton("button", t("common.close"), () => dialog.close()),
     ),
     takesAudio && element("p", { class: "hint" }, t("tasks.lookup.drop")),
   );
-  const dialog = openDialog(t("tasks.lookup.title"), form, noticeArea, result);
+  const dialog = openDialog(t("tasks.lookup.title"), form, notice.element, result);
   dialog.classList.add("lookup");
   dialog.addEventListener("drop", (event) => {
     if (event.dataTransfer.files.length === 0) return;

@@ -1,6 +1,6 @@
-import { answerInput } from "../answers/input.js";
+import { AnswerInput } from "../answers/input.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey, keyHint } from "../keys/keys.js";
 import { answerGroups } from "../review/answer-groups.js";
@@ -48,12 +48,12 @@ export class ReviewDialog {
     const steps = { submit: () => this.#save(), "previous-task": () => this.#skip(-1), "next-task": () => this.#skip(1) };
     for (const [action, step] of Object.entries(steps)) {
       const click = () => this.#run(step);
-      const look = { class: action === "submit" ? "button primary" : "button", type: "button", on: { click } };
-      buttons.append(element("button", look, t(`keys.action.${action}`), keyHint(action, shapeOf(page.project).ownKey)));
+      const content = [t(`keys.action.${action}`), keyHint(action, shapeOf(page.project).ownKey)];
+      buttons.append(actionButton(action === "submit" ? "button primary" : "button", content, click));
       dialog.addEventListener("close", bindKey(action, click, { within: dialog }));
     }
     const close = askBeforeClosing(dialog, () => this.#isEdited);
-    buttons.append(element("button", { class: "button push", type: "button", on: { click: close } }, t("common.close")));
+    buttons.append(actionButton("button push", t("common.close"), close));
     this.#run(() => this.#show(0));
   }
 
@@ -103,7 +103,7 @@ export class ReviewDialog {
     else if (this.#player) this.#player.load(playable(api, task));
     else this.#player = addPlayer(api, task, this.#dialog, this.#container);
     const options = { api, player: this.#player, container: this.#container, isLabel: true };
-    this.#input ??= answerInput(project, { ...options, onSubmit: () => this.#run(() => this.#save()) });
+    this.#input ??= new AnswerInput(project, { ...options, onSubmit: () => this.#run(() => this.#save()) });
     this.#input.show(task, task.consensus?.label ?? "");
     this.#initial = this.#input.draft;
     this.#input.focus();

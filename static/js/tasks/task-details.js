@@ -3,7 +3,7 @@
 import { returnAnswer } from "../annotate/return-answer.js";
 import { uncountedAnswers } from "../annotate/uncounted-answers.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { FieldsView } from "../fields/fields-view.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
@@ -54,7 +54,7 @@ export function hiddenAnswers(page, row, onOpen, onChange) {
     element(
       "div",
       { class: "row" },
-      element("button", { class: "button", type: "button", on: { click: onOpen } }, t("tasks.panel.open-answers")),
+      actionButton("button", t("tasks.panel.open-answers"), onOpen),
       decisions(page, row, onChange),
     ),
   );

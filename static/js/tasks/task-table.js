@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
@@ -98,11 +98,10 @@ export class TaskTable {
     const isDescending = this.#address.get("order") === "desc";
     const isSorted = isSortedBy(this.#address, column);
     const sort = () => this.#address.change({ ...order, order: isSorted && !isDescending ? "desc" : "" });
-    const button = { type: "button", "aria-label": title, on: { click: sort } };
     return element(
       "th",
       { scope: "col", class: classOf(column), "aria-sort": isSorted && (isDescending ? "descending" : "ascending") },
-      order ? element("button", button, element("bdi", {}, title)) : title,
+      order ? actionButton(null, element("bdi", {}, title), sort, { "aria-label": title }) : title,
     );
   }
 

@@ -1,4 +1,4 @@
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
@@ -141,8 +141,8 @@ export class TasksView {
   #emptyState() {
     const { project, may } = this.#page;
     if (this.#address.isFiltered || this.#address.get("after") !== "") {
-      const clear = { class: "button", type: "button", on: { click: () => this.#address.clearFilter() } };
-      return emptyState(t("tasks.empty.filtered"), t("tasks.empty.widen"), element("button", clear, t("tasks.clear")));
+      const clear = actionButton("button", t("tasks.clear"), () => this.#address.clearFilter());
+      return emptyState(t("tasks.empty.filtered"), t("tasks.empty.widen"), clear);
     }
     if (!may("curate")) return emptyState(t("tasks.empty.title"), t("tasks.empty.wait"));
     const add = element("a", { class: "button primary", href: pageURL(project, "sources") }, t("tasks.empty.add"));

@@ -1,10 +1,9 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** A button that copies text. It also works over plain HTTP, where browsers disable the Clipboard API. */
 export function copyButton(text) {
-  const button = element("button", { class: "button", type: "button" }, t("common.copy"));
-  button.addEventListener("click", async () => {
+  const button = actionButton("button", t("common.copy"), async () => {
     const isCopied = navigator.clipboard
       ? await navigator.clipboard.writeText(text).then(() => true, () => false)
       : copyBySelection(text, button);

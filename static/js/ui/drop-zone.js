@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { chosenFolder, droppedFiles } from "./folders.js";
 
 /**
@@ -22,8 +22,8 @@ export function dropZone({ title, hint, button, folderButton, onFiles }) {
     element(
       "div",
       { class: "row" },
-      element("button", { class: "button primary", type: "button", on: { click: () => input.click() } }, button),
-      folderButton && element("button", { class: "button", type: "button", on: { click: chooseFolder } }, folderButton),
+      actionButton("button primary", button, () => input.click()),
+      folderButton && actionButton("button", folderButton, chooseFolder),
     ),
     input,
   );

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "./dialog.js";
 import { Form } from "./form.js";
@@ -53,7 +53,9 @@ export class FormDialog {
  * @template T
  */
 export function openFormDialog({ title, content, action, isDestructive, draftName, submit, ...options }) {
-  const cancel = element("button", { class: "button", type: "button" }, t("common.cancel"));
+  const cancel = actionButton("button", t("common.cancel"), async () => {
+    if (draft === null || (await draft.confirmDiscard())) dialog.close();
+  });
   const confirm = element("button", { class: isDestructive ? "button danger" : "button primary" }, action);
   const buttons = element("div", { class: "row" }, confirm, cancel);
   const form = element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content, buttons);
@@ -67,9 +69,6 @@ export function openFormDialog({ title, content, action, isDestructive, draftNam
       draft?.markSaved();
       dialog.close();
     },
-  });
-  cancel.addEventListener("click", async () => {
-    if (draft === null || (await draft.confirmDiscard())) dialog.close();
   });
   return new Promise((resolve) => dialog.addEventListener("close", () => resolve(result)));
 }

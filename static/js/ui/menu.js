@@ -20,8 +20,3 @@ export function menu(properties, label, entries) {
   });
   return element("div", { class: "menu-anchor" }, button, list);
 }
-
-/** @type {(text: unknown, click: () => unknown) => HTMLElement} */
-export function menuButton(text, click) {
-  return element("button", { type: "button", on: { click } }, text);
-}

@@ -1,13 +1,11 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** An area of the page that shows one message at a time. Screen readers announce each message. */
 export class Notice {
-  #container;
-
   /** @param {HTMLElement} container an empty element */
-  constructor(container) {
-    this.#container = container;
+  constructor(container = element("div", { class: "notice-area" })) {
+    this.element = container;
   }
 
   /**
@@ -16,11 +14,9 @@ export class Notice {
    * @param {{label: string, onClick: () => void}[]} actions buttons beside the text
    */
   show(tone, text, actions = []) {
-    const buttons = actions.map(({ label, onClick }) =>
-      element("button", { class: "button small", type: "button", on: { click: onClick } }, label),
-    );
+    const buttons = actions.map(({ label, onClick }) => actionButton("button small", label, onClick));
     const role = tone === "good" ? "status" : "alert";
-    this.#container.replaceChildren(element("div", { class: `notice ${tone}`, role }, element("p", {}, text), buttons));
+    this.element.replaceChildren(element("div", { class: `notice ${tone}`, role }, element("p", {}, text), buttons));
   }
 
   /**
@@ -35,6 +31,11 @@ export class Notice {
   }
 
   clear() {
-    this.#container.replaceChildren();
+    this.element.replaceChildren();
   }
+}
+
+/** A notice of several paragraphs, with buttons beside them. */
+export function noticeBox(tone, role, paragraphs, ...buttons) {
+  return element("div", { class: `notice ${tone}`, role }, element("div", { class: "stack tight" }, paragraphs), buttons);
 }

@@ -10,12 +10,16 @@ import { showToast } from "./toast.js";
  * @param {() => Promise<unknown> | void} action
  */
 export function rowAction(text, label, action) {
-  const button = element("button", { class: "button quiet small action", type: "button", "aria-label": label }, text);
-  return withAction(button, action);
+  return busyButton("button quiet small action", text, action, { "aria-label": label });
 }
 
-/** Makes a button run an action. It ignores clicks until that has ended, and shows an error as a toast. */
-export function withAction(button, action) {
+/** Like `actionButton`, but it ignores clicks until its action has ended, and shows an error as a toast. */
+export function busyButton(className, content, action, attributes = {}) {
+  return withAction(element("button", { class: className, type: "button", ...attributes }, content), action);
+}
+
+/** Makes an existing button behave like a `busyButton`. */
+export function withAction(button, action, onError = (/** @type {any} */ error) => showToast(error.message)) {
   // Not `disabled`, which would keep a dialog from returning the focus to the button.
   button.addEventListener("click", async () => {
     if (button.ariaDisabled) return;
@@ -23,7 +27,7 @@ export function withAction(button, action) {
     try {
       await action();
     } catch (error) {
-      showToast(error.message);
+      onError(error);
     }
     button.ariaDisabled = null;
   });

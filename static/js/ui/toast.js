@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 const VISIBLE_MS = 8_000;
@@ -23,7 +23,7 @@ export function showToast(text, { undo } = {}) {
     }
   };
   const button =
-    undo && element("button", { class: "button", type: "button", on: { click: onUndo } }, t("common.undo"));
+    undo && actionButton("button", t("common.undo"), onUndo);
   region.replaceChildren(element("div", { class: "toast" }, element("p", {}, text), button));
   hideLater();
 }

@@ -9,16 +9,14 @@ export class ExportHistory {
   element;
   #api;
   #path;
-  #notice;
+  #notice = new Notice();
   #list = element("div");
 
   constructor(api, path, name) {
     this.#api = api;
     this.#path = `${path}/versions/${name}/exports`;
-    const notice = element("div", { class: "notice-area" });
-    this.#notice = new Notice(notice);
     const summary = element("summary", {}, t("export.history"));
-    this.element = element("details", { on: { toggle: () => this.load() } }, summary, notice, this.#list);
+    this.element = element("details", { on: { toggle: () => this.load() } }, summary, this.#notice.element, this.#list);
   }
 
   async load() {

@@ -8,33 +8,24 @@ const KINDS = ["source", "group", "annotator", "example"];
 const SPLITS = ["train", "validation", "test"];
 
 /** Finds the versions and exports that contain a file, a group, a person's votes or an example. */
-export class LineageForm {
-  #api;
-  #path;
-  #form;
-
-  constructor(api, path) {
-    this.#api = api;
-    this.#path = path;
-    const fields = Object.fromEntries(KINDS.map((kind) => [kind, "subject"]));
-    this.#form = new Form(byId("lineage-form"), { submit: () => this.#trace(), fields });
-    byId("lineage-kind").addEventListener("change", () => this.#showPrompt());
-    this.#showPrompt();
-  }
-
-  #showPrompt() {
-    byId("lineage-prompt").textContent = t(`lineage-prompt.${this.#form.text("kind")}`);
-    byId("lineage").replaceChildren();
-  }
-
-  async #trace() {
-    const result = byId("lineage");
+export function setUpLineageForm({ api, path }) {
+  const result = byId("lineage");
+  const form = new Form(byId("lineage-form"), {
+    fields: Object.fromEntries(KINDS.map((kind) => [kind, "subject"])),
+    async submit() {
+      result.replaceChildren();
+      const query = new URLSearchParams({ [form.text("kind")]: form.text("subject") });
+      const { sources, versions } = await api.get(`${path}/lineage?${query}`);
+      result.replaceChildren(...sources.map(sourceLine), ...versions.toReversed().map(versionEntry));
+      if (versions.length === 0) result.append(element("p", {}, t("lineage.no-version")));
+    },
+  });
+  const showPrompt = () => {
+    byId("lineage-prompt").textContent = t(`lineage-prompt.${form.text("kind")}`);
     result.replaceChildren();
-    const query = new URLSearchParams({ [this.#form.text("kind")]: this.#form.text("subject") });
-    const { sources, versions } = await this.#api.get(`${this.#path}/lineage?${query}`);
-    result.replaceChildren(...sources.map(sourceLine), ...versions.toReversed().map(versionEntry));
-    if (versions.length === 0) result.append(element("p", {}, t("lineage.no-version")));
-  }
+  };
+  byId("lineage-kind").addEventListener("change", showPrompt);
+  showPrompt();
 }
 
 function sourceLine({ filename: name }) {

@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
@@ -108,8 +108,7 @@ export class DeliveryLog {
 
   #resendButton(id, action) {
     const label = t("webhooks.action-on-message", { action, id: String(id) });
-    const on = { click: () => this.#resend(id) };
-    return element("button", { class: "button quiet nowrap", type: "button", "aria-label": label, on }, action);
+    return actionButton("button quiet nowrap", action, () => this.#resend(id), { "aria-label": label });
   }
 
   #content({ id, message, payload }) {

@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
@@ -41,8 +41,7 @@ export class WebhookList {
     const { url, paused: isPaused, disabled_at: disabledAt } = webhook;
     const button = (action, perform) => {
       const label = t(`webhooks.do.${action}-at`, { url });
-      const properties = { class: "button quiet", type: "button", "aria-label": label, on: { click: perform } };
-      return element("button", properties, t(`webhooks.do.${action}`));
+      return actionButton("button quiet", t(`webhooks.do.${action}`), perform, { "aria-label": label });
     };
     const address = element("span", { class: "address unbroken", dir: "ltr", tabindex: 0 }, url);
     return element(

@@ -1,4 +1,4 @@
-import { element } from "../../dom.js";
+import { actionButton, element } from "../../dom.js";
 import { formatCount } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
 import { keyOf } from "../../keys/key-names.js";
@@ -111,8 +111,7 @@ export class RankingAnswer {
     /** @type {(name: string, symbol: string, click: () => void) => HTMLElement} */
     const button = (name, symbol, click) => {
       const label = t(`answers.ranking.button.${name}`, { name: title });
-      const properties = { type: "button", tabindex: -1, title: label, "aria-label": label, on: { click } };
-      return element("button", { class: `rank-${name}`, ...properties }, symbol);
+      return actionButton(`rank-${name}`, symbol, click, { tabindex: -1, title: label, "aria-label": label });
     };
     const on = {
       keydown: (/** @type {KeyboardEvent} */ event) => this.#pressKey(event, index),
