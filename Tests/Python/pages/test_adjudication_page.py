@@ -33,6 +33,18 @@ def open_page(site, new_page, address: str):
 
 
 @pytest.mark.slow
+def test_review_lists_only_the_contested_words_of_a_transcript(site, new_page):
+    project = site.create_project("Contested words", policy="2/2", match="word")
+    site.upload_speech(project)
+    project = Project(site.lead, project["id"], project["name"])
+    rows = [{"annotator": f"mate {side}", "label": f"hold the {side} line"} for side in ("bow", "stern")]
+    project.import_rows("annotations", [row | {"task": project.tasks()[0]["id"]} for row in rows])
+    page = open_page(site, new_page, f"/projects/{project.id}/review")
+    page.get_by_role("button", name="Show answers").click()
+    expect(page.locator("tbody .answers")).to_have_text("bow against stern")
+
+
+@pytest.mark.slow
 def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
     page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
     expect(page.get_by_role("heading", name="7 answers, 6 different")).to_be_visible()

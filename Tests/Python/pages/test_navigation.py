@@ -77,7 +77,8 @@ def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page)
 
 def test_review_lists_the_contested_tasks_and_its_filter_narrows_the_queue(site, new_page):
     questions = [choice("safe", title="Is it safe?"), choice("kind", title="Is it kind?")]
-    team = FormTeam(site, questions, [{"text": f"Text {number}"} for number in range(3)], policy="2/2")
+    chats = [{"chat": [{"role": "user", "content": text} for text in ("Hello", f"Text {n}")]} for n in range(3)]
+    team = FormTeam(site, questions, chats, [{"name": "chat", "type": "chat"}], policy="2/2")
     for differing in ("safe", "kind", "safe"):
         team.answer("ann", {"safe": "yes", "kind": "yes"})
         team.answer("bob", {"safe": "yes", "kind": "yes", differing: "no"})
@@ -93,6 +94,7 @@ def test_review_lists_the_contested_tasks_and_its_filter_narrows_the_queue(site,
     expect(rows.nth(1)).to_contain_text("Text 1Is it kind?yes against no")
     page.reload()
     page.get_by_label("Contested question").select_option("Is it safe?")
+    expect(rows.last).not_to_contain_text("Hello")
     check_look(page, "review")
     page.get_by_role("link", name="Review 2 tasks").click()
     for number in (0, 2):

@@ -1,8 +1,9 @@
 import { partsOf, questionAsProject } from "../answers/forms.js";
 import { answerText } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
-import { fieldValues, questionTitle } from "../fields/values.js";
+import { fieldValues, questionTitle, textOf } from "../fields/values.js";
 import { pageURL } from "../frame/project-nav.js";
+import { isolate } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { preference, setPreference } from "../keys/preferences.js";
 import { textExcerpt } from "../tasks/columns.js";
@@ -110,33 +111,54 @@ function openRow(project, task) {
   const [{ id, chunk }, { form }] = [task, project];
   const counted = task.annotations.filter((/** @type {any} */ { set_aside: isSetAside }) => !isSetAside);
   const row = { id, chunk, people: counted.map((/** @type {any} */ { annotator }) => annotator) };
-  const against = (/** @type {string[]} */ texts) => texts.join(` ${t("contested.against")} `);
+  const against = (/** @type {string[]} */ texts) => texts.map(isolate).join(` ${t("contested.against")} `);
   if (votedQuestions(project).length === 0) {
-    const texts = groupAnswers(counted).map(({ answer }) => answerText(project, answer, chunk));
-    return { ...row, questions: [], answers: against(texts) };
+    // A transcript that is decided word by word shows only its contested words.
+    const words = task.words?.filter((/** @type {any} */ { settled }) => !settled).map(candidateTexts) ?? [];
+    const whole = groupAnswers(counted).map(({ answer }) => answerText(project, answer, chunk));
+    return { ...row, questions: [], answers: (words.length > 0 ? words : [whole]).map(against).join(" · ") };
   }
   const votes = new FormVotes(project, task);
   const questions = votedQuestions(project).filter(({ name }) => task.questions?.[name]?.state === "contested");
   const answers = questions
     .flatMap((question) => partsOf(form, question, fieldValues(form, task), votes.settledValues))
     .filter((part) => votes.standing(part)?.state === "contested")
-    .map((part) => votes.answers(part).map((each) => answerText(questionAsProject(project, part.question), each, part)));
+    .map((part) => votes.answers(part).map((answer) => shortAnswer(project, part, answer)));
   const titles = questions.map((question) => questionTitle(form, question));
   return { ...row, questions: titles, answers: answers.map(against).join(" · ") };
+}
+
+/** @param {{candidates: {text: string}[]}} word */
+function candidateTexts({ candidates }) {
+  return candidates.map(({ text }) => text || t("review.no-word"));
+}
+
+/** @type {(project: any, part: import("../answers/forms.js").Part, answer: string) => string} */
+function shortAnswer(project, part, answer) {
+  const side = part.question.kind === "pairwise" && part.options[["a", "b"].indexOf(answer)];
+  return side ? side.title : answerText(questionAsProject(project, part.question), answer, part);
 }
 
 /** @type {(project: any, rows: Row[]) => HTMLElement} */
 function rowTable(project, rows) {
   const hasQuestions = rows.some(({ questions }) => questions.length > 0);
-  const keys = ["tasks.column.id", "tasks.column.text", ...(hasQuestions ? ["contested.question"] : []), "review.answers"];
+  const content = rows.some(({ chunk }) => chunk.text === null) ? "tasks.column.sound" : "tasks.column.text";
+  const keys = ["tasks.column.id", content, ...(hasQuestions ? ["contested.question"] : []), "review.answers"];
   const cells = rows.map(({ id, chunk, questions, answers }) => {
     const link = { href: pageURL(project, "adjudicate", { task: id }), "aria-label": t("tasks.task", { task: String(id) }) };
     return [
       element("a", link, String(id)),
-      chunk.text === null ? saidInOneLine(chunk.filename) : textExcerpt(project, chunk),
+      subject(project, chunk),
       hasQuestions && element("bdi", {}, questions.join(" · ")),
-      saidInOneLine(answers),
+      element("span", { class: "answers" }, answers),
     ].filter(Boolean);
   });
   return table(t("page.contested"), keys.map((key) => t(key)), cells);
+}
+
+/** @type {(project: any, chunk: any) => HTMLElement} a chat is known by the user's last turn, and a recording by its file */
+function subject(project, chunk) {
+  const turn = [chunk.fields?.[project.form.fields[0].name]].flat().filter((each) => each?.role === "user").at(-1);
+  if (turn) return textExcerpt(project, { ...chunk, text: textOf(turn) });
+  return chunk.text === null ? saidInOneLine(chunk.filename) : textExcerpt(project, chunk);
 }
