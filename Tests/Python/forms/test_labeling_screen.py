@@ -45,6 +45,21 @@ def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
     expect(page.locator("#label-counts ul")).to_have_text(["".join(each) for each in counts])
 
 
+@pytest.mark.slow
+def test_a_lead_sees_replies_by_their_titles_and_few_purposes(site, new_page):
+    fields = [{"name": "prompt"}, {"name": "old", "title": "Old model"}, {"name": "new"}]
+    questions = [rating("score", title="How good?", about="old"), choice("safe"), choice("kind"), BETTER]
+    team = FormTeam(site, questions, REPLIES[:1], fields, policy="1/1")
+    team.vote({"score": 3, "safe": "yes", "kind": "no", "better": "a"})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/tasks")
+    expect(page.get_by_role("columnheader", name="How good? (Old model)")).to_be_visible()
+    page.goto(f"{team.path}/download")
+    purposes = ["The whole dataset", "Preference tuning", "Preference tuning", "A spreadsheet"]
+    expect(page.locator("#purposes strong")).to_contain_text(purposes)
+    expect(page.locator("#purposes strong")).to_have_count(len(purposes))
+
+
 def test_replies_keep_their_names_while_a_question_uses_them(site, new_page):
     team = FormTeam(site, [BETTER, rating("score", title="How good is A?")], REPLIES[:1])
     page = open_form(new_page(site.base), "ann", team.id)
@@ -79,6 +94,7 @@ def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
     expect(shown.locator("mfrac")).to_be_visible()
     for each in [*kept, "$code$"]:
         expect(shown.get_by_text(each, exact=True)).to_be_visible()
+    expect(shown.locator(".formula[tabindex='0'] math[display=block]")).to_have_count(2)
     expect(shown.locator("img, b, em, del, [href]")).to_have_count(0)
 
 

@@ -1,7 +1,7 @@
 // What people train, and the export that suits each.
 
-import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
+import { questionTitle } from "../tasks/questions.js";
 
 /**
  * @typedef {object} Purpose
@@ -38,16 +38,17 @@ const PURPOSES = [
 ];
 /** @type {Purpose} */
 const SPREADSHEET = { name: "spreadsheet", request: null };
+const MAX_CLASSIFIERS = 2;
 
 /**
  * The purposes that a project's data suits, the likeliest first.
  *
- * @param {{kind: string, form: {questions: {name: string, kind: string}[]}}} project
+ * @param {import("../tasks/questions.js").Project} project
  * @param {{formats: Format[], features: string[]}} options its export options
  * @returns {Purpose[]}
  */
 export function purposesFor({ kind, form }, { formats, features }) {
-  const suited = PURPOSES.flatMap(({ name, kinds, request }) => {
+  const suited = PURPOSES.flatMap(/** @returns {Purpose[]} */ ({ name, kinds, request }) => {
     const format = formats.find((each) => each.name === request?.format);
     if (!request || !format) return [];
     // A trainer would learn to write or say a tag such as [silence].
@@ -58,10 +59,14 @@ export function purposesFor({ kind, form }, { formats, features }) {
     const wanted = name === "chat" ? ["text", "ranking"] : kinds;
     return form.questions
       .filter((question) => wanted.includes(question.kind) && format.questions?.includes(question.name))
-      .map((question) => ({ name, subject: titleOf(question), request: { tags, ...request, question: question.name } }));
+      .map(({ name: question }) =>
+        ({ name, subject: questionTitle({ kind, form }, question), request: { tags, ...request, question } }));
   });
+  // The whole dataset has a column for each question, so many classifiers would only crowd out the rest.
+  const isCrowded = suited.filter(({ name }) => name === "classifier").length > MAX_CLASSIFIERS;
+  const listed = suited.filter(({ name }) => !isCrowded || name !== "classifier");
   const hasRecordings = features.length > 0;
-  return hasRecordings || kind === "form" ? [...suited, SPREADSHEET] : [SPREADSHEET, ...suited];
+  return hasRecordings || kind === "form" ? [...listed, SPREADSHEET] : [SPREADSHEET, ...listed];
 }
 
 /** @param {Purpose} purpose */

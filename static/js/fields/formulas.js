@@ -51,9 +51,10 @@ export function showFormulas(container, source) {
 /** @param {string} formula with its delimiters */
 function rendered(formula) {
   if (formula.startsWith("*")) return formula;
-  const place = element("span", { class: "formula", dir: "ltr" }, formula);
   const edge = /^\$[^$]/.test(formula) ? 1 : 2;
   const options = { displayMode: /^(\$\$|\\\[)/.test(formula), output: "mathml", strict: false, maxSize: 20 };
+  // A displayed formula scrolls where it is too wide, also by keyboard.
+  const place = element("span", { class: "formula", dir: "ltr", tabindex: options.displayMode && 0 }, formula);
   if (DEFINES_MACRO.test(formula)) return place;
   loading ??= new Promise((load, error) =>
     document.head.append(element("script", { src: new URL("../../vendor/katex.js", import.meta.url), on: { load, error } })));

@@ -8,7 +8,7 @@ import { t } from "../i18n/messages.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState, voteDots } from "../ui/status.js";
 import { ownName } from "./own-names.js";
-import { votedQuestions } from "./questions.js";
+import { questionTitle, votedQuestions } from "./questions.js";
 
 /** A line shows less than this, and laying out the rest of a long text would be slow. */
 const MAX_LENGTH = 300;
@@ -125,7 +125,7 @@ function questionColumn(project, question) {
   };
   return {
     id: `label:${question.name}`,
-    title: own.question,
+    title: questionTitle(project, question.name),
     order: { sort: "label", sort_column: "", sort_question: question.name },
     cell,
   };

@@ -4,7 +4,7 @@ import { isComment } from "../answers/forms.js";
 import { shapeOf } from "../answers/shapes.js";
 import { titleOf } from "../fields/values.js";
 
-/** @typedef {{kind: string, form: {questions: any[]}}} Project */
+/** @typedef {{kind: string, form: {fields: any[], questions: any[]}}} Project */
 
 /**
  * Those that are part of the label. A project of one kind has none.
@@ -20,7 +20,9 @@ export function votedQuestions(project) {
  * @param {string} name
  */
 export function questionTitle(project, name) {
-  return titleOf(project.form?.questions.find((question) => question.name === name) ?? { name });
+  const question = project.form?.questions.find((each) => each.name === name) ?? { name };
+  const field = project.form?.fields.find((each) => each.name === question.about);
+  return titleOf({ ...question, about: field?.title || question.about });
 }
 
 /**
