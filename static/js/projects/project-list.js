@@ -2,6 +2,7 @@ import { describeQuestions } from "../answers/kinds.js";
 import { progressBar, totalOf } from "../charts/progress-bar.js";
 import { byId, element } from "../dom.js";
 import { homeURL, mayOpen, pageURL } from "../frame/project-nav.js";
+import { isolate } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { emptyState, verdict } from "../ui/status.js";
 
@@ -69,7 +70,7 @@ export class ProjectList {
         "div",
         {},
         element("h2", { id: `project-${project.id}` }, element("a", { href: home }, element("bdi", {}, project.name))),
-        element("p", { class: "muted note" }, details.filter(Boolean).join(" · ")),
+        element("p", { class: "muted note" }, details.filter(Boolean).map(isolate).join(" · ")),
       ),
       this.#progress(project),
       element("div", {}, describe(work)),
