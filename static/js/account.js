@@ -1,9 +1,9 @@
 // The account page: the user's language, password, linked identities and API tokens. Admins also see all users.
 
 import { Identities } from "./account/identities.js";
-import { PasswordForm } from "./account/password-form.js";
+import { passwordForm } from "./account/password-form.js";
 import { TokenList } from "./account/token-list.js";
-import { UserList } from "./account/user-list.js";
+import { showUsers } from "./account/user-list.js";
 import { byId } from "./dom.js";
 import { languagePicker, setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
@@ -14,8 +14,8 @@ import { Notice } from "./ui/notice.js";
 
 const { api, user, isAdmin } = await Session.open();
 const notice = new Notice(byId("notice"));
-const views = [new PasswordForm(api, user), new Identities(api, notice), new TokenList(api)];
-if (isAdmin) views.push(new UserList(api, user));
+const views = [passwordForm(api, user), new Identities(api, notice), new TokenList(api)];
+if (isAdmin) views.push({ load: (loginMethods) => showUsers(api, user, loginMethods) });
 
 setTitle(t("account.title"));
 showHeadline(

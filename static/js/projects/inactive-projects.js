@@ -1,9 +1,10 @@
-import { actionButton, element } from "../dom.js";
+import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../settings/controls.js";
 import { openFormDialog } from "../ui/form-dialog.js";
+import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
 
@@ -69,16 +70,12 @@ export class InactiveProjects {
 
   #button(action, { name }, perform, tone = "") {
     const label = t("lifecycle.action-on", { action, name });
-    return actionButton(`button quiet ${tone}`, action, () => this.#change(perform), { "aria-label": label });
+    return busyButton(`button quiet ${tone}`, action, () => this.#change(perform), { "aria-label": label });
   }
 
   async #change(perform) {
-    try {
-      await perform();
-      await Promise.all([this.load(), this.#onChange()]);
-    } catch (error) {
-      showToast(error.message);
-    }
+    await perform();
+    await Promise.all([this.load(), this.#onChange()]);
   }
 
   async #restore({ id, name }) {
