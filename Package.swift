@@ -36,7 +36,8 @@ let package = Package(
         .module(
             "quorum",
             uses: [
-                "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures", "BoundedMemory",
+                "ActiveLearning", "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures",
+                "BoundedMemory",
                 "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader",
                 "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
                 "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing",
@@ -48,7 +49,8 @@ let package = Package(
         .module(
             "LabelServer",
             uses: [
-                "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter", "FileHashing", "LabelServices",
+                "ActiveLearning", "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter", "FileHashing",
+                "LabelServices",
                 "LabelStore", "LabelStudioXML", "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing",
                 "OutboundHTTP", "Publishing", "QuorumCore", "SemanticSimilarity", "Statistics", "TableIO",
                 "TextSimilarity", .crypto, .httpClient, .httpTypes, .hummingbird, .jwtKit, .logging, .nioCore,
@@ -67,6 +69,14 @@ let package = Package(
         .module("Adapters/PictureDecoder", uses: ["CLibAV", "DatasetReader", "PictureAnalysis"], isComputeHeavy: true),
 
         // What the server and the commands share: imports, jobs, rules and publishing.
+        .module(
+            "Service/ActiveLearning",
+            uses: [
+                "Consensus", "CoreAlgorithms", "LabelModels", "LabelServices", "LabelStore", "ModelRuntime",
+                "QuorumCore",
+                "SemanticSimilarity", "Statistics", "TextSimilarity", "VectorSources",
+            ],
+            isComputeHeavy: true),
         .module(
             "Service/LabelWorker",
             uses: [

@@ -16,6 +16,7 @@ CREATE TABLE acceptance (
     created_at INTEGER NOT NULL,
     undone_at INTEGER,
     undone_by INTEGER REFERENCES account (id),
+    offer INTEGER REFERENCES offer (id),
     CHECK ((undone_at IS NULL) = (undone_by IS NULL))
 );
 CREATE INDEX acceptance_project ON acceptance (project, id);
@@ -297,6 +298,34 @@ CREATE TABLE chunk_speaker (
     chunk INTEGER NOT NULL REFERENCES chunk (id) ON DELETE CASCADE,
     name TEXT NOT NULL,
     PRIMARY KEY (chunk, name)
+);
+
+-- A project's built-in model: its features, its latest version, and the lease of the worker that trains it.
+CREATE TABLE classifier (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    features TEXT NOT NULL CHECK (features IN ('words', 'embeddings')),
+    is_active INTEGER NOT NULL CHECK (is_active IN (0, 1)),
+    is_requested INTEGER NOT NULL CHECK (is_requested IN (0, 1)),
+    attempt INTEGER NOT NULL DEFAULT 0,
+    leased_until INTEGER,
+    seen_labels INTEGER NOT NULL DEFAULT 0,
+    seen_sample INTEGER NOT NULL DEFAULT 0,
+    failure TEXT,
+    version INTEGER,
+    sample_revision INTEGER,
+    inputs TEXT,
+    trained_at INTEGER
+);
+
+-- The built-in model's accuracy on the sample, by the number of labels that it learned from.
+CREATE TABLE classifier_curve (
+    project INTEGER NOT NULL REFERENCES project (id),
+    labels INTEGER NOT NULL,
+    compared INTEGER NOT NULL,
+    matched INTEGER NOT NULL,
+    low REAL NOT NULL,
+    high REAL NOT NULL,
+    PRIMARY KEY (project, labels)
 );
 
 -- The hashed names of the recordings that an uploaded transcript waits for.
@@ -714,11 +743,41 @@ CREATE INDEX model_task_failed ON model_task (project, model, task) WHERE outcom
 CREATE INDEX model_task_run ON model_task (run);
 CREATE INDEX model_task_sent ON model_task (project) WHERE outcome = 'sent';
 
+-- What a model may label within an error budget, as one look at the sample found it.
+CREATE TABLE offer (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    model TEXT NOT NULL,
+    budget REAL NOT NULL CHECK (budget > 0 AND budget < 1),
+    look INTEGER NOT NULL,
+    project_tasks INTEGER NOT NULL,
+    sample_size INTEGER NOT NULL,
+    is_declared INTEGER NOT NULL CHECK (is_declared IN (0, 1)),
+    threshold REAL CHECK (threshold >= 0 AND threshold <= 1),
+    group_limit INTEGER CHECK (group_limit > 0),
+    first_prediction INTEGER NOT NULL,
+    last_prediction INTEGER NOT NULL,
+    max_errors INTEGER NOT NULL,
+    stamp TEXT NOT NULL,
+    created_at INTEGER NOT NULL
+);
+CREATE INDEX offer_project ON offer (project, id);
+
+-- An offer's tasks by predicted label, and the errors among the sample's tasks that it would take.
+CREATE TABLE offer_label (
+    offer INTEGER NOT NULL REFERENCES offer (id),
+    label TEXT NOT NULL,
+    tasks INTEGER NOT NULL,
+    compared INTEGER NOT NULL,
+    wrong INTEGER NOT NULL,
+    PRIMARY KEY (offer, label)
+);
+
 -- The unfinished bulk actions, renames, copies and erasures, in the order in which they take effect.
 CREATE TABLE operation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
-    kind TEXT NOT NULL CHECK (kind IN ('action', 'relabeling', 'copy', 'erasure')),
+    kind TEXT NOT NULL CHECK (kind IN ('action', 'relabeling', 'copy', 'erasure', 'sampling', 'ordering')),
     subject INTEGER NOT NULL,
     speaker TEXT,
     source INTEGER,
@@ -808,6 +867,7 @@ CREATE TABLE project (
     form TEXT CHECK (form IS NULL OR kind = 'form'),
     similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1),
     spares_field_files INTEGER NOT NULL DEFAULT 0,
+    was_ordered_by_model INTEGER NOT NULL DEFAULT 0,
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -835,6 +895,16 @@ CREATE TABLE project_wording (
     question TEXT NOT NULL,
     lowest_rating TEXT NOT NULL,
     highest_rating TEXT NOT NULL
+);
+
+-- A project's random sample: the share that is drawn, by group or by task. task.sample marks its members.
+CREATE TABLE random_sample (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    share REAL NOT NULL CHECK (share >= 0 AND share <= 1),
+    unit TEXT NOT NULL CHECK (unit IN ('group', 'task')),
+    comes_first INTEGER NOT NULL CHECK (comes_first IN (0, 1)),
+    draw INTEGER NOT NULL DEFAULT 0,
+    revision INTEGER NOT NULL DEFAULT 0
 );
 
 -- A prediction as it was before its label was renamed or merged, for comparing with earlier versions.
@@ -896,6 +966,14 @@ CREATE TABLE revocation (
     listed INTEGER NOT NULL CHECK (listed IN (0, 1))
 );
 CREATE INDEX revocation_unlisted ON revocation (key) WHERE listed = 0;
+
+-- The different looks at a project's sample, which share the risk of the error budget.
+CREATE TABLE sample_look (
+    project INTEGER NOT NULL REFERENCES project (id),
+    number INTEGER NOT NULL CHECK (number > 0),
+    evidence TEXT NOT NULL,
+    PRIMARY KEY (project, number)
+);
 
 -- The migrations that were applied.
 CREATE TABLE schema_version (
@@ -1061,6 +1139,7 @@ CREATE TABLE task (
     extra_agree INTEGER NOT NULL DEFAULT 0,
     second_look INTEGER,
     reopened_after INTEGER NOT NULL DEFAULT 0,
+    sample INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)
@@ -1068,9 +1147,11 @@ CREATE TABLE task (
 CREATE INDEX task_allocated ON task (allocation, gold, state, discarded) WHERE allocation <> 0;
 CREATE INDEX task_begun ON task (project, allocation, turn) WHERE turn IS NOT NULL AND state = 'open' AND leases < wanted;
 CREATE INDEX task_chunk ON task (chunk);
+CREATE INDEX task_excluded ON task (project, id) WHERE sample = 2;
 CREATE INDEX task_fresh ON task (project, allocation, barred, position, id) WHERE turn IS NULL AND state = 'open';
 CREATE INDEX task_gold ON task (project, id) WHERE gold = 1;
 CREATE UNIQUE INDEX task_item ON task (project, item) WHERE item IS NOT NULL;
+CREATE INDEX task_sampled ON task (project, id) WHERE sample = 1;
 CREATE INDEX task_search ON task (project, id, chunk) WHERE chunk <> 0;
 CREATE INDEX task_state ON task (project, state, discarded, id);
 
@@ -1127,6 +1208,13 @@ CREATE TABLE task_group_member (
     task_group INTEGER NOT NULL REFERENCES task_group (id)
 );
 CREATE INDEX task_group_member_group ON task_group_member (task_group, task);
+
+-- The embedding of a task's texts, which the built-in model would otherwise compute for every training.
+CREATE TABLE task_vector (
+    task INTEGER PRIMARY KEY REFERENCES task (id) ON DELETE CASCADE,
+    stamp TEXT NOT NULL,
+    vector TEXT NOT NULL
+);
 
 -- Tasks whose text or label has changed since their segment of the text index was built.
 CREATE TABLE text_change (
@@ -1234,6 +1322,7 @@ CREATE TABLE version (
     task_filter TEXT,
     keeps_splits INTEGER NOT NULL DEFAULT 0 CHECK (keeps_splits IN (0, 1)),
     contested INTEGER NOT NULL DEFAULT 0,
+    test_origin TEXT CHECK (test_origin IN ('any', 'sample', 'chosen')),
     UNIQUE (project, name),
     UNIQUE (project, digest)
 );

@@ -14,7 +14,7 @@ public enum Measures {
         ExactOverlap(), NearOverlap(), EditedCopies(), SemanticOverlap(), AudioOverlap(), PictureOverlap(),
         PartOverlap(), ReferenceOverlap(), NGramOverlap(), GroupLeakage(), TimeLeakage(), WindowOverlap(),
         TargetLeakage(), Shortcuts(), PreprocessingLeakage(), OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
-        CorrelatedColumns(), SplitKinds(), NovelValues(),
+        TestLabels(), CorrelatedColumns(), SplitKinds(), NovelValues(),
         ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(), LabelRate(), TermAssociation(),
         MalformedExamples(), StuckSeries(), InconsistentValues(), ImpossibleNumbers(), DamagedTexts(), Outliers(),
         PersonalData(), UnsafeContent(),

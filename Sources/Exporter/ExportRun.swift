@@ -57,7 +57,8 @@ struct ExportRun {
         let description = ExportDescription(
             project: project, version: version, options: options, layout: dataset.layout, survey: survey,
             shards: shards, files: try folder.finish() + dataFiles, answers: measures.answers,
-            measures: measures.values(), gate: gateResult, view: view)
+            measures: measures.values(), gate: gateResult, view: view,
+            accepted: survey.content.hasModelLabels ? try await acceptedLabels() : [])
         for (name, bytes) in description.metadataFiles { try folder.write(bytes, to: name) }
         let manifest = Manifest(
             context, format: format, tags: tags, gate: gateResult, shards: shards,
@@ -67,6 +68,14 @@ struct ExportRun {
         try await publish(staging, removing: journal)
         let examples = OrdinalSet(selection.indices.lazy.filter { selection[$0] != nil })
         return ExportResult(manifest: manifest, version: version, examples: examples)
+    }
+
+    private func acceptedLabels() async throws(ExportError) -> [AcceptedLabels] {
+        do {
+            return try await store.versions.acceptedLabels(in: version)
+        } catch {
+            throw ExportError(store: error)
+        }
     }
 
     /// The fields and questions that a model is trained on.

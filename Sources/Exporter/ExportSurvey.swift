@@ -2,23 +2,6 @@ internal import QuorumCore
 
 /// What the first pass finds in the exported examples, for the schema and the dataset card.
 struct ExportSurvey: Sendable {
-    /// Who decided a label.
-    enum Decider: Sendable {
-        case quorum, expert, model
-        /// The label is a gold task's known answer.
-        case gold
-
-        init(_ label: ConsensusLabel) {
-            self =
-                switch label.method {
-                case ConsensusLabel.adjudicated: .expert
-                case ConsensusLabel.predicted: .model
-                case ConsensusLabel.gold: .gold
-                default: .quorum
-                }
-        }
-    }
-
     struct SplitStatistics: Sendable {
         var rows = 0
         /// Bytes of the recordings, features and texts.
@@ -57,7 +40,7 @@ struct ExportSurvey: Sendable {
     private(set) var sourcesWithoutLicence: Set<SourceID> = []
     private(set) var sourcesWithoutConsent: Set<SourceID> = []
     /// The number of examples for each kind of decision.
-    private(set) var deciders: [Decider: Int] = [:]
+    private(set) var deciders: [LabelSource: Int] = [:]
     /// The number of examples with at least one answer.
     private(set) var answered = 0
     /// The number of answered examples whose answers all match the label.
@@ -97,7 +80,8 @@ struct ExportSurvey: Sendable {
     var content: ExportSchema.Content {
         .init(
             hasAudio: hasAudio, hasPassages: hasPassages, hasMetadata: hasMetadata, sampleRate: sampleRate,
-            hasSpeakers: hasSpeakers, hasChannels: hasChannels, hasFieldFiles: hasFieldFiles, turnMembers: turnMembers)
+            hasSpeakers: hasSpeakers, hasChannels: hasChannels, hasFieldFiles: hasFieldFiles, turnMembers: turnMembers,
+            hasModelLabels: deciders[.model] != nil)
     }
 
     /// - Parameter mediaSize: The size of the recording and its features in bytes.
@@ -123,7 +107,7 @@ struct ExportSurvey: Sendable {
     }
 
     private mutating func add(_ label: ConsensusLabel) {
-        deciders[Decider(label), default: 0] += 1
+        deciders[LabelSource(label), default: 0] += 1
         guard label.votes > 0 else { return }
         answered += 1
         agreementSum += label.agreement

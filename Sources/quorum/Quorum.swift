@@ -16,7 +16,7 @@ struct Quorum: AsyncParsableCommand {
             ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
             GenerateCommand.self, BackupCommand.self,
             RestoreCommand.self, EraseCommand.self, PersonCommand.self, InventoryCommand.self, MediaCommand.self,
-            RecutCommand.self, EvaluationCommand.self,
+            RecutCommand.self, EvaluationCommand.self, LearnCommand.self,
             PredictCommand.self, EvaluateCommand.self, AlignCommand.self, JoinChunksCommand.self,
         ]
     )

@@ -77,7 +77,7 @@ import Testing
         }
         #expect(try card(of: people, blind: 4).body.contains("For 2 of these, the annotator may have seen"))
         let accepted = try card(of: models).body
-        #expect(!accepted.contains("annotator") && !accepted.contains("On average") && !accepted.contains("expert"))
+        #expect(!accepted.contains("annotator") && !accepted.contains("On average") && !accepted.contains("an expert"))
     }
 
     @Test func namesCannotBreakTheCard() throws {

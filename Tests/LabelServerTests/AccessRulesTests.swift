@@ -16,6 +16,7 @@ import Testing
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
         DELETE /api/v1/projects/:project/allocations/:allocation/end: people, manage
+        DELETE /api/v1/projects/:project/classifier: curate, manage
         DELETE /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         DELETE /api/v1/projects/:project/group-acts/:act: adjudicate, annotate
         DELETE /api/v1/projects/:project/import-previews/:file: curate, manage
@@ -26,6 +27,7 @@ import Testing
         DELETE /api/v1/projects/:project/model/runs/:run: curate, manage
         DELETE /api/v1/projects/:project/model: curate, manage
         DELETE /api/v1/projects/:project/remarks/:remark: label, annotate
+        DELETE /api/v1/projects/:project/sample: curate, manage
         DELETE /api/v1/projects/:project/sources/:source: curate, manage
         DELETE /api/v1/projects/:project/split-ties/:tie: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
@@ -54,6 +56,7 @@ import Testing
         GET /api/v1/projects/:project/adjudication: adjudicate, annotate read
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
         GET /api/v1/projects/:project/allocations: people, read
+        GET /api/v1/projects/:project/classifier: results, read
         GET /api/v1/projects/:project/counts: results, read
         GET /api/v1/projects/:project/desk: label, annotate read
         GET /api/v1/projects/:project/erasures: results, read
@@ -79,8 +82,10 @@ import Testing
         GET /api/v1/projects/:project/model/runs/:run: results, read
         GET /api/v1/projects/:project/model/runs: results, read
         GET /api/v1/projects/:project/model: results, read
+        GET /api/v1/projects/:project/offers: results, read
         GET /api/v1/projects/:project/progress: see, annotate read
         GET /api/v1/projects/:project/quality: results, read
+        GET /api/v1/projects/:project/sample: results, read
         GET /api/v1/projects/:project/skills: people, read
         GET /api/v1/projects/:project/source-search: results, read
         GET /api/v1/projects/:project/sources: results, read
@@ -185,6 +190,8 @@ import Testing
         POST /api/v1/projects/:project/members: people, manage
         POST /api/v1/projects/:project/model/runs: curate, manage
         POST /api/v1/projects/:project/model/trials: curate, manage
+        POST /api/v1/projects/:project/offers/:offer/acceptances: curate, manage
+        POST /api/v1/projects/:project/offers: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
@@ -217,11 +224,13 @@ import Testing
         PUT /api/v1/password: user
         PUT /api/v1/projects/:project/allocations/:allocation/end: people, manage
         PUT /api/v1/projects/:project/archival: curate, manage
+        PUT /api/v1/projects/:project/classifier: curate, manage
         PUT /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         PUT /api/v1/projects/:project/members/:user/skills: people, manage
         PUT /api/v1/projects/:project/members/:user: people, manage
         PUT /api/v1/projects/:project/model/retraining: curate, manage
         PUT /api/v1/projects/:project/model: curate, manage
+        PUT /api/v1/projects/:project/sample: curate, manage
         PUT /api/v1/projects/:project/spot-checks/share: curate, manage
         PUT /api/v1/projects/:project/storage/quota: admin, manage
         PUT /api/v1/projects/:project/storage/rules: curate, manage

@@ -107,7 +107,7 @@ package struct Evaluation {
 
     /// What may make the scores misleading.
     var warnings: [Message] {
-        var warnings = leaks.warnings
+        var warnings = [options.testOrigin?.warning?.withoutPeriod].compactMap(\.self) + leaks.warnings
         let unlabeled = evaluated.split.rowCount - truth.rows.count
         if unlabeled > 0 {
             warnings.append("Left out for lack of a true answer: \(Wording.count(unlabeled)) row\(plural: unlabeled)")

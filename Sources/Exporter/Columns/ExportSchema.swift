@@ -17,6 +17,7 @@ struct ExportSchema: Sendable {
         var hasFieldFiles = false
         /// The members that turns of chats have besides `role` and `content`.
         var turnMembers: Set<String> = []
+        var hasModelLabels = false
     }
 
     let content: Content
@@ -49,7 +50,8 @@ struct ExportSchema: Sendable {
         }
         let embedded = leading(embedsFiles: true)
         let voice = standard.voice.filter { column in !(extras + embedded).contains { $0.name == column.name } }
-        let trailing = standard.agreement + voice + standard.metadata
+        let source = Array(embedded.appending(standard.labelSource).dropFirst(embedded.count))
+        let trailing = standard.agreement + source + voice + standard.metadata
         let table = standard.audio + embedded + standard.bounds + trailing
         let computed = featureColumn.map { [$0] } ?? []
         let extras = Array((table + standard.sampleRate + computed).appending(extras).suffix(extras.count))

@@ -88,6 +88,17 @@ struct StandardColumns {
         ]
     }
 
+    /// For content with a model's labels.
+    var labelSource: [ExportColumn] {
+        guard content.hasModelLabels else { return [] }
+        return [
+            ExportColumn(LabelSource.column, .string, "who gave the label: `people`, an `expert`, a `model` or `gold`")
+            {
+                .string(LabelSource($0.example.label).rawValue)
+            }
+        ]
+    }
+
     /// For content with chunks that have a speaker or a channel of their own.
     var voice: [ExportColumn] {
         let speaker = ExportColumn("speaker", .string, ExtraColumn.speaker.summary.text) { .string($0.example.speaker) }

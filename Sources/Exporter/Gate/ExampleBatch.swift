@@ -17,6 +17,8 @@ struct ExampleBatch {
     private var agreement: [Double] = []
     private var support: [Int64] = []
     private var votes: [Int64] = []
+    private var labelSource = UTF8Column()
+    private(set) var hasModelLabels = false
 
     init(_ form: Form) { (self.form, cells) = (form, FormBatch(form)) }
 
@@ -33,10 +35,14 @@ struct ExampleBatch {
         agreement.append(example.label.agreement)
         support.append(Int64(example.label.support))
         votes.append(Int64(example.label.votes))
+        labelSource.append(LabelSource(example.label).rawValue.utf8)
+        if LabelSource(example.label) == .model { hasModelLabels = true }
     }
 
-    func table(withPassages: Bool, withJoinedInput: Bool) -> Table {
-        Table(columns: columns(withPassages: withPassages), derived: withJoinedInput ? [joinedInput] : [])
+    func table(withPassages: Bool, withJoinedInput: Bool, withLabelSource: Bool) -> Table {
+        var columns = columns(withPassages: withPassages)
+        if withLabelSource { columns.append(Column(name: LabelSource.column, storage: .utf8(labelSource))) }
+        return Table(columns: columns, derived: withJoinedInput ? [joinedInput] : [])
     }
 
     /// Each example's whole input as one text, so that a stock response to two prompts does not make them duplicates.

@@ -32,7 +32,7 @@ package struct VersionTable: Sendable {
 
     /// The columns that say where an example and its label come from. A model does not train on them.
     package static let bookkeepingColumns: Set<String> = [
-        "source", "group", "start", "end", "support", "votes", "agreement",
+        "source", "group", "start", "end", "support", "votes", "agreement", LabelSource.column,
     ]
 
     private static let pageLength = 1000
@@ -80,10 +80,17 @@ package struct VersionTable: Sendable {
             }
         }
         let joinsInput = hasPassages && (kind.hasTextPair || hasRecordings)
+        let hasModelLabels = batches.values.contains(where: \.hasModelLabels)
         return VersionTable(
             project: project, version: frozen,
             splits: Split.allCases.compactMap { split in
-                batches[split].map { (split, $0.table(withPassages: hasPassages, withJoinedInput: joinsInput)) }
+                batches[split].map {
+                    (
+                        split,
+                        $0.table(
+                            withPassages: hasPassages, withJoinedInput: joinsInput, withLabelSource: hasModelLabels)
+                    )
+                }
             },
             mediaKeys: batches.mapValues(\.mediaKeys), tasks: batches.mapValues(\.tasks),
             votes: try await votes(on: tasks, of: version, in: store),

@@ -1,3 +1,4 @@
+internal import LabelStore
 internal import QuorumCore
 
 /// Counts of the answers behind an export's labels.
@@ -22,6 +23,8 @@ struct ExportDescription {
     let measures: MeasuredValues
     let gate: GateResult
     let view: FormView
+    /// Where the version's labels from models come from.
+    var accepted: [AcceptedLabels] = []
 
     var metadataFiles: [(name: String, bytes: [UInt8])] {
         var files: [(name: String, bytes: [UInt8])] = [

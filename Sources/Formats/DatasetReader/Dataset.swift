@@ -213,6 +213,10 @@ public struct Dataset: Sendable {
     var votesByQuestion: [String: Table] = [:]
     /// `Votes.contestedShare` for each question.
     package var contestedShare = 0.0
+    /// For a project's version, how validation and test were chosen.
+    package var testOrigin: DatasetVersion.TestOrigin?
+    /// Whether it is a version from before a model's labels were kept out of validation and test.
+    package var toleratesModelLabels = false
 
     public init(
         splits: [Split], votes: Votes? = nil, roles: ColumnRoles, reference: Split? = nil, source: String? = nil,

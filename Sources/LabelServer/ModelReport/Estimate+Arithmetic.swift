@@ -1,5 +1,4 @@
 import Consensus
-import Statistics
 
 extension QualityJSON.Estimate {
     static let unknown = Self(nil, nil)
@@ -23,17 +22,5 @@ extension QualityJSON.Estimate {
     /// - Precondition: `factor` is not negative.
     func scaled(by factor: Double) -> Self {
         Self(value.map { $0 * factor }, interval.map { ($0.low * factor, $0.high * factor) })
-    }
-}
-
-extension IncompleteBeta {
-    /// The quantile function of the beta distribution, by bisection.
-    static func inverse(_ a: Double, _ b: Double, _ probability: Double) -> Double {
-        var (low, high) = (0.0, 1.0)
-        for _ in 0..<50 {
-            let middle = (low + high) / 2
-            if value(a, b, middle) < probability { low = middle } else { high = middle }
-        }
-        return (low + high) / 2
     }
 }

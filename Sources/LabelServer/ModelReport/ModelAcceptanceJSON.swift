@@ -1,8 +1,11 @@
 import LabelServices
+import LabelStore
+import QuorumCore
 
 /// From which confidence on a model's predictions can be accepted as labels.
 struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelAcceptance"
+    private static let minLabels = 100
     private static let maxErrorRates = [0.01, 0.02, 0.05, 0.1, 0.2]
 
     struct Recommendation: Codable, Sendable {
@@ -22,12 +25,15 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
         let errors: QualityJSON.Estimate
     }
 
-    /// The first of `holdout`, `no_draft` and `all` that has `min_labels` labels. null if none has.
+    /// `holdout` if the random sample is complete and has 100 labels, none of them older than the model. Otherwise null,
+    /// and always for the built-in model, which needs an error budget.
     @Nullable var basis: ModelEvidence?
-    /// The number of labels in that basis whose prediction has a score, or else of all such labels.
+    /// The number of labels in the sample.
     let labels: Int
     /// The number of labels that a recommendation needs.
     let minLabels: Int
+    /// How many of those are missing.
+    let missingLabels: Int
     /// The number of tasks with a prediction that have not been served yet.
     let waiting: Int
     /// How many of those predictions have a score.
@@ -35,13 +41,15 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     /// One for each of the limits 1, 2, 5, 10 and 20% that a threshold meets.
     let recommendations: [Recommendation]
 
-    init(_ savings: ModelSavings) {
-        let minLabels = 100
-        let basis = ModelEvidence.allCases.first { savings.labeledScores[$0]?.count ?? 0 >= minLabels }
-        let labeled = savings.labeledScores[basis ?? .all] ?? ScoreHistogram()
-        let search = basis.map { _ in ThresholdSearch(labeled: labeled, waiting: savings.waitingScores) }
-        self.minLabels = minLabels
-        labels = labeled.count
+    init(_ savings: ModelSavings, sample: LabeledSample?, measured: ModelOnSample?) {
+        let search = measured.flatMap { measured in
+            measured.scores.flatMap { $0.count >= Self.minLabels ? $0 : nil }.map {
+                ThresholdSearch(labeled: $0, independence: measured.independence, waiting: savings.waitingScores)
+            }
+        }
+        labels = sample?.count(.settled) ?? 0
+        minLabels = max(Self.minLabels, labels + (sample?.undecided.count ?? 0))
+        missingLabels = minLabels - labels
         waiting = savings.waiting
         scored = savings.waitingScores.count
         recommendations = Self.maxErrorRates.compactMap { limit in
@@ -52,6 +60,6 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
                 share: Double(best.tasks) / Double(savings.waiting), labels: best.labels, errorRate: rate,
                 errors: rate.scaled(by: Double(best.tasks)))
         }
-        self.basis = basis
+        basis = search == nil ? nil : .holdout
     }
 }

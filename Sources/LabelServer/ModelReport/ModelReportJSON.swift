@@ -1,10 +1,10 @@
 import Consensus
 import LabelServices
+import LabelStore
 
 /// What each model costs and saves, and how good it is. Intervals are 95% confidence intervals.
 struct ModelReportJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelReport"
-    private static let maxModels = 50
 
     /// The number of tasks that were measured.
     let tasks: Int
@@ -13,11 +13,18 @@ struct ModelReportJSON: Codable, Sendable, NamedSchema {
     /// Each model's results. The model with the latest prediction comes first.
     var models: [ModelSavingsJSON]
 
-    init(_ project: ProjectSavings, isSample: Bool) {
+    init(_ project: ProjectSavings, isSample: Bool, sample: LabeledSample?, measured: [String: ModelOnSample]) {
         tasks = project.tasks
         self.isSample = isSample
-        models = project.models.sorted { $0.value.latestPrediction > $1.value.latestPrediction }
-            .prefix(Self.maxModels).map { ModelSavingsJSON($0.value, named: $0.key, in: project, isSample: isSample) }
+        models = project.latestModels.compactMap { name in
+            project.models[name].map { savings in
+                var model = ModelSavingsJSON(savings, named: name, in: project, onSample: measured[name])
+                if !isSample {
+                    model.acceptance = ModelAcceptanceJSON(savings, sample: sample, measured: measured[name])
+                }
+                return model
+            }
+        }
     }
 }
 
@@ -75,8 +82,13 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
     @Nullable var costPerTask: Double?
     let drafts: Drafts
     let time: ModelTimeJSON
-    /// How well its predictions match all labels that people gave.
+    /// How well its predictions match the labels of the random sample or, if those are not representative, all labels
+    /// that people gave.
     let accuracy: ModelAccuracyJSON
+    /// Whether `accuracy` stands for all of the project's tasks. Otherwise it can be far too high or too low.
+    let isRepresentative: Bool
+    /// Whether it is newer than labels of the sample, and so may have learned from them.
+    let mayKnowSample: Bool
     /// The accuracy by language.
     let languages: Groups
     /// The accuracy by speaker.
@@ -86,7 +98,7 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
     /// From which confidence on its predictions can be accepted as labels. null for a sample.
     @Nullable var acceptance: ModelAcceptanceJSON?
 
-    init(_ savings: ModelSavings, named name: String, in project: ProjectSavings, isSample: Bool) {
+    init(_ savings: ModelSavings, named name: String, in project: ProjectSavings, onSample: ModelOnSample?) {
         let edits = savings.edits
         let words = Drafts.Words(
             total: edits.words.referenceCount, replaced: edits.words.substitutions, deleted: edits.words.deletions,
@@ -95,11 +107,13 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         predictions = savings.predictions
         drafts = Drafts(shown: edits.kept.compared, kept: edits.kept.matched, words: project.hasWords ? words : nil)
         time = ModelTimeJSON(savings, in: project)
-        accuracy = ModelAccuracyJSON(savings.accuracy)
+        accuracy = onSample?.accuracy ?? ModelAccuracyJSON(savings.accuracy)
+        isRepresentative = onSample?.accuracy != nil
+        mayKnowSample = onSample?.mayKnowLabels ?? false
         languages = Groups(savings.languages)
         speakers = Groups(savings.speakers)
         holdout = savings.bestExperiment.map { ModelHoldoutJSON($0.value, share: $0.key) }
-        acceptance = isSample ? nil : ModelAcceptanceJSON(savings)
+        acceptance = nil
     }
 }
 
@@ -107,7 +121,7 @@ struct ModelAccuracyJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelAccuracy"
 
     /// How many predictions match the label.
-    let labels: QualityJSON.Share
+    var labels: QualityJSON.Share
     /// The word error rate of the predictions. null unless transcripts were compared.
     @Nullable var wordErrorRate: QualityJSON.Estimate?
 

@@ -23,7 +23,7 @@ struct ModelReportService: Sendable {
             report = try await measureSample(of: project)
         } else {
             let fingerprint = try await store.statistics.labelingFingerprint(of: id)
-            let revision = try await store.statistics.countAcceptancesAndErasures(in: id)
+            let revision = try await store.statistics.modelRevision(in: id)
             report = try await cache.quality(of: id, at: fingerprint, revision: revision) { try await measure(project) }
         }
         let costs = try await store.statistics.modelCosts(in: id)
@@ -43,7 +43,7 @@ struct ModelReportService: Sendable {
             savings = try await Self.adding(page.tasks, to: savings)
             cursor = page.next
         } while cursor != nil
-        return try await blocking { [savings] in ModelReportJSON(savings, isSample: false) }
+        return try await report(savings, of: project, isSample: false)
     }
 
     private func measureSample(of project: Project) async throws -> ModelReportJSON {
@@ -52,7 +52,24 @@ struct ModelReportService: Sendable {
             try await store.statistics.predictedTasks(in: project.id, after: cursor, limit: Self.sample.tasksPerRun)
         }
         let savings = try await Self.adding(tasks, to: ProjectSavings(project))
-        return try await blocking { ModelReportJSON(savings, isSample: true) }
+        return try await report(savings, of: project, isSample: true)
+    }
+
+    /// - Parameter isSample: Whether `savings` covers only some tasks. The random sample is always measured whole.
+    private func report(_ savings: ProjectSavings, of project: Project, isSample: Bool) async throws -> ModelReportJSON
+    {
+        let sample = try await store.models.labeledSample(of: project.id)
+        var measured: [String: ModelOnSample] = [:]
+        if let sample {
+            for model in savings.latestModels {
+                let predictions = try await store.models.samplePredictions(
+                    by: model, in: project, findsFirstCurrent: !isSample && sample.isComplete)
+                measured[model] = try await blocking { ModelOnSample(model, predictions, on: sample, in: project) }
+            }
+        }
+        return try await blocking { [measured] in
+            ModelReportJSON(savings, isSample: isSample, sample: sample, measured: measured)
+        }
     }
 
     private static func adding(_ tasks: [PredictedTask], to savings: ProjectSavings) async throws -> ProjectSavings {

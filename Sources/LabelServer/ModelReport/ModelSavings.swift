@@ -4,7 +4,7 @@ import QuorumCore
 
 /// Which labels or answers a figure is based on, from the most to the least trustworthy.
 enum ModelEvidence: String, Codable, Sendable, CaseIterable {
-    /// Tasks that were held out at random.
+    /// Tasks that were held out at random, as the project's sample is.
     case holdout
     /// Tasks that were answered without a draft, for whatever reason.
     case noDraft = "no_draft"
@@ -43,7 +43,6 @@ struct ModelSavings: Sendable {
     var speakers = GroupedAccuracy()
     /// By holdout share. Pooling them would mistake a change over time for an effect of the drafts.
     var experiments: [Double: Experiment] = [:]
-    var labeledScores: [ModelEvidence: ScoreHistogram] = [:]
     var waitingScores = ScoreHistogram()
     /// Includes the waiting tasks whose prediction has no score.
     var waiting = 0
@@ -69,6 +68,11 @@ struct ProjectSavings: Sendable {
         hasWords = project.hasWords
         form = project.form
         question = project.question
+    }
+
+    /// The names of the 50 models with the latest predictions, in that order.
+    var latestModels: [String] {
+        models.sorted { $0.value.latestPrediction > $1.value.latestPrediction }.prefix(50).map(\.key)
     }
 
     mutating func add(_ task: PredictedTask) {
@@ -102,8 +106,7 @@ struct ProjectSavings: Sendable {
     private func addAccuracy(of prediction: Prediction, on task: PredictedTask, to model: inout ModelSavings) {
         model.latestPrediction = max(model.latestPrediction, prediction.id)
         model.predictions += 1
-        let isWhole = !task.partial.contains(prediction.id)
-        if task.isAcceptable, isWhole {
+        if task.isAcceptable, !task.partial.contains(prediction.id) {
             model.waiting += 1
             if let score = prediction.score { model.waitingScores.add(score) }
         }
@@ -111,23 +114,6 @@ struct ProjectSavings: Sendable {
         model.accuracy.add(comparison)
         model.languages.add(comparison, to: task.language)
         model.speakers.add(comparison, to: task.speaker)
-        // Comparing only some questions would understate the errors of accepted labels.
-        guard let score = prediction.score, isWhole, form.questions.count == 1 || !task.isGold else { return }
-        if form.hasGrown, let label = task.label.map(form.values) {
-            guard form.questions.allSatisfy({ !$0.isVoted || $0.isRetired || label.covers($0, of: form) }) else {
-                return
-            }
-        }
-        var evidence = [ModelEvidence.all]
-        if task.answers.allSatisfy({ $0.shown == nil }) {
-            evidence.append(.noDraft)
-            if !task.isGold, task.answers.contains(where: { $0.withheld == prediction.id }) {
-                evidence.append(.holdout)
-            }
-        }
-        for basis in evidence {
-            model.labeledScores[basis, default: ScoreHistogram()].add(score, isError: !comparison.isCorrect)
-        }
     }
 
     private func addWork(on task: PredictedTask, from predictions: [Prediction], to model: inout ModelSavings) {

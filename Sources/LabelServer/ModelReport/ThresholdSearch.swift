@@ -49,7 +49,8 @@ struct ThresholdSearch {
     /// Highest threshold first. Each accepts more tasks than the one before.
     private(set) var candidates: [Candidate] = []
 
-    init(labeled: ScoreHistogram, waiting: ScoreHistogram) {
+    /// - Parameter independence: The independent draws per label, which is below 1 if whole groups were drawn.
+    init(labeled: ScoreHistogram, independence: Double, waiting: ScoreHistogram) {
         let bands = Self.bands(of: labeled)
         var (tasks, labels, errors, squaredWeights) = (0, 0, 0.0, 0.0)
         for band in bands {
@@ -61,7 +62,7 @@ struct ThresholdSearch {
             errors += weight * Double(band.errors)
             squaredWeights += weight * weight * Double(band.labels)
             let rate = min(1, errors / Double(tasks))
-            let effectiveSize = Double(tasks) * Double(tasks) / squaredWeights
+            let effectiveSize = independence * Double(tasks) * Double(tasks) / squaredWeights
             candidates.append(
                 Candidate(
                     threshold: Double(band.lowestBin) / ScoreHistogram.steps, tasks: tasks, labels: labels,

@@ -13,7 +13,7 @@ struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {
     /// The seed of the spot-check sample.
     let seed: Seed?
 
-    private static let maxNameLength = 200
+    static let maxNameLength = 200
     private static let defaultCheckedShare = 0.1
 
     func validated() throws -> AcceptanceRule {

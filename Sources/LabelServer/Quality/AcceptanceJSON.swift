@@ -13,6 +13,8 @@ struct AcceptanceJSON: Codable, Sendable, NamedSchema {
     let threshold: Double
     /// The fraction of tasks held out for annotators to spot-check.
     let checkedShare: Double
+    /// The offer whose error budget it keeps, or null if it was made at an explicit threshold, without a promise.
+    @Nullable var offer: OfferID?
     let createdAt: DateTime
     @Nullable var undoneAt: DateTime?
     /// The number of tasks that the batch labeled.
@@ -27,6 +29,7 @@ struct AcceptanceJSON: Codable, Sendable, NamedSchema {
         model = acceptance.model
         threshold = acceptance.threshold
         checkedShare = acceptance.checkedShare
+        offer = acceptance.offer.map { OfferID($0) }
         createdAt = acceptance.createdAt.dateTime
         undoneAt = acceptance.undoneAt?.dateTime
         accepted = acceptance.accepted

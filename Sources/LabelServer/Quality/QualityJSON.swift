@@ -101,7 +101,8 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         let model: String
         /// The number of its predictions.
         let predictions: Int
-        /// How many of them match the label that people gave.
+        /// How many of them match the label that people gave. Those tasks are not representative; the model's report has
+        /// its accuracy on the random sample.
         let labels: Share
         /// The first day with predictions, followed by the most recent ones.
         let days: [Day]

@@ -10,7 +10,8 @@ extension Endpoint {
         "act_on_tasks", "adjudicate_task", "correct_label", "undo_adjudication", "apply_group_action",
         "undo_group_action", "record_spot_check", "undo_spot_check", "return_answer", "accept_predictions",
         "undo_acceptance", "change_labels", "update_project", "resolve_flag", "reopen_flag", "import_file",
-        "import_previewed_file", "delete_source", "set_archived", "download_tasks",
+        "import_previewed_file", "delete_source", "set_archived", "download_tasks", "draw_sample", "remove_sample",
+        "start_classifier", "create_offer", "accept_offer",
     ]
 
     /// Finishes the operations that were acknowledged before this call, as far as it depends on them.

@@ -21,7 +21,8 @@ package struct BackgroundWork: Sendable {
             Housekeeping(tasks: [OperationRunner(store: store)], interval: OperationRunner.interval, logger: logger),
             Housekeeping(tasks: [TextIndexing(store: store)], interval: settings.housekeepingInterval, logger: logger),
         ]
-        services = settings.workers > 0 ? [jobs, modelRuns] + maintenance + [webhooks] : maintenance
+        let trainer = ClassifierTrainer(settings: settings, store: store.models, logger: logger)
+        services = settings.workers > 0 ? [jobs, modelRuns, trainer] + maintenance + [webhooks] : maintenance
     }
 
     /// Looks for new jobs and model runs now, instead of at the next poll.

@@ -29,6 +29,7 @@ struct EvaluatedVersion {
         _ predictions: [ModelPredictions], on input: MeasureInput, options: EvaluationOptions, settings: MeasureSettings
     ) throws -> Evaluation {
         var options = options
+        options.testOrigin = input.testOrigin
         for example in examples {
             options.details[example.key] = .init(
                 otherID: example.item, fields: example.fields, isPredicted: example.isAccepted)

@@ -9,6 +9,12 @@ extension MeasureInput {
     /// - Parameter media: What the paths of recordings start with; nil if their storage is not accessible.
     /// - Parameter copies: The folder with the files of a form's fields, if that is another.
     init(_ version: VersionTable, media: String?, copies: String? = nil) {
+        self.init(rowsOf: version, media: media, copies: copies)
+        testOrigin = version.version.testOrigin
+        toleratesModelLabels = testOrigin == nil
+    }
+
+    private init(rowsOf version: VersionTable, media: String?, copies: String?) {
         let splits = version.splits.map { split, table in
             let recordings = (version.mediaKeys[split] ?? []).map { key in
                 media.flatMap { folder in key.map { Recording.file(folder + "/" + $0) } }

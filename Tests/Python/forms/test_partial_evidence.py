@@ -30,14 +30,14 @@ def agreement(*arguments) -> dict:
 
 
 def test_labels_without_an_added_question_do_not_justify_accepting_it(site):
-    team = FormTeam(site, [choice("label")], items(4), TEXT, "1/1")
-    team.import_rows([{"id": n, "annotator": "old", "label": "yes"} for n in range(2)], "&as=annotations")
+    team = FormTeam(site, [choice("label")], items(160), TEXT, "1/1")
+    drawn = team.call("lead", "PUT", f"{team.path}/sample", {"share": 0.35})["sample"]["undecided"]
+    team.import_rows([{"task": task, "annotator": "old", "label": "yes"} for task in drawn], "&as=annotations")
     team.change_form(questions=[choice("label"), choice("toxic")])
     whole = {"label": "yes", "toxic": "yes"}
-    team.import_rows([{"id": 2, "annotator": "old"} | whole], "&as=annotations")
-    team.import_rows([{"id": n, "model": "m", "score": 0.9, "label": whole} for n in range(4)], "&as=predictions")
-    [model] = team.call("lead", "GET", f"{team.path}/model/report")["models"]
-    assert (model["acceptance"]["labels"], model["acceptance"]["waiting"]) == (1, 1)
+    team.import_rows([{"id": n, "model": "m", "score": 0.9, "label": whole} for n in range(160)], "&as=predictions")
+    offer = team.call("lead", "POST", f"{team.path}/offers", {"model": "m", "budget": 0.2, "independent": True})
+    assert (offer["sample_size"], offer["tasks"]) == (len(drawn), 0)
 
 
 @pytest.mark.parametrize("contested, verdict", [(1, "pass"), (10, "warn")])

@@ -72,7 +72,9 @@ def test_accepted_labels_are_pointed_out_and_erased_examples_are_gone(site):
     project.call("POST", "/erasures", {"speaker": "group-7", "confirm": True})
     result = evaluate(project, "models=tuned", version="v2")
     assert result["rows"] == 99
-    assert result["warnings"] == ["Labels that were accepted from a model, and so favour it: 10"]
+    origin, accepted = result["warnings"]
+    assert origin.startswith("Validation and test are not representative") and origin[-1] != "."
+    assert accepted == "Labels that were accepted from a model, and so favour it: 10"
 
 
 def test_whoever_saw_a_comparison_no_longer_answers_its_tasks(site):

@@ -39,6 +39,17 @@ def import_labels(project: Project, items: dict[str, Item]) -> None:
     project.send(rows, "answers", {"as": "annotations"})
 
 
+def label_sample(project: Project, items: dict[str, Item]) -> dict[str, Item]:
+    """Draws half of the tasks, and returns them once they have their true labels."""
+    project.site.sql(f"UPDATE project SET gold_secret = 1 WHERE id = {project.id}")
+    project.call("PUT", "sample", {"share": 0.5, "unit": "task"})
+    by_task, drawn = dict(enumerate(items, project.call("GET", "task-search?limit=1")["tasks"][0]["id"])), {}
+    while tasks := project.call("GET", "sample")["sample"]["undecided"]:
+        import_labels(project, part := {by_task[task]: items[by_task[task]] for task in tasks})
+        drawn |= part
+    return drawn
+
+
 @pytest.fixture(scope="module")
 def trusting(team):
     """260 of 600 reviews are answered by somebody who keeps nine in ten drafts unseen, and takes breaks."""
@@ -80,14 +91,16 @@ def test_time_leaves_out_breaks_and_the_wait_of_prefetched_tasks(trusting):
     assert time["saved_in_total"]["value"] == approx(time["saved"]["value"] * len(answered(items, False)))
 
 
-def test_the_threshold_rests_on_held_out_labels_and_accepted_ones_never_count(trusting):
-    project, items = trusting
-    before = report(project)
+def test_the_threshold_rests_on_the_sample_and_accepted_labels_never_count(team):
+    project, items = Project(team), reviews(600)
+    import_reviews(project, items)
+    drawn = label_sample(project, items)
+    before, rest = report(project), len(items) - len(drawn)
     acceptance, advice = before["acceptance"], before["acceptance"]["recommendations"][-1]
-    waiting = [item for item in items.values() if not item.answers and item.score >= advice["threshold"]]
+    waiting = [item for text, item in items.items() if text not in drawn and item.score >= advice["threshold"]]
 
-    assert (acceptance["basis"], acceptance["labels"]) == ("holdout", len(answered(items, True)))
-    assert (acceptance["waiting"], advice["tasks"]) == (340, len(waiting))
+    assert (acceptance["basis"], acceptance["labels"], acceptance["missing_labels"]) == ("holdout", len(drawn), 0)
+    assert (acceptance["waiting"], advice["tasks"]) == (rest, len(waiting))
     assert sum(item.draft != item.truth for item in waiting) <= bounds(advice["errors"])[1] <= 0.2 * len(waiting)
 
     rule = {"model": "m1", "threshold": advice["threshold"], "checked_share": 0.1}
@@ -97,7 +110,7 @@ def test_the_threshold_rests_on_held_out_labels_and_accepted_ones_never_count(tr
     assert batch["accepted"] + batch["checked"] == advice["tasks"]
     assert (after["accuracy"], after["holdout"]) == (before["accuracy"], before["holdout"])
     # What is left is much worse than the labels above any threshold, and must not be judged by them.
-    assert after["acceptance"]["waiting"] == 340 - len(waiting) and after["acceptance"]["recommendations"] == []
+    assert after["acceptance"]["waiting"] == rest - len(waiting) and after["acceptance"]["recommendations"] == []
 
 
 def test_word_errors_match_jiwer_by_language_speaker_and_arm(team):
@@ -141,7 +154,7 @@ def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(s
     assert holdout["difference"]["agreement"]["value"] == 1 and bounds(holdout["difference"]["agreement"])[0] > 0.5
 
 
-def test_too_little_data_gives_no_advice_and_labels_from_drafts_are_named(sqlite_team):
+def test_too_little_data_gives_no_advice_and_neither_do_labels_from_drafts(sqlite_team):
     project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(150)
     assert project.call("GET", "model/report") == {"tasks": 0, "is_sample": False, "models": []}
     import_reviews(project, items)
@@ -151,7 +164,7 @@ def test_too_little_data_gives_no_advice_and_labels_from_drafts_are_named(sqlite
     assert model["holdout"] is None and model["time"]["saved"] == {"value": None, "interval": None}
 
     work(project, "ann", items, 95, trust=1)
-    assert report(project)["acceptance"]["basis"] == "all"
+    assert report(project)["acceptance"]["basis"] is None and not report(project)["is_representative"]
 
 
 def test_items_without_a_group_have_no_speaker(sqlite_team):
@@ -171,24 +184,27 @@ def test_the_interval_is_exact_for_one_threshold_and_wider_for_many(sqlite_team)
         for item in list(items.values())[:4]:
             item.draft = "bad" if item.truth == "good" else "good"
         import_reviews(project, items)
-        import_labels(project, dict(list(items.items())[:200]))
+        drawn = label_sample(project, items)
+        errors = sum(item.draft != item.truth for item in drawn.values())
         acceptance = report(project)["acceptance"]
-        advice = acceptance["recommendations"][0]
+        advice = acceptance["recommendations"][-1]
 
-        assert (acceptance["basis"], advice["threshold"], advice["tasks"]) == ("no_draft", 0.57, 200)
-        assert bounds(advice["error_rate"]) == approx(proportion_confint(4, 200, 0.05 / scores, method="beta"))
+        assert (acceptance["basis"], advice["threshold"], advice["tasks"]) == ("holdout", 0.57, 400 - len(drawn))
+        # Several scores are weighted by the tasks that wait with them, which differ a little from the sample's.
+        exact = proportion_confint(errors, len(drawn), 0.05 / scores, method="beta")
+        assert bounds(advice["error_rate"]) == approx(exact, abs=1e-9 if scores == 1 else 0.015)
 
 
 def test_a_lucky_threshold_is_not_recommended_and_each_model_is_measured_apart(sqlite_team):
     """Every model errs on 11 % of the tasks whatever its score, so some threshold usually looks better than 10 %."""
-    project, items, generator = Project(sqlite_team), reviews(300), random.Random(3)
+    project, items, generator = Project(sqlite_team), reviews(500), random.Random(3)
     import_reviews(project, items)
     rows = [
         {"id": text, "model": f"noise {model}", "score": round(generator.random(), 3),
          "label": item.truth if generator.random() > 0.11 else {"good": "bad", "bad": "good"}[item.truth]}
         for model in range(12) for text, item in items.items()]
     project.send(rows, "noise", {"as": "predictions"})
-    import_labels(project, dict(list(items.items())[:250]))
+    label_sample(project, items)
     models = project.call("GET", "model/report")["models"]
 
     assert len(models) == 13 and models[-1]["model"] == "m1"

@@ -129,7 +129,10 @@ def test_the_filters_select_what_people_did(pets, export, options, items):
 
 def test_an_export_of_corrections_keeps_its_splits_and_names_the_model(pets, export):
     whole, corrections = export(pets), export(pets, "--since-model", "--corrected")
-    assert rows_of(corrections) == [row for row in rows_of(whole) if row["group"] in "dg"]
+    # Only an export with a model's labels has that column.
+    sources = [{"label_source": "people"}, {"label_source": "expert"}]
+    rows = [row | source for row, source in zip(rows_of(corrections), sources, strict=True)]
+    assert rows == [row for row in rows_of(whole) if row["group"] in "dg"]
     assert "options" not in manifest_of(whole.folder)
     manifest = manifest_of(corrections.folder)
     assert manifest["filtered"] == 6

@@ -21,6 +21,7 @@ KEPT = "keepsake"
 # Columns that may hold something personal, but into which this test cannot put a readable marker.
 UNREADABLE = {
     "chunk_profile.profile",  # derived from sound; see test_kept_profiles.py
+    "task_vector.stamp", "task_vector.vector",  # derived from text; see test_built_in_model.py
     "text_filter.masks",  # hashed; see test_text_index.py
     "account.password_hash", "idempotency_key.answer", "model.sealed_key", "webhook.secret",  # hashed or encrypted
     "identity.issuer", "identity.subject",  # need a provider; see test_oidc.py
@@ -168,6 +169,15 @@ def fill_in(service: Deployment) -> str:
     return root
 
 
+def ask_for_offer(service: Deployment) -> str:
+    root = service.project(f"{PROJECT} budget", labels=[PROJECT, "dog"])
+    service.load(root, [{"text": f"Pet {n}", "prediction": PROJECT, "score": 1} for n in range(30)], model=PROJECT)
+    tasks = service.call("PUT", f"{root}/sample", {"share": 0.5})["sample"]["undecided"]
+    service.call("POST", f"{root}/task-actions", {"action": "label", "label": PROJECT, "tasks": tasks})
+    service.call("POST", f"{root}/offers", {"model": PROJECT, "budget": 0.9})
+    return root
+
+
 def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> list[str]:
     talks, notes = transcribe(service, model_url), classify(service, webhook_url)
     pairs = service.project(f"{PROJECT} pairs", kind="pairwise", labels=[])
@@ -195,7 +205,7 @@ def test_no_marker_outlives_its_erasure(service):
     declared = inventory()
     with ModelServer(lambda _: (400, {"error": {"message": f"{SPEAKER}?"}})) as model, Receiver() as receiver:
         talks, notes, pairs, ratings, call = write_everywhere(service, model.url, receiver.url)
-    form = fill_in(service)
+    form, budget = fill_in(service), ask_for_offer(service)
 
     # The declaration is complete and true, and the markers are wherever it expects anything personal.
     columns = {place for place, entry in declared.items() if entry["kind"] == "column"}
@@ -235,7 +245,7 @@ def test_no_marker_outlives_its_erasure(service):
     check_people()
     service.restore(backup)
     check_people()
-    for root in (talks, notes, pairs, ratings, call, form):
+    for root in (talks, notes, pairs, ratings, call, form, budget):
         service.purge(root)
     service.assert_erased("|".join([*MARKERS, KEPT]))
 

@@ -86,8 +86,8 @@ class Project:
 
 
 @contextlib.contextmanager
-def running_team(data, postgres: str | None):
-    with Server(data, ["--database", postgres] if postgres else []) as visitor:
+def running_team(data, postgres: str | None, *options: str):
+    with Server(data, [*(["--database", postgres] if postgres else []), *options]) as visitor:
         account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
         lead = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
         team = Team(visitor, lead, data, postgres=postgres)

@@ -61,7 +61,7 @@ extension SparseVectors {
             }
             ranges[Int(row)] = start..<numbered.count
         }
-        let rarities = frequencies.map { 1 + logf(Float(1 + rows.count) / Float(1 + $0)) }
+        let rarities = frequencies.map { Self.rarity(ofTermIn: Int($0), of: rows.count) }
         let blocks = texts.indices.blocks(threads: threads, maxSize: TextTerms.blockLength)
         let parts = parallelMap(blocks.count, threads: threads) { [numbered, ranges, frequencies] index in
             var (entries, lengths) = ([Entry](), [Int]())
@@ -79,8 +79,10 @@ extension SparseVectors {
             offsets: parts.flatMap(\.lengths).reduce(into: [0]) { $0.append($0[$0.count - 1] + $1) })
     }
 
+    static func rarity(ofTermIn count: Int, of texts: Int) -> Float { 1 + logf(Float(1 + texts) / Float(1 + count)) }
+
     /// - Parameter terms: With equal ones next to each other.
-    private static func entries(of terms: some Collection<Int32>, rarities: [Float]) -> [Entry] {
+    static func entries(of terms: some Collection<Int32>, rarities: [Float]) -> [Entry] {
         var entries: [Entry] = []
         entries.reserveCapacity(terms.count)
         for term in terms {

@@ -11,6 +11,16 @@ package enum IncompleteBeta {
             ? scale * continuedFraction(a, b, x) / a : 1 - scale * continuedFraction(b, a, 1 - x) / b
     }
 
+    /// The quantile function of the beta distribution, by bisection.
+    package static func inverse(_ a: Double, _ b: Double, _ probability: Double) -> Double {
+        var (low, high) = (0.0, 1.0)
+        for _ in 0..<50 {
+            let middle = (low + high) / 2
+            if value(a, b, middle) < probability { low = middle } else { high = middle }
+        }
+        return (low + high) / 2
+    }
+
     private static func continuedFraction(_ a: Double, _ b: Double, _ x: Double) -> Double {
         var c = 1.0
         var d = 1 / awayFromZero(1 - (a + b) * x / (a + 1))

@@ -19,6 +19,8 @@ public struct Acceptance: Sendable, Hashable {
     public let compared: Int
     /// The number of decided spot checks whose label matches the prediction.
     public let matched: Int
+    /// The ID of the offer that was accepted, or nil for an explicit threshold.
+    package var offer: Int64?
 
     public init(
         id: AcceptanceID, model: String, threshold: Double, checkedShare: Double, manager: UserID,

@@ -22,7 +22,8 @@ public struct DispatchPolicy: Sendable, Hashable {
     public let servesOwnUploads: Bool
     /// Whether answers are prefilled with the model's prediction.
     public let showsPredictions: Bool
-    /// The share of tasks that are served without their prediction, for comparison. From 0 to 1.
+    /// The share of tasks that are served without their prediction, for comparison. From 0 to 1. In a project
+    /// with a random sample, those are its tasks.
     package var holdout = 0.0
 
     public static let `default` = DispatchPolicy()
@@ -41,12 +42,19 @@ public struct DispatchPolicy: Sendable, Hashable {
     /// - Parameter source: The ID of the task's source.
     /// - Parameter ordinal: The zero-based index of its chunk in the source.
     public func position(source: Int64, ordinal: Int) -> Int64 {
+        position(source: source, ordinal: ordinal, shufflesUnpredicted: false)
+    }
+
+    /// - Parameter shufflesUnpredicted: Whether an order by prediction is random for the tasks that have none, so that a
+    ///   model's first labels are not all from the start of a file.
+    package func position(source: Int64, ordinal: Int, shufflesUnpredicted: Bool) -> Int64 {
         // The low 24 bits hold the chunk's index.
         let uploadPosition = source << 24 + Int64(ordinal)
+        let shuffled = Int64(SplitMix64.mix(seed ^ SplitMix64.mix(UInt64(bitPattern: uploadPosition))) >> 1)
         switch order {
         case .sequential: return uploadPosition
-        case .random: return Int64(SplitMix64.mix(seed ^ SplitMix64.mix(UInt64(bitPattern: uploadPosition))) >> 1)
-        case .entropy, .margin: return Self.noPredictionBit | uploadPosition
+        case .random: return shuffled
+        case .entropy, .margin: return Self.noPredictionBit | (shufflesUnpredicted ? shuffled : uploadPosition)
         }
     }
 

@@ -30,7 +30,9 @@ extension FineTuningFormat {
         }
         var columns = context.survey.hasTools ? [tools] : []
         if context.project.kind.hasTextPair { columns.append(winner) }
-        columns += ["id", "group", "agreement", "support", "votes"].compactMap { context.schema[$0] }
+        columns += ["id", "group", "agreement", "support", "votes", LabelSource.column].compactMap {
+            context.schema[$0]
+        }
         columns += (context.schema.comments + context.schema.extras).map {
             reservedNames.contains($0.name) ? $0.renamed("imported_" + $0.name) : $0
         }

@@ -1,10 +1,16 @@
+internal import LabelStore
 internal import QuorumCore
 
 extension DatasetCard {
     /// The paragraphs on how the labels were decided.
     var labeling: [String] {
-        var paragraphs = [decisions]
-        if survey.deciders[.quorum] != nil {
+        var paragraphs = [decisions] + export.accepted.map(promise)
+        if let warning = export.version.testOrigin?.warning { paragraphs.append(warning.text) }
+        if export.version.testOrigin == .sample {
+            paragraphs.append(
+                "Validation and test are a random sample of the tasks, which people labeled without a model.")
+        }
+        if survey.deciders[.people] != nil {
             paragraphs.append(
                 "Each task received up to \(counted(project.policy.max, "answer")) (quorum policy \(project.policy)). "
                     + (export.view.namesQuestions
@@ -58,9 +64,21 @@ extension DatasetCard {
         ]
     }
 
+    private func promise(_ labels: AcceptedLabels) -> String {
+        let origin =
+            "The model \(Markdown.code(labels.model)) gave \(counted(labels.count, "label")) of this version, with scores "
+            + "from \(rounded(labels.threshold, places: 4))."
+        guard let terms = labels.terms else { return origin + " No error rate is promised for them." }
+        return origin
+            + " With 95% confidence, at most \(min(terms.maxErrors, labels.count)) of them differ from what people would "
+            + "decide. The error budget was \(percent(terms.budget)) of the project's \(counted(terms.projectTasks, "task")), "
+            + "and the bound rests on a random sample of \(counted(terms.sampleSize, "task"))"
+            + (terms.isDeclared ? ", from which a manager stated that the model had not learned." : ".")
+    }
+
     private var decisions: String {
-        let names: [(ExportSurvey.Decider, String)] = [
-            (.quorum, "annotator consensus"), (.expert, "an expert's decision"),
+        let names: [(LabelSource, String)] = [
+            (.people, "annotator consensus"), (.expert, "an expert's decision"),
             (.model, "an accepted model prediction"), (.gold, "the known answer of a gold task"),
         ]
         let rows = names.compactMap { decider, name -> [String]? in

@@ -90,8 +90,9 @@ package enum RoleNames {
     static let exportRecords = ["source", "group", "support", "votes", "agreement"]
     static let optionalExportRecords = [
         "start", "end", "metadata", "vote_counts", "soft_label", "weight", "annotators", "answers", "candidates",
-        "normalized_text", "speaker",
+        "normalized_text", "speaker", labelSource,
     ]
+    package static let labelSource = "label_source"
     static let probabilityPrefixes = ["prob_", "proba_", "probability_", "p_"]
 
     /// The form in which names are matched, so that `patientid` is `patient_id`.

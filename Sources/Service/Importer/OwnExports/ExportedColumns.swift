@@ -9,6 +9,7 @@ struct ExportedColumns {
     /// Optional columns that are computed from the text or from the earlier answers.
     private static let derived: Set = [
         "tokens", "ner_tags", "vote_counts", "soft_label", "candidates", "weight", "annotators", "answers", "target",
+        "label_source",
     ]
     /// With these, the table holds recordings, or somebody has added other answers to it.
     private static let foreign = [

@@ -21,7 +21,7 @@ package struct ProjectJSON: Codable, Sendable {
         let ownUploads: Bool
         /// Whether answers are prefilled with a model's prediction.
         let prefill: Bool
-        /// The fraction of tasks that are served without their prediction, for comparison.
+        /// The fraction of tasks that are served without their prediction. With a random sample, it is that one's share.
         let holdout: Double
     }
 

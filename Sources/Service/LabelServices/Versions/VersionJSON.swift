@@ -36,7 +36,10 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     let seed: UInt64
     /// Whether examples kept the splits that they were imported with.
     let keepSplits: Bool
-    /// Remarks on the imported splits, such as that they were not kept. Only in the response to freezing.
+    /// Which tasks are in validation and test: `any` if no model has chosen or labeled tasks, `sample` for the random
+    /// sample, and `chosen` if they are not representative. null if an earlier release froze it.
+    @Nullable var testOrigin: DatasetVersion.TestOrigin?
+    /// Remarks on the splits, such as that the imported ones were not kept. Only in the response to freezing.
     let notes: [Message]?
     let createdAt: DateTime
 
@@ -48,6 +51,7 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
         digest = version.digest
         parent = history.parent(of: version)?.name
         filter = history.filter(of: version).flatMap { try? TaskFilterJSON(storedJSON: $0) }
+        testOrigin = version.testOrigin
         tags = history.tags(of: version)
         examples = version.exampleCount
         erased = version.erasedCount

@@ -10,6 +10,15 @@ extension VersionService {
     ) async throws -> [Message] {
         let (includesGold, filter) = (draft.includeGold == true, try draft.filter?.versionFilter()?.filter)
         var notes = try await splitNotes(on: version, keepsSplits: draft.keepSplits == true, option: option)
+        if let warning = version.testOrigin?.warning { notes.append(warning) }
+        if version.testOrigin == .sample {
+            notes.append("Validation and test are the random sample, so their sizes may differ from the ratios.")
+        }
+        if draft.keepSplits != true, try await store.versions.lacksEvaluationForAcceptedLabels(version) {
+            notes.append(
+                "Validation and test are empty, because every group has a model's label; undo the acceptance, freeze "
+                    + "with another seed to set groups aside, and accept an offer then.")
+        }
         let withheld = try await store.versions.withheldCount(
             in: version.project, matching: filter, includingGold: includesGold)
         if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }

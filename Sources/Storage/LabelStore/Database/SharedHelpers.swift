@@ -3,8 +3,11 @@
 // A store's own helpers extend its `Transaction`, where no other store can call them. Shared ones extend one of these
 // protocols, in the folder of the store that owns them. Each `Transaction` lists the protocols that it uses.
 
+/// Reading a project's random sample.
+protocol SampleReading: StoreTransaction {}
+
 /// Reading a project's settings, labels, roles and sources, and locking them against changes.
-protocol ProjectReading: StoreTransaction {}
+protocol ProjectReading: SampleReading {}
 
 /// Appending to the audit log and reading it.
 protocol AuditLogging: StoreTransaction {}
@@ -27,8 +30,8 @@ protocol Leasing: TaskDeciding {}
 /// Beginning and ending an annotator's pause.
 protocol Pausing: Leasing {}
 
-/// Creating tasks in bulk.
-protocol TaskInserting: StoreTransaction {}
+/// Creating tasks in bulk, and giving them their place in the sample and the order.
+protocol TaskInserting: SampleReading {}
 
 /// Adding the tasks that a copied project is waiting for.
 protocol TaskCopying: ProjectReading, TaskInserting {}

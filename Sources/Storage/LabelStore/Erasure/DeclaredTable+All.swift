@@ -141,7 +141,7 @@ extension DeclaredTable {
             "version_project",
             [.setting: "name guidelines form", .nothingPersonal: "kind task_order order_seed match_rule"]),
         DeclaredTable(
-            "version", [.versionDetail: "task_filter", .nothingPersonal: "name digest seed"],
+            "version", [.versionDetail: "task_filter", .nothingPersonal: "name digest seed test_origin"],
             .set("task_filter = '{}'", with: .version, where: "id = $1 AND task_filter IS NOT NULL"),
             mentions: [
                 Mention(in: "task_filter", effect: .clearVersion("id")) { _ in inProjects { "project IN \($0)" } }
@@ -260,6 +260,7 @@ extension DeclaredTable {
         DeclaredTable(
             "model_task", [.item: "problem_detail", .setting: "model", .nothingPersonal: "outcome problem"],
             deleteWithTasks),
+        DeclaredTable("task_vector", [.item: "stamp vector"], deleteWithTasks),
         DeclaredTable("answer_reader", [:], deleteWithTasks),
         // The segment comes first, so that a build under way cannot store its filter afterwards.
         DeclaredTable(
@@ -373,6 +374,11 @@ extension DeclaredTable {
 
     private static let settings = [
         DeclaredTable("acceptance", [.setting: "model", .nothingPersonal: "seed"]),
+        DeclaredTable("classifier", [.nothingPersonal: "features failure inputs"]),
+        DeclaredTable("offer", [.setting: "model", .nothingPersonal: "stamp"]),
+        DeclaredTable("offer_label", [.setting: "label"]),
+        DeclaredTable("random_sample", [.nothingPersonal: "unit"]),
+        DeclaredTable("sample_look", [.nothingPersonal: "evidence"]),
         DeclaredTable("former_label", [.setting: "label successor"]),
         DeclaredTable("label_description", [.setting: "label description"]),
         DeclaredTable(

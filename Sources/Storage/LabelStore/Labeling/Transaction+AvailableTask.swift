@@ -4,6 +4,8 @@ internal import QuorumCore
 private let pageSize = 16
 /// The number of pages of started tasks to scan before trying a fresh (never assigned) task.
 private let maxPages = 16
+/// One in this many fresh tasks is from the sample, for as long as it has any.
+private let sampleInterval: UInt64 = 3
 
 extension LabelingStore.Transaction {
     /// Finds and locks an open task that has a free answer slot and that this annotator may answer. Tasks that are
@@ -134,10 +136,10 @@ extension LabelingStore.Transaction {
 
     /// SQL from `FROM` on: the never-assigned tasks of project `$1` and allocation `$4` that bar the account `$3` and that
     /// annotator `$2` may take, in dispatch order.
-    private static func freshTasks(in queue: TaskQueue) -> String {
+    private static func freshTasks(in queue: TaskQueue, skipsSample: Bool = false) -> String {
         let fresh = """
             FROM task t WHERE t.project = $1 AND t.allocation = $4 AND t.barred = $3 AND t.turn IS NULL
-            AND t.state = 'open'
+            AND t.state = 'open'\(skipsSample ? " AND t.position >= 0" : "")
             """
         let order = "ORDER BY t.position, t.id"
         guard queue.isRewound else { return "\(fresh) AND \(Eligibility.admitsUser) \(order)" }
@@ -147,21 +149,34 @@ extension LabelingStore.Transaction {
             """
     }
 
-    /// Returns the first never-assigned task in dispatch order.
+    /// Returns the first never-assigned task of the sample or of the others.
     private func freshTask(
         in queues: [TaskQueue], for annotator: LockedAnnotator, _ lock: String
     ) throws(StoreError) -> LockedTask? {
+        guard let first = try firstFreshTask(in: queues, skipsSample: false, for: annotator, lock) else { return nil }
+        // The sample's positions are negative.
+        guard first.position < 0, try randomSample(of: annotator.project)?.comesFirst == false,
+            let other = try firstFreshTask(in: queues, skipsSample: true, for: annotator, lock)
+        else { return first.task }
+        // Whichever is served, the next draw is from another pair.
+        let draw = SplitMix64.mix(UInt64(bitPattern: first.position ^ other.task.id.value))
+        return draw % sampleInterval == 0 ? first.task : other.task
+    }
+
+    private func firstFreshTask(
+        in queues: [TaskQueue], skipsSample: Bool, for annotator: LockedAnnotator, _ lock: String
+    ) throws(StoreError) -> (task: LockedTask, position: Int64)? {
         var candidates: [(task: LockedTask, position: Int64)] = []
         for queue in queues {
             for barred in try freshPartitions(of: queue, for: annotator) {
+                let tasks = Self.freshTasks(in: queue, skipsSample: skipsSample)
                 let row = try first(
-                    "SELECT \(LockedTask.columns), t.position \(Self.freshTasks(in: queue)) LIMIT 1 \(lock)",
-                    annotator.project,
+                    "SELECT \(LockedTask.columns), t.position \(tasks) LIMIT 1 \(lock)", annotator.project,
                     annotator.id, barred, queue.allocation)
                 if let row { candidates.append(try row.decode(LockedTask.self, Int64.self)) }
             }
         }
-        return candidates.min { $0.position < $1.position }?.task
+        return candidates.min { $0.position < $1.position }
     }
 
     /// Returns the values of `task.barred` whose fresh tasks the annotator may take. That column is the uploader's ID if

@@ -17,8 +17,11 @@ package enum ModelTaskOutcome: Sendable {
 
 extension LabelingTask {
     /// Conditions on `task t`, each with its own index. Gold tasks are included, or their lack of a suggestion would
-    /// give them away.
-    fileprivate static let waysToWait = ["t.state = 'open' AND t.discarded = 0", "t.gold = 1"]
+    /// give them away. So is the whole sample, on which the model is measured.
+    fileprivate static let waysToWait = [
+        "t.state = 'open' AND t.discarded = 0", "t.gold = 1",
+        "\(RandomSample.hasTask) AND t.state <> 'open' AND t.discarded = 0 AND t.gold = 0",
+    ]
     static let awaitsAnswers = "(\(waysToWait.joined(separator: " OR ")))"
 
     /// SQL for the tasks of project `$1` after `$2` that model `$3` has neither been sent nor predicted.

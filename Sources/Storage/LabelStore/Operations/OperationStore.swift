@@ -58,6 +58,7 @@ package struct OperationStore: Store {
             case .relabeling: try await store.projects.relabelNextTasks(of: operation, at: at)
             case .copy: try await store.projects.copyNextTasks(of: operation)
             case .erasure: try await store.erasure.eraseNextTasks(of: operation, at: at)
+            case .sampling, .ordering: try await store.projects.placeNextTasks(of: operation)
             }
         }
     }
@@ -69,12 +70,15 @@ package struct ProjectOperation: Sendable {
         /// Applying or undoing a `TaskAction`.
         case action
         case relabeling, copy, erasure
+        /// Drawing the random sample, which also reorders the tasks.
+        case sampling
+        case ordering
     }
 
     let id: Int64
     let project: ProjectID
     let kind: Kind
-    /// The ID of the action, the relabeling, the project that is copied, or the erasure.
+    /// The ID of the action, the relabeling, the project that is copied, or the erasure. Otherwise 0.
     let subject: Int64
 
     /// The number of tasks in a batch. `QUORUM_MAX_BATCH` lowers it, so that answers wait less on a slow machine.

@@ -17,7 +17,7 @@ extension ProjectStore {
         from before: Project, to after: Project, wording: (before: QuestionWording, after: QuestionWording)? = nil,
         detail: String, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Project {
-        try await write { (db) throws(StoreError) in
+        let edited = try await write { (db) throws(StoreError) -> Project in
             try db.lockProject(before.id)
             let stored = try db.wording(of: before.id)
             let wording = wording ?? (stored, stored)
@@ -34,6 +34,8 @@ extension ProjectStore {
             try db.apply(after, after: before, at: at)
             return try db.project(after.id)
         }
+        try await OperationStore(database: database).finish(in: before.id, through: .ordering, at: at)
+        return edited
     }
 }
 
@@ -52,6 +54,11 @@ extension ProjectStore.Transaction {
         {
             throw StoreError(
                 .conflict, "A project named \"\(after.name)\" already exists; choose another name.", field: "name")
+        }
+        if after.dispatch.holdout != before.dispatch.holdout, try randomSample(of: after.id) != nil {
+            throw StoreError(
+                .invalid, "This is the share of the project's sample; change the sample instead.",
+                field: "dispatch.holdout")
         }
         if after.labels != before.labels || after.form.storedJSON != before.form.storedJSON {
             try requireNoRelabeling(in: after.id)
@@ -106,7 +113,9 @@ extension ProjectStore.Transaction {
             new.policy != old.policy || new.form.withoutWording.storedJSON != old.form.withoutWording.storedJSON
         let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
         let ownUploadsChanged = new.dispatch.servesOwnUploads != old.dispatch.servesOwnUploads
-        if (new.dispatch.order, new.dispatch.seed) != (old.dispatch.order, old.dispatch.seed) { try reorder(new) }
+        if (new.dispatch.order, new.dispatch.seed) != (old.dispatch.order, old.dispatch.seed) {
+            try reorder(new, after: old.dispatch)
+        }
         if quorumChanged { try setQuorumOfFreshTasks(of: new) }
         guard needsDeciding || ownUploadsChanged else { return }
         var undecided = try lockUndecidedTasks(of: new.id)

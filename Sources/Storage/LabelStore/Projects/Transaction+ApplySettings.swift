@@ -6,24 +6,15 @@ internal import QuorumCore
 /// In `task`, `turn` is NULL until the task is started, `wanted` is how many annotators may hold it at once, and
 /// `barred` is the uploader who may not label it, or 0.
 extension ProjectStore.Transaction {
-    /// Recomputes the dispatch position of all unstarted tasks.
-    func reorder(_ project: Project) throws(StoreError) {
-        let tasks = try all(
+    /// Has an operation reposition the unstarted tasks, and remembers if a model has chosen any of the others.
+    func reorder(_ project: Project, after old: DispatchPolicy) throws(StoreError) {
+        try enqueue(.ordering, 0, in: project.id)
+        guard old.order.isByPrediction else { return }
+        try run(
             """
-            SELECT t.id, c.source, \(Chunk.position), \(PredictionUncertainty.columns)
-            FROM task t JOIN chunk c ON c.id = t.chunk
-            LEFT JOIN prediction p ON p.id = (
-                SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.entropy IS NOT NULL)
-            WHERE t.project = $1 AND t.turn IS NULL
+            UPDATE project SET was_ordered_by_model = 1
+            WHERE id = $1 AND EXISTS (SELECT 1 FROM answer_tally WHERE project = $1)
             """, project.id)
-        for row in tasks {
-            let (task, source, ordinal, uncertainty) = try row.decode(
-                TaskID.self, Int64.self, Int.self, PredictionUncertainty?.self)
-            let position =
-                uncertainty.flatMap { project.dispatch.position($0) }
-                ?? project.dispatch.position(source: source, ordinal: ordinal)
-            try run("UPDATE task SET position = $2 WHERE id = $1 AND turn IS NULL", task, position)
-        }
     }
 
     /// Applies the project's quorum to all unstarted tasks.

@@ -154,6 +154,7 @@ extension SourceStore.Transaction {
             INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, barred, item)
             VALUES ($1, $2, 'open', 0, 0, $3, $4, $5, $6, $7) RETURNING id
             """, project.id, chunk, outcome.wanted, project.policy.max, position, account, item)
+        try drawNewTasks(of: [chunk], in: project)
         return LabelingTask(id: id, project: project.id, chunk: chunk, state: .open, maxAnswers: project.policy.max)
     }
 }
@@ -179,5 +180,6 @@ extension TaskInserting {
         try insert(
             rows, into: "task",
             ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+        try drawNewTasks(of: tasks.map(\.chunk), in: project)
     }
 }

@@ -41,8 +41,7 @@ extension PredictedTask: RowRecord {
     /// Columns of `task t`, `chunk c`, `source s` and `consensus d`.
     static let columns: ColumnList = """
         t.id, t.gold, \
-        (CASE WHEN t.state = 'open' AND t.turn IS NULL AND t.answers = 0 AND NOT EXISTS ( \
-            SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'checked') THEN 1 ELSE 0 END), \
+        (CASE WHEN \(Acceptance.mayTakeTask) THEN 1 ELSE 0 END), \
         c.end_time - c.start_time, s.language, COALESCE(c.speaker, c.group_name, s.group_name), d.answer_key
         """
 
@@ -91,13 +90,16 @@ extension StatisticsStore {
         }
     }
 
-    /// A number that grows whenever predictions are accepted, that is undone, or data is erased.
-    package func countAcceptancesAndErasures(in project: ProjectID) async throws(StoreError) -> Int {
+    /// A number that grows whenever predictions are accepted, that is undone, data is erased, or drawing a sample begins
+    /// or ends.
+    package func modelRevision(in project: ProjectID) async throws(StoreError) -> Int {
         try await read { (db) throws(StoreError) in
             try db.fetchOne(
                 """
                 SELECT (SELECT COUNT(*) + COUNT(undone_at) FROM acceptance WHERE project = $1)
                     + (SELECT COALESCE(MAX(id), 0) FROM erasure WHERE project = $1)
+                    + (SELECT COALESCE(MAX(2 * revision), 0) FROM random_sample WHERE project = $1)
+                    - (SELECT COUNT(*) FROM operation WHERE project = $1 AND kind = 'sampling')
                 """, project)
         }
     }

@@ -9,6 +9,7 @@ struct FrozenContent {
         let digest: String
         let parent: VersionID?
         let examples: Int
+        let testOrigin: DatasetVersion.TestOrigin
         /// The ID of the project's latest erasure in the snapshot.
         let lastErasure: Int64
         /// The ID of its latest rename or merge of labels.
@@ -50,7 +51,7 @@ struct FrozenContent {
             for task in page { task.add(to: &digest, split: splits.split(of: task)) }
         }
         summary = Summary(
-            digest: digest.hexadecimal, parent: parent, examples: tasks.count,
+            digest: digest.hexadecimal, parent: parent, examples: tasks.count, testOrigin: splits.testOrigin(of: tasks),
             lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits

@@ -7,9 +7,11 @@ extension GroupSplit {
     /// trained on enters a later test set.
     static func assign(
         _ groups: [(name: String, examples: Int)], ratios: SplitRatios, seed: UInt64,
-        keeping previous: [String: Split], tying clusters: [[String]]
+        keeping previous: [String: Split], tying clusters: [[String]], among allowed: [Split] = Split.allCases
     ) -> [String: Split] {
-        guard !clusters.isEmpty else { return assign(groups, ratios: ratios, seed: seed, keeping: previous) }
+        guard !clusters.isEmpty else {
+            return assign(groups, ratios: ratios, seed: seed, keeping: previous, among: allowed)
+        }
         let leaders = leaders(of: clusters)
         var sizes: [String: Int] = [:]
         var kept: [String: Split] = [:]
@@ -19,7 +21,7 @@ extension GroupSplit {
             if let split = previous[name] { kept[leader] = min(split, kept[leader] ?? split) }
         }
         let merged = sizes.map { (name: $0.key, examples: $0.value) }.sorted { $0.name < $1.name }
-        let splits = assign(merged, ratios: ratios, seed: seed, keeping: kept)
+        let splits = assign(merged, ratios: ratios, seed: seed, keeping: kept, among: allowed)
         return Dictionary(uniqueKeysWithValues: groups.map { ($0.name, splits[leaders[$0.name] ?? $0.name] ?? .train) })
     }
 

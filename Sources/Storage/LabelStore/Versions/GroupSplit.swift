@@ -10,14 +10,17 @@ enum GroupSplit {
     /// - Parameters:
     ///   - groups: Unique group names with their numbers of examples.
     ///   - previous: Earlier assignments to preserve. Entries for other groups are ignored.
+    ///   - allowed: The splits that share the groups, in proportion to their ratios.
     /// - Complexity: O(*n* log *n*) for *n* groups.
     static func assign(
-        _ groups: [(name: String, examples: Int)], ratios: SplitRatios, seed: UInt64, keeping previous: [String: Split]
+        _ groups: [(name: String, examples: Int)], ratios: SplitRatios, seed: UInt64, keeping previous: [String: Split],
+        among allowed: [Split] = Split.allCases
     ) -> [String: Split] {
-        let total = groups.reduce(0) { $0 + $1.examples }
-        let nonzeroSplits = Split.allCases.filter { ratios.share(of: $0) > 0 }
+        let allowedShare = allowed == Split.allCases ? 1 : allowed.reduce(0) { $0 + ratios.share(of: $1) }
+        let total = Double(groups.reduce(0) { $0 + $1.examples }) / allowedShare
+        let nonzeroSplits = allowed.filter { ratios.share(of: $0) > 0 }
         var deficits = Dictionary(
-            uniqueKeysWithValues: Split.allCases.map { ($0, ratios.share(of: $0) * Double(total)) })
+            uniqueKeysWithValues: Split.allCases.map { ($0, ratios.share(of: $0) * total) })
         var splits: [String: Split] = [:]
         var unassigned: [(name: String, examples: Int)] = []
         for group in groups {

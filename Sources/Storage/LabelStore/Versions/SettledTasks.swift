@@ -25,6 +25,7 @@ struct SettledTasks {
     private(set) var groups: [String: Int] = [:]
     /// The splits that each group's examples were imported with.
     private(set) var importedSplits: [String: Set<Split>] = [:]
+    private(set) var evaluation: EvaluationGroups
 
     /// The number of tasks that were left out because they are private.
     private(set) var withheld = 0
@@ -41,6 +42,7 @@ struct SettledTasks {
     init(of project: Project, matching filter: TaskFilter?, includingGold: Bool, in db: VersionStore.Transaction)
         throws(StoreError)
     {
+        evaluation = try EvaluationGroups(of: project, in: db)
         let requirements = try db.storageRules(of: project.id).requirements
         var filter = filter ?? TaskFilter()
         filter.state = .settled
@@ -57,7 +59,7 @@ struct SettledTasks {
                 """
                 SELECT \(Position.columns), \(Self.group), \(ImportedSplit.columns),
                     CASE WHEN \(isAdmitted) AND \(VersionExample.hasContent) \(requirements) THEN 1 ELSE 0 END,
-                    CASE WHEN \(Privacy.isWithheld) THEN 1 ELSE 0 END
+                    CASE WHEN \(Privacy.isWithheld) THEN 1 ELSE 0 END, \(evaluation.columns)
                 \(query.clauses) ORDER BY t.id LIMIT \(Self.pageSize)
                 """, query.arguments)
             guard !rows.isEmpty else { break }
@@ -74,6 +76,7 @@ struct SettledTasks {
                 }
                 positions.append(position)
                 groups[group, default: 0] += 1
+                try evaluation.add(group, position: row.next(), isPredicted: row.next())
                 if let split = imported.split { importedSplits[group, default: []].insert(split) }
             }
         }

@@ -16,9 +16,10 @@ struct SplitPlan {
     ///   - imported: The imported splits to keep, by group.
     ///   - previous: The splits that groups had in earlier versions.
     ///   - ties: Sets of groups that must share a split.
+    ///   - evaluation: Restricts the new groups that enter validation and test.
     init(
         sizes: [String: Int], imported: [String: Set<Split>], previous: [String: Split], ties: [[String]],
-        ratios: SplitRatios, seed: UInt64
+        ratios: SplitRatios, seed: UInt64, evaluation: EvaluationGroups? = nil
     ) {
         let leaders = imported.isEmpty ? [:] : GroupSplit.leaders(of: ties)
         let earliest = Dictionary(
@@ -34,7 +35,8 @@ struct SplitPlan {
             }
         }
         others.sort { $0.name < $1.name }
-        groups = GroupSplit.assign(others, ratios: ratios, seed: seed, keeping: previous, tying: ties)
+        let fixed = evaluation?.fixing(others, beside: previous, ties: ties, ratios: ratios, seed: seed) ?? previous
+        groups = GroupSplit.assign(others, ratios: ratios, seed: seed, keeping: fixed, tying: ties)
             .merging(kept) { _, kept in kept }
         divided = Set(imported.filter { $0.value.count > 1 && leaders[$0.key] == nil }.keys)
     }
@@ -55,6 +57,10 @@ extension SplitPlan {
     init(_ tasks: SettledTasks, _ request: FreezeRequest, previous: [String: Split], ties: [[String]]) {
         self.init(
             sizes: tasks.groups, imported: request.keepsSplits ? tasks.importedSplits : [:], previous: previous,
-            ties: ties, ratios: request.ratios, seed: request.seed)
+            ties: ties, ratios: request.ratios, seed: request.seed, evaluation: tasks.evaluation)
+    }
+
+    func testOrigin(of tasks: SettledTasks) -> DatasetVersion.TestOrigin {
+        tasks.evaluation.origin(ofGroups: tasks.groups.filter { groups[$0.key] != .train || divided.contains($0.key) })
     }
 }

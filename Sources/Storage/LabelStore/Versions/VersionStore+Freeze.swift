@@ -151,10 +151,10 @@ extension VersionStore.Transaction {
         let finished = try run(
             """
             UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
-                keeps_splits = $8, contested = $9, unfinished = 0
+                keeps_splits = $8, contested = $9, test_origin = $10, unfinished = 0
             WHERE id = $1
             """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at,
-            request.keepsSplits, request.filter == nil ? contested : 0)
+            request.keepsSplits, request.filter == nil ? contested : 0, summary.testOrigin.rawValue)
         guard finished == 1 else { return nil }
         try enqueueWebhookEvent(
             .versionFrozen, in: request.project,

@@ -180,7 +180,7 @@ extension DatasetVersion: RowRecord {
     static let columns: ColumnList = """
         v.id, v.project, v.name, v.digest, v.parent, \(SplitRatios.columns), v.examples, \
         (SELECT COALESCE(CAST(SUM(ve.examples) AS BIGINT), 0) FROM version_erasure ve WHERE ve.version = v.id), \
-        v.created_at, v.contested
+        v.created_at, v.contested, v.test_origin
         """
 
     init(row: inout Row) throws(StoreError) {
@@ -188,6 +188,7 @@ extension DatasetVersion: RowRecord {
             id: row.next(), project: row.next(), name: row.next(), digest: row.next(), parent: row.next(),
             ratios: row.next(), exampleCount: row.next(), erasedCount: row.next(), createdAt: row.next())
         contestedCount = try row.next()
+        testOrigin = try row.next()
     }
 }
 

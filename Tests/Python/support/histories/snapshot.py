@@ -56,6 +56,7 @@ QUERIES = TASK_PARTS | {
     "background_work": """
         SELECT id FROM job WHERE state IN ('queued', 'running')
         UNION ALL SELECT id FROM model_run WHERE state IN ('queued', 'running')
+        UNION ALL SELECT project FROM classifier WHERE leased_until IS NOT NULL
         UNION ALL SELECT id FROM operation""",
 }
 

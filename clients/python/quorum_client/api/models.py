@@ -7,6 +7,9 @@ from urllib.parse import quote
 
 from ..transport import Headers, Resource, Tagged
 from .schemas import (
+    Acceptance,
+    ClassifierFeatures,
+    ClassifierStatus,
     LocalModels,
     ModelApi,
     ModelFailure,
@@ -14,8 +17,15 @@ from .schemas import (
     ModelRun,
     ModelStatus,
     ModelTrial,
+    Offer,
+    RandomSampleUnit,
     Retraining,
+    SampleStatus,
 )
+
+
+class StartClassifierRequest(TypedDict, total=False):
+    features: ClassifierFeatures | None
 
 
 class ConnectModelRequestLimits(TypedDict, total=False):
@@ -110,6 +120,30 @@ class TryModelRequest(_TryModelRequestRequired, total=False):
     version: str | None
 
 
+class ListOffersResponse(TypedDict):
+    looks: int
+    offers: list[Offer]
+
+
+class _CreateOfferRequestRequired(TypedDict):
+    budget: float
+    model: str
+
+
+class CreateOfferRequest(_CreateOfferRequestRequired, total=False):
+    independent: bool | None
+
+
+class AcceptOfferRequest(TypedDict, total=False):
+    without_labels: list[str] | None
+
+
+class DrawSampleRequest(TypedDict, total=False):
+    comes_first: bool | None
+    share: float | None
+    unit: RandomSampleUnit | None
+
+
 class ModelsAPI(Resource):
     def get_model_audio(self, task: int, *, token: str | None = None) -> Iterator[bytes]:
         """Download a task's audio with the token that a Label Studio backend is sent.
@@ -126,6 +160,32 @@ class ModelsAPI(Resource):
         No authentication is required.
         """
         return self._transport.stream("GET", f"/api/v1/model-audio/{task}/{quote(file)}", query={"token": token})
+
+    def get_classifier(self, project: int) -> ClassifierStatus:
+        """Get the built-in model and its learning curve.
+
+        `GET /api/v1/projects/{project}/classifier`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/classifier")
+        return cast(ClassifierStatus, response.body)
+
+    def start_classifier(self, project: int, body: StartClassifierRequest) -> ClassifierStatus:
+        """Have the built-in model learn from the labels, or train it again now.
+
+        `PUT /api/v1/projects/{project}/classifier`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/classifier", body)
+        return cast(ClassifierStatus, response.body)
+
+    def stop_classifier(self, project: int) -> Headers:
+        """Stop training the built-in model.
+
+        `DELETE /api/v1/projects/{project}/classifier`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/classifier").headers
 
     def get_model(self, project: int) -> Tagged[ModelStatus]:
         """Get a project's model and what it has cost.
@@ -254,6 +314,59 @@ class ModelsAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/projects/{project}/model/trials", body)
         return cast(ModelTrial, response.body)
+
+    def list_offers(self, project: int) -> ListOffersResponse:
+        """List the latest offers, newest first.
+
+        `GET /api/v1/projects/{project}/offers`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/offers")
+        return cast(ListOffersResponse, response.body)
+
+    def create_offer(self, project: int, body: CreateOfferRequest) -> Offer:
+        """Find the tasks that a model may label within an error budget.
+
+        `POST /api/v1/projects/{project}/offers`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/offers", body)
+        return cast(Offer, response.body)
+
+    def accept_offer(self, project: int, offer: int, body: AcceptOfferRequest) -> Acceptance:
+        """Accept an offer's predictions as labels.
+
+        `POST /api/v1/projects/{project}/offers/{offer}/acceptances`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/offers/{offer}/acceptances", body)
+        return cast(Acceptance, response.body)
+
+    def get_sample(self, project: int) -> SampleStatus:
+        """Get the random sample and its progress, or a proposal for one.
+
+        `GET /api/v1/projects/{project}/sample`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/sample")
+        return cast(SampleStatus, response.body)
+
+    def draw_sample(self, project: int, body: DrawSampleRequest) -> SampleStatus:
+        """Draw the random sample, or change it.
+
+        `PUT /api/v1/projects/{project}/sample`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("PUT", f"/api/v1/projects/{project}/sample", body)
+        return cast(SampleStatus, response.body)
+
+    def remove_sample(self, project: int) -> Headers:
+        """Return the sample's tasks to the others.
+
+        `DELETE /api/v1/projects/{project}/sample`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/sample").headers
 
     def iter_model_failures(self, project: int) -> Iterator[ModelFailure]:
         """Yield all failures of `list_model_failures`, fetching pages as needed."""

@@ -6,6 +6,7 @@ from typing import Any, Literal, TypedDict
 AdjudicationAction = Literal["decide", "more_votes", "discard"]
 AllocationBasis = Literal["any", "source", "language", "group", "column"]
 AllocationState = Literal["active", "done", "blocked", "returned", "overdue", "ended"]
+ClassifierFeatures = Literal["words", "embeddings"]
 CompanionState = Literal["waiting", "applying", "applied", "failed"]
 ConcernCode = Literal["paused", "fails_gold", "low_agreement", "faster_than_recording", "faster_than_others", "stopped"]
 DataCheckState = Literal["new", "checking", "correcting", "done", "failed"]
@@ -110,6 +111,7 @@ ProjectKind = Literal[
 ProjectMatch = Literal[
     "answer", "word", "label", "median", "overlap", "verify", "none", "path", "frame", "pair", "link"
 ]
+RandomSampleUnit = Literal["group", "task"]
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
@@ -160,6 +162,7 @@ class Acceptance(TypedDict):
     created_at: str
     labels: Share
     model: str
+    offer: int | None
     threshold: float
     undone_at: str | None
 
@@ -311,6 +314,27 @@ class Chunk(_ChunkRequired, total=False):
     channel: int | None
     fields: dict[str, Any] | None
     speaker: str | None
+
+
+class ClassifierCurveItem(TypedDict):
+    accuracy: Share
+    labels: int
+
+
+class Classifier(TypedDict):
+    curve: list[ClassifierCurveItem]
+    failure: Literal["embeddings", "crashed"] | None
+    features: ClassifierFeatures
+    is_training: bool
+    labels: int
+    missing_labels: int
+    model: str | None
+    trained_at: str | None
+
+
+class ClassifierStatus(TypedDict):
+    classifier: Classifier | None
+    questions: list[str]
 
 
 class CompanionRecordingsItem(TypedDict):
@@ -1117,6 +1141,7 @@ class ModelAcceptance(TypedDict):
     basis: ModelTimeBasis | None
     labels: int
     min_labels: int
+    missing_labels: int
     recommendations: list[ModelAcceptanceRecommendationsItem]
     scored: int
     waiting: int
@@ -1203,7 +1228,9 @@ class ModelSavings(TypedDict):
     cost_per_task: float | None
     drafts: ModelSavingsDrafts
     holdout: ModelHoldout | None
+    is_representative: bool
     languages: ModelAccuracyGroups
+    may_know_sample: bool
     model: str
     predictions: int
     speakers: ModelAccuracyGroups
@@ -1250,6 +1277,32 @@ class ModelStatus(TypedDict):
 
 class ModelTrial(TypedDict):
     problem: ModelProblem | None
+
+
+class OfferLabelsItem(TypedDict):
+    accuracy: Share
+    label: str
+    tasks: int
+
+
+class Offer(TypedDict):
+    id: int
+    accuracy: Share
+    budget: float
+    created_at: str
+    group_limit: int | None
+    is_accepted: bool
+    is_current: bool
+    is_declared: bool
+    labels: list[OfferLabelsItem]
+    look: int
+    max_errors: int
+    model: str
+    project_tasks: int
+    risk: float
+    sample_size: int
+    tasks: int
+    threshold: float | None
 
 
 class Outcome(TypedDict):
@@ -1481,6 +1534,21 @@ class Quality(_QualityRequired, total=False):
     sample: QualitySample | None
 
 
+class RandomSample(TypedDict):
+    comes_first: bool
+    contested: int
+    excluded: int
+    is_complete: bool
+    is_representative: bool
+    open: int
+    project_tasks: int
+    settled: int
+    share: float
+    tasks: int
+    undecided: list[int]
+    unit: RandomSampleUnit
+
+
 class Ratios(TypedDict):
     test: float
     train: float
@@ -1503,6 +1571,17 @@ class Retraining(TypedDict):
     new_labels: int
     since: str | None
     threshold: int
+
+
+class SampleStatusProposal(TypedDict):
+    share: float
+    tasks: int
+    unit: RandomSampleUnit
+
+
+class SampleStatus(TypedDict):
+    proposal: SampleStatusProposal | None
+    sample: RandomSample | None
 
 
 class ServedNextReturned(TypedDict):
@@ -1808,6 +1887,7 @@ class _VersionRequired(TypedDict):
     ratios: Ratios
     seed: int
     tags: list[str]
+    test_origin: Literal["any", "sample", "chosen"] | None
 
 
 class Version(_VersionRequired, total=False):

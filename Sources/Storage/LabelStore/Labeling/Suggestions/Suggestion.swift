@@ -42,8 +42,10 @@ extension LabelingStore.Transaction {
     /// The prediction to suggest: the latest one, but a part of the true text before any recogniser's guess.
     func lastPrediction(of task: TaskID) throws(StoreError) -> Prediction? {
         try fetchFirst(
-            "SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 ORDER BY p.model = $2 DESC, p.id DESC LIMIT 1",
-            task, Prediction.alignedText)
+            """
+            SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 AND NOT \(BuiltInModel.wrote("p"))
+            ORDER BY p.model = $2 DESC, p.id DESC LIMIT 1
+            """, task, Prediction.alignedText)
     }
 
     /// Returns the prediction that an assignment's answer is prefilled with, and what other models had said by then to
@@ -58,7 +60,7 @@ extension LabelingStore.Transaction {
             SELECT label FROM prediction WHERE id IN (
                 SELECT MAX(q.id) FROM assignment a JOIN prediction p ON p.id = a.prediction
                 JOIN prediction q ON q.task = p.task AND q.id < p.id AND q.model <> p.model
-                WHERE a.id = $1 GROUP BY q.model)
+                WHERE a.id = $1 AND NOT \(BuiltInModel.wrote("q")) GROUP BY q.model)
             ORDER BY id DESC
             """, assignment)
         return FormQuestion(form, agree: 1).merging([own.label] + others).map {

@@ -12,13 +12,27 @@ struct HoldoutDraw {
 }
 
 extension LabelingStore.Transaction {
-    /// Decides whether a task is served with its prediction, alike for all its annotators.
+    /// Decides whether a task is served with its prediction, alike for all its annotators. The project's sample is not.
+    /// Without a sample, and among gold tasks, the project's share is drawn task by task.
     ///
     /// - Returns: nil if there is no prediction, or none that could be given as an answer.
     func drawHoldout(of task: LockedTask, for annotator: LockedAnnotator) throws(StoreError) -> HoldoutDraw? {
         guard annotator.seesPredictions, let prediction = try lastPrediction(of: task.id) else { return nil }
         let labels = try annotator.hasLabels ? projectLabels(of: task.project) : ProjectLabels()
         guard labels.areCurrent(in: prediction.label, of: annotator.question) else { return nil }
+        if !task.isGold, try randomSample(of: task.project) != nil {
+            let (isHeldOut, order) = try one(
+                """
+                SELECT CASE WHEN \(RandomSample.hasTask) OR EXISTS (
+                    SELECT 1 FROM assignment a WHERE a.task = t.id AND a.withheld IS NOT NULL) THEN 1 ELSE 0 END,
+                    p.task_order
+                FROM task t JOIN project p ON p.id = t.project WHERE t.id = $1
+                """, task.id
+            ).decode(Bool.self, DispatchPolicy.Order.self)
+            // Tasks that were chosen for being hard cannot be compared with the sample.
+            let share = order.isByPrediction && !isHeldOut ? 0 : annotator.holdout
+            return HoldoutDraw(prediction: prediction.id, isHeldOut: isHeldOut, share: share)
+        }
         let share = try earlierShare(of: task) ?? annotator.holdout
         // The gold draws use the same secret, but never mix it first, so the two are independent.
         let seed = SplitMix64.mix(UInt64(bitPattern: annotator.goldSecret))

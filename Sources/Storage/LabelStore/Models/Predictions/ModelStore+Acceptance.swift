@@ -5,25 +5,28 @@ package import QuorumCore
 private let pageSize = 1000
 
 extension ModelStore {
-    /// Accepts a model's confident predictions as labels for unstarted tasks. A random sample is left for annotators as
-    /// a spot check.
+    /// Accepts a model's confident predictions as labels for unstarted tasks outside the project's sample. A random share
+    /// is left for annotators as a spot check.
     ///
     /// Only the model's latest prediction for a task counts, unless it has a retired label or lacks a question, and a
-    /// sampled task is never accepted later. The work is done in batches; after an interruption, call it again for
+    /// spot-checked task is never accepted later. The work is done in batches; after an interruption, call it again for
     /// the remaining tasks.
     ///
+    /// - Parameter offer: The offer that is accepted, if any, with the only predictions to take.
     /// - Returns: The acceptance with its counts, which are lower if it was undone in the meantime.
     package func accept(
-        _ rule: AcceptanceRule, in project: ProjectID, by manager: UserID, at: Timestamp
+        _ rule: AcceptanceRule, from offer: (id: OfferID, predictions: Set<PredictionID>)? = nil, in project: ProjectID,
+        by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Acceptance {
         let id = try await write { (db) throws(StoreError) -> AcceptanceID in
             _ = try db.project(project)
             try db.requireNoRelabeling(in: project)
+            if let offer { try db.requireAcceptable(offer.id, in: project) }
             let id: AcceptanceID = try db.fetchOne(
                 """
-                INSERT INTO acceptance (project, model, threshold, checked_share, seed, manager, created_at)
-                VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING id
-                """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at)
+                INSERT INTO acceptance (project, model, threshold, checked_share, seed, manager, created_at, offer)
+                VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
+                """, project, rule.model, rule.threshold, rule.checkedShare, String(rule.seed), manager, at, offer?.id)
             db.audit(
                 "predictions.accepted", "project \(project)",
                 detail: "acceptance \(id) from \(rule.threshold), \(rule.checkedShare) checked", by: manager, at: at)
@@ -32,7 +35,7 @@ extension ModelStore {
         var cursor: TaskID? = TaskID(0)
         while let lastTask = cursor {
             cursor = try await write { (db) throws(StoreError) in
-                try db.acceptPage(of: id, rule, in: project, after: lastTask, at: at)
+                try db.acceptPage(of: id, rule, among: offer?.predictions, in: project, after: lastTask, at: at)
             }
         }
         return try await acceptance(id, in: project)
@@ -90,11 +93,20 @@ extension ModelStore {
 }
 
 extension ModelStore.Transaction {
+    /// Whether a prediction could be the task's label: it answers every question, and has no retired label.
+    func isAcceptable(
+        _ label: String, for task: TaskID, in project: Project, labels: ProjectLabels
+    ) throws(StoreError) -> Bool {
+        guard labels.areCurrent(in: label, of: project.question) else { return false }
+        return try isWholeLabel(label, of: task, in: project)
+    }
+
     /// Accepts or holds out the confident predictions for one page of unstarted tasks (`turn IS NULL`).
     ///
     /// - Returns: The last task processed, or nil after the last page or if the acceptance was undone.
     fileprivate func acceptPage(
-        of id: AcceptanceID, _ rule: AcceptanceRule, in project: ProjectID, after: TaskID, at: Timestamp
+        of id: AcceptanceID, _ rule: AcceptanceRule, among offered: Set<PredictionID>?, in project: ProjectID,
+        after: TaskID, at: Timestamp
     ) throws(StoreError) -> TaskID? {
         let undoneAt: Timestamp? = try fetchOne(
             "SELECT undone_at FROM acceptance WHERE id = $1 \(dialect.forUpdate)", id)
@@ -109,11 +121,9 @@ extension ModelStore.Transaction {
         let rows = try all(
             """
             SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
-            WHERE t.project = $1 AND t.state = 'open' AND t.discarded = 0 AND t.id > $2 AND t.id <= $5
-                AND t.turn IS NULL AND t.answers = 0 AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)
+            WHERE t.project = $1 AND t.id > $2 AND t.id <= $5 AND \(Acceptance.mayTakeTask)
                 AND p.model = $3 AND p.score >= $4
                 AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
-                AND NOT EXISTS (SELECT 1 FROM acceptance_task c WHERE c.task = t.id AND c.outcome = 'checked')
             ORDER BY t.id \(dialect.forUpdate(of: "t"))
             """, project, after, rule.model, rule.threshold, last)
         let (settings, known) = try (self.project(project), projectLabels(of: project))
@@ -122,7 +132,7 @@ extension ModelStore.Transaction {
         for row in rows {
             let (task, prediction, label, key) = try row.decode(
                 TaskID.self, PredictionID.self, String.self, String.self)
-            guard known.areCurrent(in: label, of: settings.question), try isWholeLabel(label, of: task, in: settings)
+            guard offered?.contains(prediction) ?? true, try isAcceptable(label, for: task, in: settings, labels: known)
             else { continue }
             let isSpotChecked = rule.checks(task)
             outcomes.append([id.sql, task.sql, prediction.sql, (isSpotChecked ? "checked" : "accepted").sql])
@@ -196,11 +206,18 @@ extension ModelStore.Transaction {
 }
 
 extension Acceptance {
+    /// SQL condition: a prediction may become the label of `task t`.
+    static let mayTakeTask = """
+        (t.state = 'open' AND t.discarded = 0 AND t.turn IS NULL AND t.answers = 0 AND NOT \(RandomSample.hasTask)
+         AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)
+         AND NOT EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'checked'))
+        """
+
     /// Columns of `acceptance x`.
     static let columns: ColumnList = """
         x.id, x.model, x.threshold, x.checked_share, x.manager, x.created_at, x.undone_at, \
         (SELECT COUNT(*) FROM acceptance_task c WHERE c.acceptance = x.id AND c.outcome = 'accepted'), \
-        (SELECT COUNT(*) FROM acceptance_task c WHERE c.acceptance = x.id AND c.outcome = 'checked')
+        (SELECT COUNT(*) FROM acceptance_task c WHERE c.acceptance = x.id AND c.outcome = 'checked'), x.offer
         """
 
     /// Reads `columns` and fetches the results of the spot checks from `db`.
@@ -211,5 +228,6 @@ extension Acceptance {
             id: id, model: row.next(), threshold: row.next(), checkedShare: row.next(), manager: row.next(),
             createdAt: row.next(), undoneAt: row.next(), accepted: row.next(), checked: row.next(), compared: compared,
             matched: matched)
+        offer = try row.next()
     }
 }

@@ -8,6 +8,8 @@ extension PredictionWriting {
         let predictedItems = items.filter { !$0.predictions.isEmpty }
         guard !predictedItems.isEmpty else { return }
         var latest = try lastPredictions(of: predictedItems.filter { !$0.isNew }.compactMap(\.task))
+        // Drawing the sample has placed the new tasks as if they had no prediction.
+        let hasSample = try randomSample(of: project.id) != nil
         var rows: [[SQLValue]] = []
         for item in predictedItems {
             guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }
@@ -24,7 +26,9 @@ extension PredictionWriting {
                     prediction.words.stored.sql, at.sql,
                 ])
             }
-            if !item.isNew { try reposition(task, item.predictions.last?.prediction.uncertainty, in: project) }
+            if !item.isNew || hasSample {
+                try reposition(task, item.predictions.last?.prediction.uncertainty, in: project)
+            }
         }
         try insert(
             rows, into: "prediction",
@@ -46,12 +50,13 @@ extension PredictionWriting {
         return latest
     }
 
-    /// Updates the dispatch position of an unstarted task (`turn IS NULL`) if the project orders by uncertainty.
-    private func reposition(
+    /// Updates the dispatch position of an unstarted task (`turn IS NULL`) if the project orders by uncertainty. The
+    /// sample keeps its random order.
+    func reposition(
         _ task: TaskID, _ uncertainty: PredictionUncertainty?, in project: Project
     ) throws(StoreError) {
         guard let position = uncertainty.flatMap({ project.dispatch.position($0) }) else { return }
-        try run("UPDATE task SET position = $2 WHERE id = $1 AND turn IS NULL", task, position)
+        try run("UPDATE task SET position = $2 WHERE id = $1 AND turn IS NULL AND position >= 0", task, position)
     }
 }
 

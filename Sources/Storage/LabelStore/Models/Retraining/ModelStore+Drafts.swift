@@ -16,7 +16,7 @@ extension ModelStore {
                 """
                 SELECT p.task, p.model, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p
                 LEFT JOIN relabeled_prediction r ON r.prediction = p.id AND r.version = $1
-                WHERE p.task IN \($0) AND p.created_at <= $2 ORDER BY p.task, p.id
+                WHERE p.task IN \($0) AND p.created_at <= $2 AND NOT \(BuiltInModel.wrote("p")) ORDER BY p.task, p.id
                 """
             }
             for row in rows {
@@ -44,7 +44,7 @@ extension TaskDeciding {
             """
             INSERT INTO relabeled_prediction (prediction, version, answer_key)
             SELECT p.id, e.version, p.answer_key FROM prediction p JOIN version_example e ON e.task = p.task
-            WHERE p.id IN \($0) ON CONFLICT (prediction, version) DO NOTHING
+            WHERE p.id IN \($0) AND NOT \(BuiltInModel.wrote("p")) ON CONFLICT (prediction, version) DO NOTHING
             """
         }
     }

@@ -169,6 +169,12 @@ extension ValidatedItem {
                 field: field, row: item.row)
         }
         predictions = try item.predictions.map { (prediction) throws(StoreError) in
+            guard !BuiltInModel.isReserved(prediction.model) else {
+                throw StoreError(
+                    .invalid, "\"\(prediction.model)\" is a name of the built-in model; choose another.",
+                    field: "model",
+                    row: item.row)
+            }
             let (label, key) = try canonical(prediction.label, as: .prediction, field: "prediction")
             let stored = NewPrediction(
                 model: prediction.model, label: label, score: prediction.score, uncertainty: prediction.uncertainty,

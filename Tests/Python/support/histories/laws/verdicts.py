@@ -133,7 +133,7 @@ def _check_newly_decided(task: Row, event: Event, model: Model) -> None:
         return
     outcome = DISCARD if task.state == "discarded" else model.meaning(task.label)
     if task.method == "prediction":
-        assert event.operation == "accept_predictions" and not _counted(task, model), task
+        assert event.operation in ("accept_predictions", "accept_offer") and not _counted(task, model), task
         assert kinds.labels_in(model.kind, task.label) <= set(event.after.labels), f"a retired label: {task}"
     elif opinions:
         assert outcome == _first_to_reach(settings.experts, opinions), (task, settings)

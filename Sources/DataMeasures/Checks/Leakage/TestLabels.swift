@@ -1,0 +1,63 @@
+internal import DatasetReader
+internal import MapReduce
+internal import QuorumCore
+internal import TableIO
+
+/// `leakage.test_labels`: finds a model's labels outside the training split, and splits that a model has chosen.
+///
+/// A model is right about every label that it gave itself, and so are models that are trained on its labels. The column
+/// `label_source` of Quorum's exports tells which those are. Only a project's version knows how its splits were chosen.
+struct TestLabels: InMemoryCheck {
+    let id = "leakage.test_labels"
+    let title = "Origin of the test labels"
+    let advice = "Have people label a random sample, and take validation and test from it."
+
+    private static let column = RoleNames.labelSource
+
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
+        if let whole = try data.parts.whole { return measure(whole) }
+        return skipped(data) ?? .skipped("this check runs only on one machine, in quorum measure")
+    }
+
+    func measure(_ data: MeasuredData) -> CheckOutcome {
+        let origin = data.input.testOrigin
+        if origin != .chosen, origin != .sample, let skipped = skipped(data) { return skipped }
+        let predicted = data.splits.indices.filter { $0 != data.trainingSplit }.map { split in
+            let sources = data.splits[split].table[Self.column]
+            return (split: split, rows: (0..<data.splits[split].rowCount).filter { sources?.text($0) == "model" })
+        }.filter { !$0.rows.isEmpty }
+        let verdict = Verdict(fails: !data.input.toleratesModelLabels, warns: true)
+        var findings = predicted.map { data.finding(verdict, rows: $0.rows.count, in: [$0.split], kind: "model") }
+        var parts = predicted.map { split, rows in
+            "\(Wording.count(rows.count)) of \(Wording.count(data.splits[split].rowCount)) \(data.splits[split].name) rows "
+                + "have a model's label"
+        }
+        if origin == .chosen {
+            findings.append(Finding(verdict: .warn, kind: "not_representative", size: .whole))
+            parts.append("validation and test are not representative: they are not a random sample of all tasks")
+        }
+        let sound =
+            origin == .sample
+            ? "validation and test are from the random sample" : "no model gave a label outside training"
+        let reason = FlaggedRow.Reason("model_label", column: Self.column)
+        return .measured(
+            Measurement(
+                verdict: findings.map(\.verdict).max() ?? .pass,
+                summary: parts.isEmpty ? sound : parts.joined(separator: "; "),
+                values: [
+                    "model_labels": .integer(predicted.reduce(0) { $0 + $1.rows.count }),
+                    "representative": origin == .chosen ? .bool(false) : origin == .sample ? .bool(true) : .null,
+                ],
+                rows: {
+                    predicted.flatMap { split, rows in rows.map { FlaggedRow(split: split, row: $0, reason: reason) } }
+                },
+                findings: findings))
+    }
+
+    private func skipped(_ data: some MeasurementContext) -> CheckOutcome? {
+        let splits = data.outline.splits.indices
+        guard splits.count > 1 else { return .missingInput(.splits) }
+        let hasSources = splits.contains { data.outline.type(of: Self.column, in: $0) != nil }
+        return hasSources ? nil : .skipped("no column '\(Self.column)' marks a model's labels")
+    }
+}

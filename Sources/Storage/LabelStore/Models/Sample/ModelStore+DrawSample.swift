@@ -1,0 +1,124 @@
+package import QuorumCore
+
+/// What a manager asks of the sample. Whatever is nil stays as it is, or is as proposed.
+package struct SampleRequest: Sendable {
+    let share: Double?
+    let unit: RandomSample.Unit?
+    let comesFirst: Bool?
+
+    package init(share: Double? = nil, unit: RandomSample.Unit? = nil, comesFirst: Bool? = nil) {
+        (self.share, self.unit, self.comesFirst) = (share, unit, comesFirst)
+    }
+}
+
+/// The sample that suits a project.
+package struct SampleProposal: Sendable {
+    private static let size = 500.0
+    private static let usualShare = 0.1
+    private static let maxShare = 0.25
+    /// With fewer groups, too few of them would be drawn.
+    private static let minGroups = 200.0
+
+    package let share: Double
+    package let unit: RandomSample.Unit
+    package let tasks: Int
+
+    /// Aims at 500 tasks, and at more if they come in groups, which tell less.
+    fileprivate init(tasks: Int, groups: Double, unit: RandomSample.Unit?) {
+        self.unit = unit ?? (groups >= min(Self.minGroups, Double(tasks)) ? .group : .task)
+        let forUnits = min(Self.usualShare, Self.size / (self.unit == .group ? groups : Double(tasks)))
+        share = tasks == 0 ? Self.usualShare : min(Self.maxShare, max(Self.size / Double(tasks), forUnits))
+        self.tasks = Int((share * Double(tasks)).rounded())
+    }
+}
+
+extension ModelStore {
+    /// The number of tasks from which the size of groups is estimated.
+    private static let maxGroupedTasks = 20_000
+
+    package func proposedSample(
+        for project: ProjectID, unit: RandomSample.Unit? = nil
+    ) async throws(StoreError) -> SampleProposal {
+        try await read { (db) throws(StoreError) in
+            let sizes: [Int] = try db.fetchAll(
+                """
+                SELECT COUNT(*) FROM (SELECT chunk FROM task WHERE project = $1 ORDER BY chunk LIMIT \(Self.maxGroupedTasks)) t
+                JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source GROUP BY \(SettledTasks.group)
+                """, project)
+            let tasks = try db.sampleCoverage(in: project).tasks
+            // Kish's effective number, by which a few large groups among many small ones count as few.
+            let groups = Double(tasks * sizes.reduce(0, +)) / Double(max(sizes.reduce(0) { $0 + $1 * $1 }, 1))
+            return SampleProposal(tasks: tasks, groups: groups, unit: unit)
+        }
+    }
+
+    /// Draws a project's sample or changes it, and returns when all tasks are placed. A larger share keeps the tasks of
+    /// a smaller one.
+    ///
+    /// - Throws: `.conflict` if it cannot change any more.
+    package func drawSample(
+        _ request: SampleRequest, in project: ProjectID, by manager: UserID, at: Timestamp
+    ) async throws(StoreError) {
+        let proposal = try await proposedSample(for: project, unit: request.unit)
+        // Tasks that are prefilled or accepted were spared while they were in the sample. Excluding them now would leave
+        // the sample with a kind of task that the rest lacks.
+        let isFixed = try await read { (db) throws(StoreError) in
+            guard try db.randomSample(of: project) != nil else { return false }
+            return try db.exists(
+                "SELECT 1 FROM task t WHERE t.project = $1 AND t.sample = 0 AND t.gold = 0 AND \(RandomSample.isTouched) LIMIT 1",
+                project)
+        }
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            let old = try db.randomSample(of: project)
+            let (share, unit) = (
+                request.share ?? old?.share ?? proposal.share, request.unit ?? old?.unit ?? proposal.unit
+            )
+            let isRedrawn = share != old?.share || unit != old?.unit
+            guard !isFixed || !isRedrawn else {
+                throw StoreError(
+                    .conflict,
+                    "Tasks have been prefilled or accepted since the sample was drawn, so it cannot change; remove it "
+                        + "and draw a new one.")
+            }
+            try db.run(
+                """
+                INSERT INTO random_sample (project, share, unit, comes_first) VALUES ($1, $2, $3, $4)
+                ON CONFLICT (project) DO UPDATE
+                SET share = excluded.share, unit = excluded.unit, comes_first = excluded.comes_first
+                """, project, share, unit.rawValue, request.comesFirst ?? old?.comesFirst ?? false)
+            guard isRedrawn else { return }
+            try db.beginDrawing(share: share, in: project)
+            db.audit("sample.drawn", "project \(project)", detail: "\(share) by \(unit.rawValue)", by: manager, at: at)
+        }
+        try await OperationStore(database: database).finish(in: project, at: at)
+    }
+
+    /// Returns the sample's tasks to the others. The next sample is drawn independently.
+    ///
+    /// - Throws: `.notFound` if there is none, or `.conflict` while the built-in model needs it.
+    package func removeSample(of project: ProjectID, by manager: UserID, at: Timestamp) async throws(StoreError) {
+        try await write { (db) throws(StoreError) in
+            try db.lockProject(project)
+            guard try db.randomSample(of: project) != nil else {
+                throw StoreError(.notFound, "The project has no sample.")
+            }
+            guard try !db.exists("SELECT 1 FROM classifier WHERE project = $1 AND is_active = 1", project) else {
+                throw StoreError(.conflict, "The built-in model is measured on the sample; stop the model first.")
+            }
+            try db.run("UPDATE random_sample SET share = 0, draw = draw + 1 WHERE project = $1", project)
+            try db.beginDrawing(share: 0, in: project)
+            db.audit("sample.removed", "project \(project)", by: manager, at: at)
+        }
+        try await OperationStore(database: database).finish(in: project, at: at)
+    }
+}
+
+extension ModelStore.Transaction {
+    fileprivate func beginDrawing(share: Double, in project: ProjectID) throws(StoreError) {
+        try run("UPDATE random_sample SET revision = revision + 1 WHERE project = $1", project)
+        try run("UPDATE project SET holdout = $2 WHERE id = $1", project, share)
+        try run("UPDATE classifier SET is_requested = 1 WHERE project = $1", project)
+        try enqueue(.sampling, 0, in: project)
+    }
+}

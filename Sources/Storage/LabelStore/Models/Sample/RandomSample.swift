@@ -1,0 +1,101 @@
+internal import QuorumCore
+
+/// A random share of a project's tasks that people label and no model touches. It measures models, and fills validation
+/// and test.
+///
+/// A hash of the group or the task decides, so later uploads join at the same rate.
+package struct RandomSample: Sendable, Hashable {
+    /// What is drawn as a whole.
+    package enum Unit: String, Sendable, Codable, CaseIterable {
+        case group, task
+    }
+
+    /// The value of `task.sample`.
+    enum Standing: Int {
+        case notDrawn, drawn
+        /// It had been prefilled or accepted when the sample was drawn, so the sample says nothing about it.
+        case excluded
+    }
+
+    package static let maxShare = 0.5
+    /// The share of tasks that a figure may leave out and still count as representative.
+    package static let tolerance = 0.02
+    /// The fewest labels that count as a measurement.
+    package static let minLabels = 30
+
+    /// SQL conditions about `task t`, each with its own index.
+    static let hasTask = "t.sample = \(Standing.drawn.rawValue)"
+    static let excludesTask = "t.sample = \(Standing.excluded.rawValue)"
+
+    /// SQL condition: a model's answer to `task t` was shown to somebody, or is its label.
+    static let isTouched = """
+        (EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.prediction IS NOT NULL \(Dialect.perRow))
+         OR EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'accepted' \(Dialect.perRow)))
+        """
+
+    package let share: Double
+    package let unit: Unit
+    /// Whether its tasks are served before all others, instead of among them.
+    package let comesFirst: Bool
+    /// Changes whenever other tasks are drawn.
+    package let revision: Int
+    private let seed: UInt64
+
+    /// The task's place in the sample's random order, or nil if it is not drawn. It is negative, unlike all other positions.
+    func position(of task: TaskID, group: String) -> Int64? {
+        let hash =
+            switch unit {
+            case .group: group.utf8.reduce(seed) { SplitMix64.mix($0 ^ UInt64($1)) }
+            case .task: SplitMix64.mix(seed ^ SplitMix64.mix(UInt64(bitPattern: task.value)))
+            }
+        return Double(hash) * 0x1p-64 < share ? Int64.min / 2 + Int64(hash >> 2) : nil
+    }
+}
+
+extension RandomSample.Unit: ColumnValue {}
+
+extension RandomSample: RowRecord {
+    /// Columns of `random_sample r` and `project p`.
+    static let columns: ColumnList = "r.share, r.unit, r.comes_first, r.revision, r.draw, p.gold_secret"
+
+    init(row: inout Row) throws(StoreError) {
+        share = try row.next()
+        unit = try row.next()
+        comesFirst = try row.next()
+        revision = try row.next()
+        let (draw, secret): (Int64, Int64) = try (row.next(), row.next())
+        seed = SplitMix64.mix(SplitMix64.mix(~UInt64(bitPattern: secret)) ^ UInt64(bitPattern: draw))
+    }
+}
+
+extension SampleReading {
+    func randomSample(of project: ProjectID) throws(StoreError) -> RandomSample? {
+        try fetchFirst(
+            """
+            SELECT \(RandomSample.columns) FROM random_sample r JOIN project p ON p.id = r.project
+            WHERE r.project = $1 AND r.share > 0
+            """, project)
+    }
+
+    /// The position up to which people have begun every task of the sample. Those before it are a random sample too,
+    /// while later ones with a label may have been chosen in any way.
+    func reachedPosition(in project: ProjectID) throws(StoreError) -> Int64 {
+        try fetchOne(
+            """
+            SELECT COALESCE(MIN(t.position), 0) FROM task t
+            WHERE t.project = $1 AND \(RandomSample.hasTask) AND t.turn IS NULL AND t.state NOT IN ('settled', 'contested')
+                AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)
+            """, project)
+    }
+
+    /// The tasks that need a label or have one, and those of them that could not join the sample.
+    func sampleCoverage(in project: ProjectID) throws(StoreError) -> (tasks: Int, excluded: Int) {
+        try one(
+            """
+            SELECT (SELECT COUNT(*) FROM task WHERE project = $1 AND discarded = 0)
+                    - (SELECT COUNT(*) FROM task WHERE project = $1 AND gold = 1),
+                (SELECT COUNT(*) FROM task t WHERE t.project = $1 AND \(RandomSample.excludesTask))
+            """, project
+        ).decode(Int.self, Int.self)
+    }
+}

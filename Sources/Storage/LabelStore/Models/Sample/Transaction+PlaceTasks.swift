@@ -1,0 +1,107 @@
+internal import QuorumCore
+
+/// The number of tasks that an operation places per transaction.
+private let batchSize = ProjectOperation.batchSize(usually: 500)
+
+/// What decides whether a task is in the sample, and its place in the order of serving.
+private struct PlacedTask: RowRecord {
+    let id: TaskID
+    let standing: RandomSample.Standing
+    let position: Int64
+    let isStarted: Bool
+    let isTouched: Bool
+    let group: String
+    let source: Int64
+    let ordinal: Int
+    let uncertainty: PredictionUncertainty?
+
+    /// Columns of `task t`, `chunk c`, `source s` and `prediction p`.
+    static let columns: ColumnList = """
+        t.id, t.sample, t.position, t.turn, (CASE WHEN \(RandomSample.isTouched) THEN 1 ELSE 0 END), \
+        \(SettledTasks.group), c.source, \(Chunk.position), \(PredictionUncertainty.columns)
+        """
+
+    init(row: inout Row) throws(StoreError) {
+        id = try row.next()
+        standing = try RandomSample.Standing(rawValue: row.next()) ?? .notDrawn
+        position = try row.next()
+        isStarted = try row.next(Int64?.self) != nil
+        isTouched = try row.next()
+        group = try row.next()
+        source = try row.next()
+        ordinal = try row.next()
+        uncertainty = try row.next()
+    }
+
+    /// Its position if it is not in the sample.
+    func position(under dispatch: DispatchPolicy, hasSample: Bool) -> Int64 {
+        uncertainty.flatMap { dispatch.position($0) }
+            ?? dispatch.position(source: source, ordinal: ordinal, shufflesUnpredicted: hasSample)
+    }
+}
+
+extension ProjectStore {
+    /// Places the next batch of tasks, after the sample or the order has changed.
+    func placeNextTasks(of operation: ProjectOperation) async throws(StoreError) {
+        try await writeUnmarked { (db) throws(StoreError) in
+            let project = try db.lockProjectSettings(operation.project)
+            try db.step(operation) { () throws(StoreError) in
+                let after: TaskID = try db.fetchOne("SELECT last_task FROM operation WHERE id = $1", operation.id)
+                let ids = try db.taskIDs(in: project.id, after: after, limit: batchSize)
+                try db.place(ids, in: project, drawing: operation.kind == .sampling)
+                guard let last = ids.last, ids.count == batchSize else { return false }
+                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last)
+                return true
+            }
+        }
+    }
+}
+
+extension SampleReading {
+    /// A page of all of a project's tasks. The condition on `chunk` selects the index `task_search`.
+    func taskIDs(in project: ProjectID, after: TaskID, limit: Int) throws(StoreError) -> [TaskID] {
+        try fetchAll(
+            "SELECT id FROM task WHERE project = $1 AND id > $2 AND chunk <> 0 ORDER BY id LIMIT $3", project, after,
+            limit)
+    }
+}
+
+extension TaskInserting {
+    /// Lets the new tasks of some chunks join the project's sample, and asks the built-in model for their predictions.
+    func drawNewTasks(of chunks: [ChunkID], in project: Project) throws(StoreError) {
+        guard try randomSample(of: project.id) != nil else { return }
+        let ids = try query(chunks) { "SELECT id FROM task WHERE chunk IN \($0)" }.decodeAll(TaskID.self)
+        try place(ids, in: project, drawing: true)
+        try run("UPDATE classifier SET is_requested = 1 WHERE project = $1 AND is_requested = 0", project.id)
+    }
+
+    /// - Parameter drawing: Whether to decide anew which of the tasks are in the sample.
+    fileprivate func place(_ ids: [TaskID], in project: Project, drawing: Bool) throws(StoreError) {
+        let sample = try randomSample(of: project.id)
+        // On PostgreSQL, this keeps a task from being served with its prediction while it is drawn.
+        _ = try query(dialect.hasSingleWriter ? [] : ids.sorted()) {
+            "SELECT 1 FROM task WHERE id IN \($0) ORDER BY id \(dialect.forUpdate)"
+        }
+        let tasks = try query(ids) {
+            """
+            SELECT \(PlacedTask.columns) FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+            LEFT JOIN prediction p ON p.id = (
+                SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.entropy IS NOT NULL)
+            WHERE t.id IN \($0)
+            """
+        }.decodeAll(PlacedTask.self)
+        for task in tasks {
+            var (standing, position) = (task.standing, task.position)
+            if drawing {
+                let drawn = sample?.position(of: task.id, group: task.group)
+                standing = sample != nil && task.isTouched ? .excluded : drawn == nil ? .notDrawn : .drawn
+                if standing == .drawn, let drawn { position = drawn }
+            }
+            if standing != .drawn, !task.isStarted {
+                position = task.position(under: project.dispatch, hasSample: sample != nil)
+            }
+            guard (standing, position) != (task.standing, task.position) else { continue }
+            try run("UPDATE task SET sample = $2, position = $3 WHERE id = $1", task.id, standing.rawValue, position)
+        }
+    }
+}
