@@ -1,4 +1,4 @@
-// A project's model: what it is doing, what it costs and saves, and its settings.
+// A project's model: what it is doing, which tasks it may label, what it costs and saves, and its settings.
 
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
@@ -7,7 +7,8 @@ import { showRetraining } from "./model/retraining.js";
 import { showSavings } from "./model/savings.js";
 
 await openProjectPage("model", (page) => {
-  const savings = { load: () => showSavings(page.api, page.project, byId("savings")) };
+  const model = new ModelView(page, () => refresher.soon());
+  const savings = { load: () => showSavings(page.api, page.project, byId("savings"), (models) => model.offerTo(models)) };
   const retraining = showRetraining(page.api, page.project, byId("retraining"));
-  const refresher = page.keepFresh(new ModelView(page, () => refresher.soon()), savings, retraining);
+  const refresher = page.keepFresh(model, savings, retraining);
 });

@@ -74,11 +74,8 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     assert server.requests[0].headers["Authorization"] == "Bearer sk-secret"
 
     # Otherwise, a random tenth of the tasks would come without a draft.
-    page.get_by_role("link", name="Settings", exact=True).click()
-    expect(page.locator("[name=holdout]")).to_have_value("10")
-    page.locator("[name=holdout]").fill("0")
-    page.locator("#settings-save").click()
-    expect(page.locator("#settings-unsaved")).to_be_hidden()
+    press(page, "Show every suggestion")
+    expect(page.get_by_role("button", name="Show every suggestion")).to_have_count(0)
 
     desk = new_page(site.base)
     log_in(desk, "ada", f"/annotate/{model.project['id']}")

@@ -1,4 +1,4 @@
-"""The Model page says what drafts save, warns of too much trust in them, and accepts the confident ones."""
+"""The Model page says what drafts save, and warns of too much trust in them."""
 
 import re
 
@@ -30,51 +30,37 @@ def open_savings(new_page, project: Project, name: str = "lead", **options):
     return page, page.locator("#savings")
 
 
-def test_the_recommended_threshold_is_accepted_and_undone(project, new_page):
+def test_it_warns_of_trust_and_of_an_accuracy_that_is_not_representative(project, new_page):
     page, savings = open_savings(new_page, project, viewport=WIDE)
     expect(savings.locator("h2")).to_have_text(re.compile(r"A suggestion saves \W?[3-7]\.\d sec\W? per answer\."))
     expect(savings).to_contain_text("<b>m1</b>")
     expect(savings.locator(".notice.warn")).to_contain_text("better where people saw its suggestion")
-    expect(savings.get_by_text("That covers")).to_be_visible()
+    expect(savings).to_contain_text("Not representative")
     assert faults_of(page) == []
-
-    advice = project.call("GET", "model/report")["models"][0]["acceptance"]["recommendations"]
-    advice = [entry for entry in advice if entry["max_error_rate"] <= 0.05][-1]
-    savings.locator(".action:not(.quiet)").click()
-    expect(page.locator(".toast")).to_contain_text("have a label now")
-    expect(savings.get_by_text("That covers")).to_have_count(0)
-    [batch] = project.call("GET", "acceptances")["acceptances"]
-    assert (batch["threshold"], batch["accepted"] + batch["checked"]) == (advice["threshold"], advice["tasks"])
-
-    page.get_by_role("button", name="Undo").click()
-    expect(savings.get_by_text("That covers")).to_be_visible()
-    assert project.call("GET", "acceptances")["acceptances"][0]["accepted"] == 0
 
 
 @pytest.mark.slow
-def test_a_viewer_reads_it_in_arabic_on_a_phone_but_cannot_accept(project, new_page):
+def test_a_viewer_reads_it_in_arabic_on_a_phone_but_cannot_draw_a_sample(project, new_page):
     project.call("PUT", f"members/{project.ids['dora']}", {"role": "viewer"}, "application/json", {"If-Match": "*"})
     page, savings = open_savings(new_page, project, "dora", viewport=NARROW, locale="ar", color_scheme="dark")
 
-    expect(savings.locator("table")).to_have_count(3)
-    expect(savings.locator(".action")).to_have_count(0)
+    expect(savings.locator("table")).to_have_count(2)
+    expect(page.locator("#sample button")).to_have_count(0)
     assert faults_of(page) == []
 
 
-def test_the_holdout_is_set_in_the_settings_and_versions_are_chosen(sqlite_team, new_page):
-    project = Project(sqlite_team, dispatch={"prefill": True})
+def test_the_holdout_is_turned_off_and_versions_are_chosen(sqlite_team, new_page):
+    project = Project(sqlite_team, dispatch={"prefill": True, "holdout": 0.25})
     import_reviews(project, reviews(3), "old")
     project.send([{"id": "Review 0", "label": "good"}], "new", {"as": "predictions", "model": "new"})
     page, savings = open_savings(new_page, project)
-    expect(savings).to_contain_text("This model gives no confidence")
+    expect(savings.get_by_label("Model version")).to_have_value("new")
     savings.get_by_label("Model version").select_option("old")
-    expect(savings).to_contain_text("too early to recommend")
+    expect(savings.get_by_label("Model version")).to_have_value("old")
 
-    savings.get_by_role("link", name="Open the settings").click()
-    page.get_by_label("Share of tasks without a suggestion").fill("25")
-    with page.expect_response(lambda response: response.request.method == "PATCH") as saving:
-        page.get_by_role("button", name="Save").first.click()
-    assert saving.value.json()["dispatch"]["holdout"] == 0.25
+    page.get_by_role("button", name="Show every suggestion").click()
+    expect(page.get_by_role("button", name="Show every suggestion")).to_have_count(0)
+    assert project.site.lead.call("GET", f"/api/v1/projects/{project.id}")["dispatch"]["holdout"] == 0
 
 
 @pytest.mark.slow
@@ -88,5 +74,4 @@ def test_a_large_project_shows_a_sample_while_all_of_it_is_measured(sqlite_team,
     expect(savings).to_contain_text("This is a sample of 2,000 tasks")
 
     page.unroute("**/model/report")
-    expect(savings).to_contain_text("too early to recommend")
     expect(savings).not_to_contain_text("This is a sample")

@@ -15,7 +15,7 @@ export const PAGES = {
   flags: { path: "/projects/:id/flags", permission: "adjudicate", topic: "projects/review" },
   quality: { path: "/projects/:id/quality", permission: "results", topic: "projects/quality" },
   report: { path: "/projects/:id/report", permission: "results", topic: "projects/report" },
-  model: { path: "/projects/:id/model", permission: "results", topic: "projects/models" },
+  model: { path: "/projects/:id/model", permission: "results", topic: "projects/active-learning" },
   sources: { path: "/projects/:id/sources", permission: "results", topic: "projects/uploads" },
   storage: { path: "/storage/:id", permission: "results", topic: "operate/erasure" },
   versions: { path: "/projects/:id/versions", permission: "results", topic: "projects/versions" },

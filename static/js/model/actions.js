@@ -3,17 +3,11 @@ import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { Form } from "../ui/form.js";
-import { withAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
 import { isLocal, localOffer } from "./local-models.js";
 import { readSettings, settingsFields } from "./settings-fields.js";
 import { Trial } from "./trial.js";
-
-/** @param {"" | "primary" | "danger"} [kind] */
-export function actionButton(text, action, kind = "") {
-  return withAction(element("button", { class: `button ${kind}`, type: "button" }, text), action);
-}
 
 /** What managers can do with a project's model. */
 export class ModelActions {

@@ -3,7 +3,7 @@
 import { element } from "../dom.js";
 import { formatCount, formatMoney, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { actionButton } from "./actions.js";
+import { busyButton } from "../ui/row-action.js";
 import { isLocal } from "./local-models.js";
 
 /** What all runs have used, against the spending limit. */
@@ -34,8 +34,8 @@ export function connectionSection(model, actions) {
   const verbatim = (text) => element("bdi", {}, text);
   const key = model.has_key ? t("model.connection.key-stored") : t("model.connection.no-key");
   const buttons = actions && [
-    actionButton(t("model.edit"), () => actions.edit()),
-    actionButton(t("model.disconnect"), () => actions.disconnect(), "quiet danger"),
+    busyButton("button", t("model.edit"), () => actions.edit()),
+    busyButton("button quiet danger", t("model.disconnect"), () => actions.disconnect()),
   ];
   return [
     element("h2", { id: "connection-title" }, t("model.connection.title")),

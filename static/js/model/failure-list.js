@@ -1,8 +1,8 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
-import { actionButton } from "./actions.js";
 import { explainProblem, problemEvidence } from "./problem.js";
 
 const PAGE_SIZE = 10;
@@ -51,8 +51,8 @@ export class FailureList {
       const headers = [t("model.failures.task"), t("model.failures.reason")];
       const sendAgain = () => this.#actions.start({ retry_failed: true, max_tasks: total });
       const buttons = [
-        this.#maySend && actionButton(t("model.failures.send"), sendAgain),
-        next !== null && failures.length < total && actionButton(t("common.more"), () => this.#showMore(), "quiet"),
+        this.#maySend && busyButton("button", t("model.failures.send"), sendAgain),
+        next !== null && failures.length < total && busyButton("button quiet", t("common.more"), () => this.#showMore()),
       ].filter(Boolean);
       return [
         element("h2", { id: "failures-title" }, title),

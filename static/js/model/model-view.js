@@ -3,6 +3,7 @@ import { t } from "../i18n/messages.js";
 import { ModelActions } from "./actions.js";
 import { connectionSection, costSection } from "./facts.js";
 import { FailureList } from "./failure-list.js";
+import { LearningView } from "./learning-view.js";
 import { RunList } from "./run-list.js";
 import { StandingView } from "./standing-view.js";
 import { isActive, standingOf } from "./standing.js";
@@ -10,7 +11,7 @@ import { protocolsOf } from "./protocols.js";
 
 const POLL_INTERVAL_MS = 1_000;
 
-/** Loads a project's model and its runs, and shows them. Runs raise no live events, so it polls during one. */
+/** Loads a project's model and its runs, and shows them. Runs and training raise no live events, so it polls then. */
 export class ModelView {
   #page;
   #onNewDrafts;
@@ -18,6 +19,9 @@ export class ModelView {
   #standing;
   #runs;
   #failures;
+  #learning;
+  /** The models that have written suggestions, other than the built-in one. */
+  #candidates = [];
   /** The number of drafts that the rest of the page knows of. */
   #drafts = null;
   #timer = 0;
@@ -35,6 +39,15 @@ export class ModelView {
     this.#standing = new StandingView(page.project, this.#actions);
     this.#runs = new RunList(page);
     this.#failures = new FailureList(page, this.#actions);
+    this.#learning = new LearningView(page, () => this.#poll());
+  }
+
+  /** @param {{model: string, may_know_sample: boolean}[]} models those that an error budget can be set for */
+  offerTo(models) {
+    const candidates = models.map(({ model, may_know_sample }) => ({ model, may_know_sample }));
+    if (JSON.stringify(candidates) === JSON.stringify(this.#candidates)) return;
+    this.#candidates = candidates;
+    this.#poll();
   }
 
   async load() {
@@ -44,19 +57,23 @@ export class ModelView {
     // The runs come first, so that the totals are never older than a run that has just ended.
     const runs = await this.#runs.fetch();
     const isBusy = runs.runs.some(isActive);
-    const [status, failures, counts] = await Promise.all([
+    const [status, failures, learning, counts] = await Promise.all([
       api.get(`${path}/model`),
       this.#failures.fetch(),
+      this.#learning.fetch(),
       // Counting reads an index of all tasks, which is too much to do every second.
       this.#actions && !isBusy ? api.get(`${path}/counts`) : null,
     ]);
     if (load !== this.#latestLoad) return false;
     const { model } = status;
-    this.#standing.show(status, standingOf(model, runs.runs), counts?.tasks.open ?? 0);
+    const [, { classifier }] = learning;
+    const outlook = this.#learning.show(learning, this.#candidates, model !== null);
+    this.#standing.show(status, standingOf(model, runs.runs), counts?.tasks.open ?? 0, outlook);
     this.#failures.show(failures, model !== null && !isBusy);
     this.#runs.show(runs, model?.prices.currency ?? null);
     renderIfChanged(byId("local"), model === null, () => (model === null ? this.#localSection() : []));
-    renderIfChanged(byId("connect"), model === null, () => (model === null ? this.#connectSection() : []));
+    const isFolded = classifier !== null;
+    renderIfChanged(byId("connect"), [model === null, isFolded], () => (model === null ? this.#connectSection(isFolded) : []));
     renderIfChanged(byId("cost"), status, costSection);
     renderIfChanged(byId("connection"), model, () => connectionSection(model, this.#actions));
     this.#drafts ??= status.predictions;
@@ -64,7 +81,7 @@ export class ModelView {
       this.#drafts = status.predictions;
       this.#onNewDrafts();
     }
-    if (isBusy && !project.archived_at) this.#pollSoon();
+    if ((isBusy || classifier?.is_training) && !project.archived_at) this.#pollSoon();
     return false;
   }
 
@@ -73,9 +90,10 @@ export class ModelView {
     return [element("h2", { id: "local-title" }, t("model.local.title")), this.#actions.localForm()];
   }
 
-  #connectSection() {
+  #connectSection(isFolded) {
     if (!this.#actions) return [];
-    return [element("h2", { id: "connect-title" }, t("model.connect-title")), this.#actions.connectForm()];
+    const parts = [element(isFolded ? "summary" : "h2", { id: "connect-title" }, t("model.connect-title")), this.#actions.connectForm()];
+    return isFolded ? element("details", {}, parts) : parts;
   }
 
   #pollSoon() {

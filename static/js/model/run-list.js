@@ -1,9 +1,9 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatCount, formatDateTime, formatMoney } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
-import { actionButton } from "./actions.js";
 import { explainProblem } from "./problem.js";
 
 const PAGE_SIZE = 25;
@@ -58,7 +58,7 @@ export class RunList {
       const headers = [...COLUMNS, ...(currency ? ["cost"] : [])].map((column) => t(`model.runs.${column}`));
       const list = table(t("model.runs.title"), headers, runs.map((run) => row(run, currency)), [3, 4, 5, 6]);
       list.classList.add("dense");
-      const more = element("div", { class: "row" }, actionButton(t("common.more"), () => this.#showMore(), "quiet"));
+      const more = element("div", { class: "row" }, busyButton("button quiet", t("common.more"), () => this.#showMore()));
       return [element("h2", { id: "runs-title" }, t("model.runs.title")), list, ...(hasMore ? [more] : [])];
     });
     if (scrollLeft !== 0) byId("runs").querySelector(".table-frame").scrollLeft = scrollLeft;

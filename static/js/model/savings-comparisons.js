@@ -1,7 +1,6 @@
 // A model's accuracy on held-out and suggested tasks, by language and by speaker.
 
 import { element, focusLabelled } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatPercent } from "../i18n/format.js";
 import { locale } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -43,9 +42,7 @@ export function holdoutPart({ holdout }, project) {
 function withoutHoldout(project) {
   const { prefill, holdout } = project.dispatch;
   if (prefill && holdout > 0) return element("p", {}, t("savings.holdout.too-few"));
-  const link = element("a", { href: pageURL(project, "settings") }, t("savings.holdout.open-settings"));
-  const text = t(prefill ? "savings.holdout.off" : "savings.holdout.no-prefill");
-  return element("p", {}, text, project.permissions.includes("curate") && [" ", link]);
+  return element("p", {}, t(prefill ? "savings.holdout.off" : "savings.holdout.no-prefill"));
 }
 
 /** Rests on one measure, chosen beforehand, since one of several would differ by chance more often. */

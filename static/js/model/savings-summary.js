@@ -15,11 +15,11 @@ export function summary({ cost_per_task: cost, time }, currency) {
   return element("h2", {}, t(`savings.priced.${outcome}`, { ...values, cost: formatMoney(cost, currency) }));
 }
 
-export function figures({ drafts, time, accuracy, holdout }) {
+export function figures({ drafts, time, accuracy, holdout, is_representative: isRepresentative }) {
   const hasWords = drafts.words !== null;
   const work = [timeFigure(time), savedFigure(time), editsFigure(drafts)];
   return [
-    element("dl", { class: "figures" }, work, accuracyFigure(accuracy, holdout, hasWords)),
+    element("dl", { class: "figures" }, work, accuracyFigure(accuracy, isRepresentative, holdout, hasWords)),
     time.basis !== "holdout" && time.saved.value !== null && element("p", { class: "hint" }, t("savings.not-random")),
   ];
 }
@@ -57,8 +57,8 @@ function editsFigure({ shown, kept, words }) {
   return figure(t("savings.words-changed"), formatRate(changed / words.total), t("savings.edits", words), unchanged);
 }
 
-/** Labels that were made from drafts flatter the model, so the holdout's figure stands beside it. */
-function accuracyFigure(accuracy, holdout, hasWords) {
+/** Labels that were made from drafts flatter the model, so without a sample the held-out tasks stand beside them. */
+function accuracyFigure(accuracy, isRepresentative, holdout, hasWords) {
   const measure = (of) => (hasWords ? of.word_error_rate : of.labels.share) ?? { value: null, interval: null };
   const { value, interval } = measure(accuracy);
   const heldOut = holdout && measure(holdout.held_out.accuracy);
@@ -68,6 +68,7 @@ function accuracyFigure(accuracy, holdout, hasWords) {
     value === null ? null : formatRate(value),
     formatInterval(interval, formatRate),
     t("savings.compared", { labels: accuracy.labels.compared }),
-    range && t("savings.held-out-rate", { rate: formatRate(heldOut.value), range }),
+    t(isRepresentative ? "savings.representative" : "savings.not-representative"),
+    !isRepresentative && range && t("savings.held-out-rate", { rate: formatRate(heldOut.value), range }),
   );
 }

@@ -2,18 +2,20 @@
 
 import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { acceptPredictions } from "../quality/acceptance.js";
 import { field, select } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
 import { groupTables, holdoutPart } from "./savings-comparisons.js";
 import { figures, summary } from "./savings-summary.js";
-import { thresholdPart } from "./savings-threshold.js";
 
 const views = new WeakMap();
 
-/** Fills an empty section, which stays empty while the project has no predictions. Call it again to refresh it. */
-export async function showSavings(api, project, container) {
-  if (!views.has(container)) views.set(container, new SavingsView(api, project, container));
+/**
+ * Fills an empty section, which stays empty while the project has no predictions. Call it again to refresh it.
+ *
+ * @param {(models: object[]) => void} onModels gets the report of each model
+ */
+export async function showSavings(api, project, container, onModels) {
+  if (!views.has(container)) views.set(container, new SavingsView(api, project, container, onModels));
   await views.get(container).load();
 }
 
@@ -22,6 +24,7 @@ class SavingsView {
   #project;
   #path;
   #container;
+  #onModels;
   #noticeArea = element("div", { class: "notice-area" });
   #report = null;
   #currency;
@@ -29,7 +32,8 @@ class SavingsView {
   #expandedTables = new Set();
   #isLarge = false;
 
-  constructor(api, project, container) {
+  constructor(api, project, container, onModels) {
+    this.#onModels = onModels;
     this.#api = api;
     this.#project = project;
     this.#path = `/projects/${project.id}`;
@@ -62,14 +66,16 @@ class SavingsView {
   }
 
   #show(report) {
+    // Nobody sees the built-in model's suggestions, so they save no time.
+    report.models = report.models.filter(({ model }) => !model.startsWith("built-in@"));
     this.#report = report;
+    this.#onModels(report.models);
     const model = report.models.find(({ model: name }) => name === this.#chosenModel) ?? report.models[0];
     renderIfChanged(this.#container, [report, model?.model], () => (model ? this.#parts(model) : []));
   }
 
   #parts(model) {
     const { is_sample: isSample, tasks: count } = this.#report;
-    const accept = this.#project.permissions.includes("curate") ? (from) => this.#accept(model, from) : null;
     const opening = element(
       "div",
       { class: "stack" },
@@ -80,7 +86,7 @@ class SavingsView {
       figures(model),
     );
     const groups = groupTables(model, this.#expandedTables);
-    const parts = [holdoutPart(model, this.#project), thresholdPart(model.acceptance, accept), groups];
+    const parts = [holdoutPart(model, this.#project), groups];
     return [opening, ...parts.filter(Boolean)];
   }
 
@@ -95,9 +101,5 @@ class SavingsView {
       this.#show(this.#report);
     });
     return field(t("savings.version"), choice);
-  }
-
-  #accept({ model }, threshold) {
-    return acceptPredictions(this.#api, `${this.#path}/acceptances`, { model, threshold }, () => this.#measureAll());
   }
 }

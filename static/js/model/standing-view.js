@@ -3,7 +3,7 @@ import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatMoney, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { showHeadline } from "../ui/headline.js";
-import { actionButton } from "./actions.js";
+import { busyButton } from "../ui/row-action.js";
 import { isLocal } from "./local-models.js";
 import { problemNotice } from "./problem.js";
 import { continuation, finishedTasks, isActive } from "./standing.js";
@@ -36,10 +36,15 @@ export class StandingView {
   /**
    * @param {import("./standing.js").Standing} standing
    * @param {number} openTasks the number of tasks that wait for answers
+   * @param {string[] | null} outlook where the sample and the error budget stand. It leads unless a model is connected.
    */
-  show({ model, predictions }, { name, run }, openTasks) {
+  show({ model, predictions }, { name, run }, openTasks, outlook) {
     const isPaused = Boolean(this.#project.archived_at) && run !== undefined && isActive(run);
-    showHeadline(byId("headline"), ...headline(isPaused ? "paused" : name, model, run, predictions));
+    const leads = name === "none" && outlook !== null;
+    showHeadline(byId("headline"), ...(leads ? outlook : headline(isPaused ? "paused" : name, model, run, predictions)));
+    byId("budget-standing").hidden = leads || outlook === null;
+    byId("budget-standing").textContent = outlook?.filter(Boolean).join(" ") ?? "";
+    byId("next-step").hidden = leads;
     showProgress(run && isActive(run) ? run : null);
     const trouble = run?.problem ? { state: run.state, problem: run.problem, retry_at: run.retry_at } : null;
     renderIfChanged(byId("problem"), trouble, () => (trouble ? problemNotice(trouble) : []));
@@ -53,10 +58,10 @@ export class StandingView {
   #nextStep(name, model, run, openTasks) {
     if (name === "none") return [element("p", {}, t("model.purpose"))];
     if (!this.#actions) return [];
-    const start = (key, options, kind) => actionButton(t(key), () => this.#actions.start(options), kind);
+    const start = (key, options, kind) => busyButton(`button ${kind ?? ""}`, t(key), () => this.#actions.start(options));
     const startAll = (kind) => start("model.step.all", {}, kind);
     if (run && isActive(run)) {
-      const cancel = actionButton(t("model.step.cancel"), () => this.#actions.cancel(run));
+      const cancel = busyButton("button", t("model.step.cancel"), () => this.#actions.cancel(run));
       return [row(this.#remedy(run, {}), cancel)];
     }
     if (name === "failed" || name === "cancelled") {
@@ -71,7 +76,7 @@ export class StandingView {
     }
     if (name === "untried") {
       const trial = () => this.#actions.start({ max_tasks: TRIAL_TASKS });
-      const tryIt = actionButton(t("model.step.try", { number: TRIAL_TASKS }), trial, "primary");
+      const tryIt = busyButton("button primary", t("model.step.try", { number: TRIAL_TASKS }), trial);
       return [row(tryIt, startAll()), hint(t("model.hint.waiting", { count: openTasks }))];
     }
     const isNeeded = name === "partial" || !model.automatic;
@@ -80,7 +85,7 @@ export class StandingView {
 
   #remedy({ problem }, options, kind) {
     const [field, step] = REMEDIES[problem?.code] ?? [];
-    return field && actionButton(t(`model.step.${step}`), () => this.#actions.edit({ field, ...options }), kind);
+    return field && busyButton(`button ${kind ?? ""}`, t(`model.step.${step}`), () => this.#actions.edit({ field, ...options }));
   }
 
   #prefillNotice() {

@@ -55,7 +55,6 @@ export function dispatchFields() {
       checkbox("experts", t("settings.two-experts")),
       checkbox("prefill", t("settings.prefill")),
     ),
-    numberField("holdout", t("settings.holdout"), { ...PERCENTAGE, value: 0, hint: t("settings.holdout-hint") }),
   ];
 }
 
@@ -91,7 +90,6 @@ export function readSettings(inputs) {
       order: inputs.order.value,
       own_uploads: inputs.own.checked,
       prefill: inputs.prefill.checked,
-      holdout: number("holdout") / 100,
     },
     adjudication: { experts: inputs.experts.checked ? 2 : 1 },
     gold: {
@@ -110,7 +108,6 @@ export function showSettings(inputs, { name, guidelines, policy, chunking, dispa
   inputs.order.value = dispatch.order;
   inputs.own.checked = dispatch.own_uploads;
   inputs.prefill.checked = dispatch.prefill;
-  inputs.holdout.value = percent(dispatch.holdout);
   inputs.experts.checked = adjudication.experts === 2;
   inputs.gold_rate.value = percent(gold.rate);
   inputs.gold_accuracy.value = gold.min_accuracy === null ? "" : percent(gold.min_accuracy);

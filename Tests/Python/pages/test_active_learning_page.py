@@ -1,0 +1,66 @@
+"""The Model page leads from one click to a learning curve, an offer and its acceptance."""
+
+import pytest
+from playwright.sync_api import expect
+
+from support.active_learning import Desk, tickets
+from support.browser import NARROW, WIDE, faults_of, log_in
+from support.planning import sqlite_team  # noqa: F401
+
+# ruff: noqa: F811
+
+
+def open_model_page(new_page, desk: Desk, **options):
+    page = new_page(desk.site.base, **options)
+    log_in(page, "lead", f"/projects/{desk.id}/model")
+    return page
+
+
+def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and_undone(sqlite_team, new_page):
+    desk = Desk(sqlite_team, tickets(800), model=None)
+    page = open_model_page(new_page, desk, viewport=WIDE)
+    page.get_by_role("button", name="Learn from the labels").click()
+    expect(page.locator("h1")).to_contain_text("more of the sample")
+    expect(page.locator("h1")).to_contain_text(f"Label {desk.sample['tasks']} more")
+    page.get_by_role("button", name="Serve them first").click()
+    expect(page.locator("#sample")).to_contain_text("They come before all others")
+    expect(page.get_by_role("button", name="Ask for an offer")).to_have_count(0)
+    assert faults_of(page) == []
+
+    desk.call("PUT", "classifier", {"features": "words"})
+    drawn = desk.complete_sample()
+    desk.label([task for task in desk.tickets if task not in drawn][::2])
+    desk.trained()
+    page.reload()
+    expect(page.get_by_role("img", name="Accuracy on the sample")).to_be_visible()
+    page.get_by_role("radio", name="10%").check()
+    page.get_by_role("button", name="Ask for an offer").click()
+    expect(page.locator("h1")).to_contain_text("The model may label")
+    [offer] = desk.call("GET", "offers")["offers"]
+    assert offer["budget"] == 0.1 and faults_of(page) == []
+
+    page.get_by_role("checkbox", name="billing").uncheck()
+    wanted = sum(entry["tasks"] for entry in offer["labels"] if entry["label"] != "billing")
+    page.get_by_role("button", name=f"Accept the suggestions ({wanted})").click()
+    expect(page.locator("h1")).to_contain_text("are accepted")
+    assert desk.call("GET", "acceptances")["acceptances"][0]["accepted"] == wanted
+    page.get_by_role("button", name="Undo").click()
+    expect(page.locator("h1")).to_contain_text("The model may label")
+
+
+@pytest.mark.slow
+def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page):
+    desk = Desk(sqlite_team, tickets(600), model=None)
+    desk.call("PUT", "sample", {})
+    desk.complete_sample()
+    rows = [{"task": task, "label": ticket.guess, "score": ticket.score} for task, ticket in desk.tickets.items()]
+    desk.send(rows, "late", {"as": "predictions", "model": "<b>late</b>"})
+    page = open_model_page(new_page, desk, viewport=NARROW, locale="ar", color_scheme="dark")
+    ask = page.locator("#budget-form button")
+    ask.click()
+    expect(page.locator("#budget-form [role=alert]")).to_contain_text("<b>late</b>")
+
+    page.locator("[name=independent]").check()
+    ask.click()
+    expect(page.locator("#offer table")).to_be_visible()
+    assert desk.call("GET", "offers")["offers"][0]["is_declared"] and faults_of(page) == []

@@ -1,0 +1,100 @@
+// The random sample: the proposal to draw one, and then how much of it is labeled.
+
+import { progressBar } from "../charts/progress-bar.js";
+import { element } from "../dom.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
+import { formatCount, formatPercent } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { confirmed } from "../ui/confirm.js";
+import { busyButton } from "../ui/row-action.js";
+import { line } from "../ui/section.js";
+import { taskState } from "../ui/status.js";
+
+/** @typedef {import("./learning-view.js").Change} Change */
+
+/**
+ * @param {any} project
+ * @param {any} status the response of `GET …/sample`
+ * @param {boolean} isNeeded whether the built-in model depends on it
+ * @param {Change | null} change null if the user may only look
+ */
+export function sampleSection(project, { sample, proposal }, isNeeded, change) {
+  const title = element("h2", { id: "sample-title" }, t("sample.title"));
+  if (sample === null) return [title, ...proposed(project, proposal, change)];
+  const { settled, contested, open, excluded } = sample;
+  const counts = { settled, contested, open, discarded: 0 };
+  const legend = /** @type {const} */ (["settled", "contested", "open"]).map((state) =>
+    element("li", {}, taskState(state), " ", formatCount(counts[state])),
+  );
+  return [
+    title,
+    element("p", { class: "note muted" }, t(sample.unit === "task" ? "sample.hint-tasks" : "sample.hint", { tasks: sample.tasks })),
+    !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, change)],
+    excluded > 0 && element("p", { class: "muted" }, t("sample.excluded", { tasks: excluded })),
+    change && element("div", { class: "row" }, changes(sample, isNeeded, change)),
+  ].flat();
+}
+
+/**
+ * @param {any} project
+ * @param {{tasks: number}} proposal
+ * @param {Change | null} change
+ */
+function proposed({ dispatch }, { tasks }, change) {
+  // Without a sample, a share of the tasks may be held out one by one.
+  const isHeldOut = dispatch.prefill && dispatch.holdout > 0;
+  return [
+    element("p", {}, t("sample.proposal", { tasks })),
+    isHeldOut && element("p", { class: "muted" }, t("sample.held-out", { share: formatPercent(dispatch.holdout) })),
+    change &&
+      element(
+        "div",
+        { class: "row" },
+        busyButton("button", t("sample.draw"), () => change("put", "sample", {})),
+        isHeldOut && busyButton("button", t("sample.show-all"), () => change("patch", "", { dispatch: { holdout: 0 } })),
+      ),
+  ];
+}
+
+/**
+ * @param {any} project
+ * @param {any} sample
+ * @param {Change | null} change
+ */
+function steps(project, { open, contested, undecided, comes_first: comesFirst }, change) {
+  const link = (/** @type {string} */ key, /** @type {string} */ state) =>
+    element("a", { class: "button small", href: pageURL(project, "tasks", { state, tasks: undecided.join(",") }) }, t(key));
+  const toggle = change && busyButton("button", t(comesFirst ? "sample.mix" : "sample.first"), () =>
+    change("put", "sample", { comes_first: !comesFirst }),
+  );
+  toggle?.classList.add("small");
+  const order = t(comesFirst ? "sample.served-first" : "sample.served-mixed");
+  return element(
+    "ul",
+    { class: "lines" },
+    open > 0 && line(t("sample.open", { tasks: open }), order, toggle, open + contested <= undecided.length && link("sample.show", "open")),
+    contested > 0 &&
+      line(
+        t("sample.contested", { tasks: contested }),
+        t("sample.contested-hint"),
+        mayOpen(project, "adjudicate") && element("a", { class: "button small", href: pageURL(project, "adjudicate") }, t("sample.review")),
+      ),
+  );
+}
+
+/**
+ * @param {{share: number}} sample
+ * @param {boolean} isNeeded
+ * @param {Change} change
+ */
+function changes({ share }, isNeeded, change) {
+  const remove = async () => {
+    if (await confirmed(t("sample.remove-title"), [t("sample.remove-text")], t("sample.remove"))) await change("delete", "sample");
+  };
+  const buttons = [
+    share < 0.5 && busyButton("button", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
+    !isNeeded && busyButton("button", t("sample.remove"), remove),
+  ];
+  for (const button of buttons) if (button) button.classList.add("quiet", "small");
+  return buttons;
+}
