@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
-.PHONY: image generate format lint bench bench-audio bench-export bench-faults bench-limits bench-measures
+.PHONY: image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
 .PHONY: bench-pages bench-rules bench-server bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
@@ -81,6 +81,12 @@ bench-faults: ## Faults planted in public datasets that `quorum measure` names, 
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/faults.py
 
+bench-learning: ## The answers that active learning and an error budget save on Banking77, and how often the budget fails
+	@scripts/setup.sh
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/active_learning.py
+	@.venv/bin/python Benchmarks/error_budget.py
+
 bench-limits: ## How long /healthz and another project's answer take while each call gets its largest input
 	@scripts/setup.sh
 	@scripts/build.sh release
@@ -155,5 +161,5 @@ lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python and new
 	@.venv/bin/mypy --no-error-summary Benchmarks
 	@.venv/bin/mypy --no-error-summary clients/python/quorum_client clients/python/quorum_data scripts/demo scripts/*.py
 	@.venv/bin/mypy --no-error-summary scripts/generate_api
-	@.venv/bin/mypy --no-error-summary packaging examples/models examples/training Sources/Models/ModelRuntime \
+	@.venv/bin/mypy --no-error-summary packaging examples/*.py examples/models examples/training Sources/Models/ModelRuntime \
 		Sources/Models/VectorSources Sources/Models/ModelClient/Whisper/transcribe.py

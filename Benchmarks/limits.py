@@ -8,7 +8,7 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -17,12 +17,12 @@ from typing import Any
 import labeling_store as store
 from common import report, require_binary
 from labeling import PORT, Server
-from limits_calls import PASSWORD, Call, Scenario
+from limits_calls import PASSWORD, Call, Scenario, table
 from limits_oversized import oversized_calls
 
 GOAL_MS = 250
 PAUSE_SECONDS = 0.02
-PARTS = ["tenfold", "limit", "oversized"]
+PARTS = ["tenfold", "limit", "oversized", "learning"]
 
 
 def send(call: Call) -> tuple[int, bytes]:
@@ -74,8 +74,8 @@ class Bystanders:
             time.sleep(PAUSE_SECONDS)
         return result(call, reply)
 
-    def watch(self, name: str, call: Call) -> tuple[int, bytes]:
-        """Sends a call, and keeps the worst figures under its name."""
+    def watch(self, name: str, call: Call, is_busy: Callable[[], bool] = lambda: False) -> tuple[int, bytes]:
+        """Sends a call, waits while `is_busy`, and keeps the worst figures under its name."""
         is_over = threading.Event()
 
         def slowest(action: Callable[[], None]) -> float:
@@ -94,6 +94,8 @@ class Bystanders:
             probes = [pool.submit(slowest, action) for action in (self.check_health, self.answer)]
             try:
                 replies = [each.result() for each in sending]
+                while is_busy():
+                    time.sleep(0.5)
             finally:
                 is_over.set()
             seconds = [time.perf_counter() - start, self.server.cpu - cpu, *(probe.result() for probe in probes)]
@@ -120,6 +122,29 @@ class Bystanders:
         ]
 
 
+def learn(bystanders: Bystanders, lead: str, project: int, tasks: range) -> None:
+    """The built-in model learns from 100,000 labels and reorders the other tasks, twice. Then an offer is accepted."""
+    root = f"projects/{project}"
+
+    def label(ids: Sequence[int]) -> None:
+        rows = [{"task": task, "annotator": "voter", "label": "no" if task % 97 == 0 else "yes"} for task in ids]
+        result(Call("POST", f"{root}/imports", lead, table(rows), filename="votes.jsonl", **{"as": "annotations"}))
+
+    def classifier() -> Any:
+        return result(Call("GET", f"{root}/classifier", lead))["classifier"]
+
+    bystanders.measure("draw_sample", Call("PUT", f"{root}/sample", lead, {"unit": "task"}))
+    while undecided := result(Call("GET", f"{root}/sample", lead))["sample"]["undecided"]:
+        label(undecided)
+    for name, ids in [("first training", tasks[:99_990]), ("retraining", tasks[99_990:100_000])]:
+        label(ids)
+        start = Call("PUT", f"{root}/classifier", lead, {"features": "words"})
+        result(start, bystanders.watch(name, start, lambda: classifier()["is_training"]))
+    request = {"model": classifier()["model"], "budget": 0.05}
+    offer = bystanders.measure("create_offer", Call("POST", f"{root}/offers", lead, request))
+    bystanders.measure("accept_offer", Call("POST", f"{root}/offers/{offer['id']}/acceptances", lead, {}))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", choices=PARTS)
@@ -134,14 +159,19 @@ def main() -> None:
             account = {"name": "lead", "password": PASSWORD, "token": (folder / "setup-token").read_text().strip()}
             lead = result(Call("POST", "setup", "", account))["token"]
         other = store.add_project(database, 100_000, 1)
+        parts = [options.only] if options.only else PARTS
+        large = store.add_project(database, 1_000_000 if "learning" in parts else 1, 1).number
+        [(first, last)] = database.rows(f"SELECT MIN(id), MAX(id) FROM task WHERE project = {large}")
         with Server(folder, database.options) as server:
             bystanders = Bystanders(server, other)
-            for part in [options.only] if options.only else PARTS:
+            for part in parts:
                 scenario = Scenario(part, lead, result, bystanders.measure)
                 if part == "oversized":
                     document = result(Call("GET", "/openapi.json"))
                     for operation, call in oversized_calls(document, lead, scenario.identifiers()):
                         bystanders.watch(operation, call)
+                elif part == "learning":
+                    learn(bystanders, lead, large, range(first, last + 1))
                 else:
                     scenario.run()
                 missed += bystanders.report(part)

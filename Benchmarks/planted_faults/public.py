@@ -37,9 +37,12 @@ class PublicDataset:
     drop: list[str] = field(default_factory=list)  # Row numbers, and columns that give the target away.
     keep: dict[str, list[float]] = field(default_factory=dict)  # A column's range in the rows that are sound.
 
+    def rows(self, clones: Path) -> list[Row]:
+        return [row for row in self._read(self._clone(clones)) if self._is_sound(row)]
+
     def load(self, clones: Path, seed: int) -> Dataset:
         random = Random(f"{self.name} {seed}")
-        rows = [row for row in self._read(self._clone(clones)) if self._is_sound(row)]
+        rows = self.rows(clones)
         roles = [name for name in (*self.targets, self.group, self.time) if name]
         inputs = self.inputs or [name for name in rows[0] if name not in roles + self.drop]
         rows = [{name: cell for name, cell in row.items() if name in inputs + roles} for row in rows]
