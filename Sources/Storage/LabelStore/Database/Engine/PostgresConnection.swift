@@ -1,4 +1,5 @@
 internal import CPostgres
+internal import Dispatch
 internal import QuorumCore
 
 /// A libpq connection that opens lazily and reconnects when it is lost. Only one transaction may use it at a time.
@@ -22,6 +23,9 @@ final class PostgresConnection: Connection, @unchecked Sendable {
         WHERE source = 'default'
         """
     private let url: String
+    /// A serial queue always gets a thread. Concurrent queues share one thread per processor, so a few slow queries
+    /// there would hold up all the others.
+    private let queue = DispatchQueue(label: "quorum.postgres")
     private var handle: OpaquePointer?
     /// The names of this connection's prepared statements, keyed by SQL.
     private var prepared: [String: String] = [:]
@@ -39,6 +43,21 @@ final class PostgresConnection: Connection, @unchecked Sendable {
         if let handle { PQfinish(handle) }
         handle = nil
         prepared = [:]
+    }
+
+    /// Runs `body` outside the cooperative thread pool, because libpq blocks on the network.
+    func perform<Value: Sendable>(
+        _ body: @escaping @Sendable () throws(StoreError) -> Value
+    ) async -> Result<Value, StoreError> {
+        await withCheckedContinuation { continuation in
+            queue.async {
+                do throws(StoreError) {
+                    continuation.resume(returning: .success(try body()))
+                } catch {
+                    continuation.resume(returning: .failure(error))
+                }
+            }
+        }
     }
 
     /// Starts a transaction, reconnecting once if the connection was lost, for example in a server restart.

@@ -1,4 +1,3 @@
-internal import Dispatch
 internal import QuorumCore
 internal import Synchronization
 
@@ -25,7 +24,6 @@ final class PostgresEngine: Engine {
 
     var dialect: Dialect { Self.sqlDialect }
     private let url: String
-    private let queue = DispatchQueue(label: "quorum.postgres", attributes: .concurrent)
     private let pool = Mutex(Pool())
 
     private struct Pool {
@@ -72,7 +70,7 @@ final class PostgresEngine: Engine {
     /// Runs `body` under an advisory lock, which an otherwise empty transaction holds until it is rolled back.
     func withBlobLock<Value: Sendable>(_ body: () async throws -> Value) async throws -> Value {
         let connection = try await acquire()
-        let lock = await run { () throws(StoreError) in
+        let lock = await connection.perform { () throws(StoreError) in
             try Self.withRetries(on: connection) { () throws(StoreError) in
                 try connection.begin("BEGIN")
                 _ = try connection.query("SELECT pg_advisory_xact_lock(816927104)", [])
@@ -85,7 +83,7 @@ final class PostgresEngine: Engine {
         } catch {
             result = .failure(error)
         }
-        _ = await run { () throws(StoreError) in connection.rollBack() }
+        _ = await connection.perform { () throws(StoreError) in connection.rollBack() }
         release(connection)
         return try result.get()
     }
@@ -104,7 +102,7 @@ final class PostgresEngine: Engine {
         _ begin: String, _ body: @escaping @Sendable (any Connection) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         let connection = try await acquire()
-        let result = await run { () throws(StoreError) in
+        let result = await connection.perform { () throws(StoreError) in
             try Self.withRetries(on: connection) { () throws(StoreError) in
                 try connection.begin(begin)
                 let value = try body(connection)
@@ -115,21 +113,6 @@ final class PostgresEngine: Engine {
         }
         release(connection)
         return try result.get()
-    }
-
-    /// Runs `body` outside the cooperative thread pool, because libpq blocks on the network.
-    private func run<Value: Sendable>(
-        _ body: @escaping @Sendable () throws(StoreError) -> Value
-    ) async -> Result<Value, StoreError> {
-        await withCheckedContinuation { continuation in
-            queue.async {
-                do throws(StoreError) {
-                    continuation.resume(returning: .success(try body()))
-                } catch {
-                    continuation.resume(returning: .failure(error))
-                }
-            }
-        }
     }
 
     private static func withRetries<Value>(
