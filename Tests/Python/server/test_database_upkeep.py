@@ -16,8 +16,8 @@ def swell_log(site):
     log = site.data / "quorum.sqlite-wal"
     with contextlib.closing(sqlite3.connect(site.data / "quorum.sqlite", isolation_level=None)) as database:
         database.execute("PRAGMA wal_autocheckpoint = 0")
-        database.execute(f"CREATE TABLE ballast AS SELECT ZEROBLOB({40 * MIB}) AS bytes")
-    assert log.stat().st_size > 40 * MIB
+        database.execute(f"CREATE TABLE ballast AS SELECT ZEROBLOB({80 * MIB}) AS bytes")
+    assert log.stat().st_size > 80 * MIB
     return log
 
 
@@ -29,10 +29,18 @@ def test_a_swollen_write_ahead_log_shrinks(tmp_path, stops):
             site.running.close()
         else:
             names = (f"Project {number}" for number in itertools.count())
-            wait_for(lambda: site.project(next(names)) and log.stat().st_size <= 32 * MIB, "the log to shrink")
+            sizes = []
+
+            def write():
+                site.project(next(names))
+                sizes.append(log.stat().st_size / MIB)
+                return sizes[-1] <= 32
+
+            wait_for(write, "the log to shrink")
+            assert any(32 < size < 80 for size in sizes), "one commit waited for all of the space to be freed"
 
         assert not log.exists() or log.stat().st_size <= 32 * MIB
-        assert site.sql(f"SELECT 1 FROM ballast WHERE LENGTH(bytes) = {40 * MIB}")
+        assert site.sql(f"SELECT 1 FROM ballast WHERE LENGTH(bytes) = {80 * MIB}")
 
 
 def test_a_large_import_refreshes_the_statistics_of_postgresql(tmp_path):

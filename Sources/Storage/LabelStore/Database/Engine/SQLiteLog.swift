@@ -10,10 +10,13 @@ final class SQLiteLog: Sendable {
     /// Label cycles change the same few pages again and again, and a checkpoint copies each of them once. Up to 4,062
     /// pages fit into the first hash table of the log's index.
     private static let pagesPerCheckpoint: Int32 = 3500
-    private static let maxIdleBytes = 32 << 20
+    private static let maxIdleBytes: Int64 = 32 << 20
+    /// SQLite truncates the log inside a commit, and a file system takes about a millisecond to free a megabyte.
+    private static let bytesFreedPerCommit: Int64 = 8 << 20
 
     private let path: String
     private let copiedPages = Atomic<Int32>(0)
+    private let isOversized = Atomic(false)
     private let isCopyingBacklog = Atomic(false)
     private let queue = DispatchQueue(label: "quorum.checkpoints")
     private let copier = Mutex<DatabaseQueue?>(nil)
@@ -36,7 +39,10 @@ final class SQLiteLog: Sendable {
     }
 
     private func grew(to pages: Int32, by writer: OpaquePointer?) {
-        guard pages >= Self.pagesPerCheckpoint else { return copiedPages.store(0, ordering: .relaxed) }
+        let isFull = pages >= Self.pagesPerCheckpoint
+        if !isFull { copiedPages.store(0, ordering: .relaxed) }
+        guard isFull || isOversized.load(ordering: .relaxed) else { return }
+        limitTruncation(by: writer)
         guard !isCopyingBacklog.load(ordering: .acquiring) else { return }
         let backlog = pages - copiedPages.load(ordering: .relaxed)
         guard backlog > 2 * Self.pagesPerCheckpoint else { return checkpoint(on: writer) }
@@ -45,10 +51,22 @@ final class SQLiteLog: Sendable {
             // After a failure, the next commit tries again.
             copier.withLock { copier in
                 if copier == nil { copier = try? DatabaseQueue(path: path) }
-                copier?.writeWithoutTransaction { checkpoint(on: $0.sqliteConnection) }
+                copier?.writeWithoutTransaction { database in
+                    checkpoint(on: database.sqliteConnection)
+                    // SQLite syncs only once all of the log is copied, which would leave that to the writer.
+                    try? SQLiteFile(databaseOf: database.sqliteConnection).sync()
+                }
             }
             isCopyingBacklog.store(false, ordering: .releasing)
         }
+    }
+
+    /// The first commit after a complete checkpoint truncates the log to this limit, so a large log shrinks in steps.
+    private func limitTruncation(by writer: OpaquePointer?) {
+        guard let size = try? SQLiteFile(logOf: writer).size() else { return }
+        let limit = max(Self.maxIdleBytes, size - Self.bytesFreedPerCommit)
+        isOversized.store(size > Self.maxIdleBytes, ordering: .relaxed)
+        sqlite3_exec(writer, "PRAGMA journal_size_limit = \(limit)", nil, nil, nil)
     }
 
     private func checkpoint(on connection: OpaquePointer?) {

@@ -59,7 +59,7 @@ struct SQLitePageScrub {
         var step = ScrubStep.blocked
         try db.database.inTransaction(.immediate) {
             // Another process may have written since the log was truncated.
-            if try size(of: file(SQLITE_FCNTL_JOURNAL_POINTER)) == 0 { step = try scrubNextPages() }
+            if try SQLiteFile(logOf: handle).size() == 0 { step = try scrubNextPages() }
             return .commit
         }
         return step
@@ -79,7 +79,7 @@ struct SQLitePageScrub {
     /// Whether a page's first byte tells if it is a b-tree page, and no extension keeps checksums of its bytes.
     private func hasPlainPages() throws -> Bool {
         var reservedBytes: Int32 = -1
-        try check(sqlite3_file_control(handle, "main", SQLITE_FCNTL_RESERVE_BYTES, &reservedBytes))
+        try DatabaseError.check(sqlite3_file_control(handle, "main", SQLITE_FCNTL_RESERVE_BYTES, &reservedBytes))
         return try reservedBytes == 0 && pragma("auto_vacuum") == 0 && pragma("page_count") < Self.pageLimit
     }
 
@@ -102,20 +102,19 @@ struct SQLitePageScrub {
     }
 
     private func scrub(_ pages: Range<Int>, of pageSize: Int) throws {
-        let file = try file(SQLITE_FCNTL_FILE_POINTER)
-        let methods = file.pointee.pMethods.pointee
+        let file = try SQLiteFile(databaseOf: handle)
         let zeros = [UInt8](repeating: 0, count: pageSize)
         var page = zeros
         for number in pages {
             let offset = Int64(number - 1) * Int64(pageSize)
-            try check(methods.xRead(file, &page, Int32(pageSize), offset))
+            try file.read(into: &page, at: offset)
             // The first page starts with the file's header.
             guard let region = Self.unallocatedRegion(of: page, headerAt: number == 1 ? 100 : 0),
                 page.withUnsafeBytes({ memcmp($0.baseAddress! + region.lowerBound, zeros, region.count) }) != 0
             else { continue }
-            try check(methods.xWrite(file, zeros, Int32(region.count), offset + Int64(region.lowerBound)))
+            try file.write(zeros, count: region.count, at: offset + Int64(region.lowerBound))
         }
-        try check(methods.xSync(file, SQLITE_SYNC_NORMAL))
+        try file.sync()
     }
 
     /// The bytes between a b-tree page's cell pointers and its cells; nil if there are none, or for any other page.
@@ -133,21 +132,4 @@ struct SQLitePageScrub {
     }
 
     private func pragma(_ name: String) throws -> Int { try Int.fetchOne(db.database, sql: "PRAGMA \(name)") ?? 0 }
-
-    private func file(_ operation: Int32) throws -> UnsafeMutablePointer<sqlite3_file> {
-        var file: UnsafeMutablePointer<sqlite3_file>?
-        try check(sqlite3_file_control(handle, "main", operation, &file))
-        guard let file, file.pointee.pMethods != nil else { throw DatabaseError(resultCode: .SQLITE_CANTOPEN) }
-        return file
-    }
-
-    private func size(of file: UnsafeMutablePointer<sqlite3_file>) throws -> Int64 {
-        var size: sqlite3_int64 = 0
-        try check(file.pointee.pMethods.pointee.xFileSize(file, &size))
-        return size
-    }
-
-    private func check(_ code: Int32) throws {
-        guard code == SQLITE_OK else { throw DatabaseError(resultCode: ResultCode(rawValue: code)) }
-    }
 }
