@@ -68,7 +68,7 @@ extension ErasureStore {
     /// Erases the next batch. It is looked for in a read, because the subject may have few of the project's tasks.
     func eraseNextTasks(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
         let (id, project) = (operation.subject, operation.project)
-        let next = try await read { (db) throws(StoreError) -> (ErasureSubject, [(TaskID, ChunkID)])? in
+        let next = try await read { (db) throws(StoreError) -> (ErasureSubject, ErasureBatch, TaskID?)? in
             guard
                 let row = try db.first(
                     "SELECT speaker, COALESCE(source, 0), last_task FROM operation WHERE id = $1", operation.id)
@@ -83,19 +83,24 @@ extension ErasureStore {
                     AND c.original_ordinal IS NULL AND \(subject.chunkCondition)
                 ORDER BY t.id LIMIT \(batchSize + 1)
                 """, project, subject.value, last)
-            return (subject, try rows.decodeAll(TaskID.self, ChunkID.self))
+            let found = try rows.decodeAll(TaskID.self, ChunkID.self).prefix(batchSize)
+            var batch = ErasureBatch(chunks: found.map(\.1), isLast: rows.count <= batchSize)
+            // With several writers, a lower ID can still be committed later.
+            if db.dialect.hasSingleWriter {
+                batch.searchedThrough = try db.fetchOne("SELECT COALESCE(MAX(id), 0) FROM chunk")
+            }
+            return (subject, batch, found.last?.0)
         }
-        guard let (subject, found) = next else { return }
+        guard let (subject, batch, lastTask) = next else { return }
         try await writeUnmarked { (db) throws(StoreError) in
             try db.lockProject(project)
             try db.step(operation) { () throws(StoreError) in
-                let batch = found.count > batchSize ? found.prefix(batchSize) : nil
-                try db.recordRevocations(db.erase(batch?.map(\.1), of: subject, under: id, in: project, at: at), at: at)
-                guard let last = batch?.last else {
+                try db.recordRevocations(db.erase(batch, of: subject, under: id, in: project, at: at), at: at)
+                guard !batch.isLast else {
                     try db.completeErasure(id, in: project, at: at)
                     return false
                 }
-                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last.0)
+                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, lastTask)
                 return true
             }
         }

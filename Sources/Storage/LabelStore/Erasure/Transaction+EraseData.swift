@@ -1,44 +1,58 @@
 internal import QuorumCore
 
+/// What one transaction of an erasure deletes.
+struct ErasureBatch: Sendable {
+    /// Everything that is left of the subject.
+    static let rest = ErasureBatch(chunks: [], isLast: true)
+
+    let chunks: [ChunkID]
+    /// The last batch also looks for chunks that are not listed, and removes the subject's files and name.
+    let isLast: Bool
+    /// Texts up to this chunk ID need no second search, because their speakers never change. Those of recordings do.
+    var searchedThrough: Int64 = 0
+}
+
 extension ErasureStore.Transaction {
     /// Erases by mark and sweep: sets `chunk.erasure` on the subject's chunks, then deletes them and their dependents.
     ///
-    /// - Parameters:
-    ///   - batch: Some of its chunks, or nil for all that is left of it.
-    ///   - id: The tombstone, to which the counts are added.
+    /// - Parameter id: The tombstone, to which the counts are added.
     /// - Returns: The revocations that repeat this on a restored database.
-    func erase(_ batch: [ChunkID]?, of subject: ErasureSubject, under id: Int64, in project: ProjectID, at: Timestamp)
+    func erase(_ batch: ErasureBatch, of subject: ErasureSubject, under id: Int64, in project: ProjectID, at: Timestamp)
         throws(StoreError) -> [Revocation]
     {
         let sources = try mark(batch, of: subject, under: id, in: project)
         let whole = Set(sources.map(\.id))
-        try countMarked(by: id, sources: batch == nil ? fileCount(of: subject, in: project) : sources.count)
+        try countMarked(by: id, sources: batch.isLast ? fileCount(of: subject, in: project) : sources.count)
         var revocations = sources.map {
             Revocation(.source, $0.id, createdAt: $0.createdAt, details: [subject.kind.rawValue])
         }
         // A file's own revocation will cover all of its chunks.
         if case .speaker(let name) = subject {
-            if batch == nil { revocations += try uploadRevocations(ofSpeaker: name, in: project) }
-            revocations += try chunkRevocations(of: id, in: project, speaker: batch == nil ? name : nil, besides: whole)
+            if batch.isLast { revocations += try uploadRevocations(ofSpeaker: name, in: project) }
+            revocations += try chunkRevocations(of: id, in: project, speaker: batch.isLast ? name : nil, besides: whole)
             revocations += try redactMentions(of: PersonName(name), .speaker, id, at: at)
         }
         try removeMarkedTasks(of: id, withSources: whole, at: at)
         for source in sources { try removeSource(source.id, at: at) }
-        if batch == nil, case .speaker(let name) = subject { try removeUploads(ofSpeaker: name, in: project, at: at) }
+        if batch.isLast, case .speaker(let name) = subject { try removeUploads(ofSpeaker: name, in: project, at: at) }
         return revocations
     }
 
     /// - Returns: The sources that go with the marked chunks.
-    private func mark(_ batch: [ChunkID]?, of subject: ErasureSubject, under id: Int64, in project: ProjectID)
+    private func mark(_ batch: ErasureBatch, of subject: ErasureSubject, under id: Int64, in project: ProjectID)
         throws(StoreError) -> [(id: SourceID, createdAt: Timestamp)]
     {
-        guard let batch else {
+        _ = try query(batch.chunks, after: [id]) { "UPDATE chunk SET erasure = $1 WHERE id IN \($0)" }
+        if batch.isLast {
+            let matches = "s.id = c.source AND s.project = $1 AND \(subject.chunkCondition)"
+            // SQLite keeps this order, so it reads either the few newer chunks or those of the project.
+            let newer = batch.searchedThrough > 0 ? "chunk c CROSS JOIN source s" : "source s CROSS JOIN chunk c"
             _ = try execute(
                 """
                 UPDATE chunk SET erasure = $3 WHERE id IN (
-                    SELECT c.id FROM chunk c JOIN source s ON s.id = c.source
-                    WHERE s.project = $1 AND \(subject.chunkCondition))
-                """, [project, subject.value, id])
+                    SELECT c.id FROM source s CROSS JOIN chunk c WHERE COALESCE(s.kind, '') <> 'text' AND \(matches)
+                    UNION ALL SELECT c.id FROM \(newer) WHERE s.kind = 'text' AND c.id > $4 AND \(matches))
+                """, [project, subject.value, id, batch.searchedThrough])
             return try all(
                 """
                 SELECT s.id, s.created_at FROM source s
@@ -47,7 +61,6 @@ extension ErasureStore.Transaction {
                 project, subject.value
             ).decodeAll(SourceID.self, Timestamp.self)
         }
-        _ = try query(batch, after: [id]) { "UPDATE chunk SET erasure = $1 WHERE id IN \($0)" }
         let touched = "SELECT c.source FROM chunk c WHERE c.erasure = $1"
         return try all(
             """

@@ -115,7 +115,7 @@ extension ErasureStore.Transaction {
             let kind = revocation.details.first.flatMap(Tombstone.Kind.init)
             try lockProject(source.project)
             let id = try insertTombstone(kind ?? .source, in: source.project, by: nil, at: at)
-            _ = try erase(nil, of: .source(source.id), under: id, in: source.project, at: at)
+            _ = try erase(.rest, of: .source(source.id), under: id, in: source.project, at: at)
             try completeErasure(id, in: source.project, at: at)
         }
         return true
