@@ -118,6 +118,21 @@ def test_an_interrupted_erasure_withholds_its_tasks_and_finishes_by_itself(servi
     service.assert_erased("Ottoline")
 
 
+def test_an_erasure_reaches_a_text_that_arrives_after_its_last_search(tmp_path):
+    with deployment(tmp_path, "sqlite") as site:
+        root = site.project("Arriving")
+        site.load(root, [{"text": "early", "group": "Peregrine"}, {"text": "kept", "group": "Other"}])
+        # The trigger stands in for an import that commits between the search and the deletion.
+        site.sql("""
+            CREATE TRIGGER arrive AFTER UPDATE OF erasure ON chunk WHEN NEW.text = 'early' BEGIN
+                INSERT INTO chunk (source, ordinal, first_unit, end_unit, text, group_name)
+                VALUES (NEW.source, 9, 0, 4, 'late', NEW.group_name);
+            END""")
+        site.erase(root, speaker="Peregrine")
+        assert site.call("GET", f"{root}/erasures")["erasures"][0]["chunks"] == 2
+        assert site.sql("SELECT text FROM chunk") == [("kept",)]
+
+
 def test_an_action_that_was_never_acknowledged_is_removed(project):
     action = project.act("serve_again", tasks=[project.last])
     project.service.sql(f"UPDATE task_action SET state = 'selecting', created_at = 0 WHERE id = {action}")
