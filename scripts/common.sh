@@ -24,3 +24,13 @@ as_root() {
         fail "root is needed and there is no sudo; as root, run scripts/setup.sh, or this: $*"
     fi
 }
+
+# A folder of pkg-config's own search path, in which SwiftPM finds a library with nothing set in the environment.
+pkg_config_folder() {
+    local search_path
+    search_path=$(pkg-config --variable pc_path pkg-config)
+    case ":$search_path:" in
+        *:/usr/local/lib/pkgconfig:*) echo /usr/local/lib/pkgconfig ;;
+        *) echo "${search_path%%:*}" ;;
+    esac
+}

@@ -23,12 +23,7 @@ if [ -n "$found" ]; then
     [ "$origin" = "$prefix" ] || exit 0
 fi
 
-# A folder of pkg-config's own search path, so that SwiftPM finds it with nothing set in the environment.
-search_path=$(pkg-config --variable pc_path pkg-config)
-case ":$search_path:" in
-    *:/usr/local/lib/pkgconfig:*) descriptions=/usr/local/lib/pkgconfig ;;
-    *) descriptions=${search_path%%:*} ;;
-esac
+descriptions=$(pkg_config_folder)
 
 say "installing Arrow $version under $prefix"
 work=$(mktemp -d)

@@ -7,7 +7,7 @@
 #   scripts/setup.sh build    only what the release build and the wheel need
 #   scripts/setup.sh demo     only what the demo needs, except for the Python packages
 #
-# System packages, Arrow, PDFium and the speech model need root or sudo; Python packages go into .venv of this clone.
+# System packages, Arrow, Lexbor, PDFium and the speech model need root or sudo; Python packages go into .venv.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
@@ -62,6 +62,7 @@ install_packages() {
 install_packages
 check_swift
 scripts/install-arrow.sh
+scripts/install-lexbor.sh
 scripts/install-pdfium.sh
 scripts/install-silero.sh
 case $mode in all | spark) scripts/install-python.sh ;; esac

@@ -93,7 +93,7 @@ class Component:
 def find(inputs: Inputs, libraries: dict[str, Library]) -> list[Component]:
     found = [
         *_libraries(inputs, libraries), *_swift_packages(inputs), _swift_runtime(), _speech_model(inputs), *_fonts(),
-        _katex(),
+        _katex(), _lexbor(inputs),
     ]
     return sorted(found, key=lambda component: component.name)
 
@@ -154,6 +154,16 @@ def _pdfium(inputs: Inputs, files: list[str]) -> Component:
     version = "{major}.{minor}.{build}.{patch}".format_map(json.loads((inputs.pdfium / "version.json").read_text()))
     purl = f"pkg:pypi/pypdfium2@{(inputs.pdfium / 'version').read_text().strip()}"
     return Component("pdfium", version, spdx.PDFIUM, purl, files, texts, url="https://pdfium.googlesource.com/pdfium")
+
+
+def _lexbor(inputs: Inputs) -> Component:
+    """It is linked into the program. Its conversion of numbers comes from NGINX's njs."""
+    version = inputs.lexbor_version
+    return Component(
+        "lexbor", version, "Apache-2.0", f"pkg:github/lexbor/lexbor@v{version}", PROGRAM, _find_texts(inputs.lexbor),
+        url="https://github.com/lexbor/lexbor", parts=[Part("njs", "BSD-2-Clause")],
+        notices={"njs-copyright": _source_notices(inputs.lexbor, "include/lexbor/core/dtoa.h")},
+    )
 
 
 def _swift_packages(inputs: Inputs) -> Iterator[Component]:

@@ -1,5 +1,6 @@
 """Downloads and compiles the parts of the wheel. Nothing here needs root."""
 
+import os
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
@@ -18,6 +19,8 @@ class Inputs:
     ffmpeg: Path
     arrow: Path
     arrow_version: str
+    lexbor: Path
+    lexbor_version: str
     pdfium: Path
     speech_model: Path
 
@@ -27,7 +30,7 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
     if products and not Path(products, "quorum").is_file():
         raise BuildError(f"QUORUM_PRODUCTS is {products}, which has no program; run scripts/build.sh release")
     ffmpeg, pdfium, speech_model = CACHE / "ffmpeg", CACHE / "pdfium", CACHE / "silero"
-    environment = _arrow_environment()
+    environment = _library_environment()
     run("scripts/install-pdfium.sh", pdfium, capture=False)
     run("scripts/install-silero.sh", speech_model, capture=False)
     with tempfile.TemporaryDirectory() as folder:
@@ -40,14 +43,16 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
         ffmpeg=ffmpeg,
         arrow=Path(run("pkg-config", "--variable=prefix", "parquet", environment=environment)),
         arrow_version=run("pkg-config", "--modversion", "parquet", environment=environment),
+        lexbor=Path(run("pkg-config", "--variable=prefix", "lexbor", environment=environment)),
+        lexbor_version=run("pkg-config", "--modversion", "lexbor", environment=environment),
         pdfium=pdfium,
         speech_model=speech_model,
     )
 
 
-def _arrow_environment() -> dict[str, str]:
-    """Returns the variables with which pkg-config finds Arrow, downloading it unless scripts/setup.sh installed it."""
-    if Path("/usr/local/lib/quorum-arrow").is_dir():
-        return {}
-    run("scripts/install-arrow.sh", CACHE / "arrow", capture=False)
-    return {"PKG_CONFIG_PATH": str(CACHE / "arrow")}
+def _library_environment() -> dict[str, str]:
+    """Returns the variables with which pkg-config finds Arrow and Lexbor, fetching what scripts/setup.sh did not."""
+    missing = [name for name in ("arrow", "lexbor") if not Path(f"/usr/local/lib/quorum-{name}").is_dir()]
+    for name in missing:
+        run(f"scripts/install-{name}.sh", CACHE / name, capture=False)
+    return {"PKG_CONFIG_PATH": os.pathsep.join(str(CACHE / name) for name in missing)} if missing else {}
