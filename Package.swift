@@ -185,7 +185,7 @@ let package = Package(
             ]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
         .module(
-            "Formats/Documents", uses: ["CLibXML", "CMarkdown", "CPDFium", "QuorumCore", "TableIO"],
+            "Formats/Documents", uses: ["CICU", "CLexbor", "CMarkdown", "CPDFium", "QuorumCore", "TableIO"],
             isComputeHeavy: true),
         .module(
             "Formats/TableIO", uses: ["CArchive", "CArrow", "CExpat", "CICU", "CZlib", "QuorumCore", "Tar"],
@@ -262,7 +262,7 @@ let package = Package(
         .native("CSignal"),
         .native("CSystemCalls"),
         .system("CFLAC", pkgConfig: "flac"),
-        .system("CLibXML", pkgConfig: "libxml-2.0"),
+        .system("CLexbor", pkgConfig: "lexbor"),
         .system("CParquet", pkgConfig: "parquet"),
         .system("CSndfile", pkgConfig: "sndfile"),
         .system("CZlib", pkgConfig: "zlib"),

@@ -25,7 +25,8 @@ def pytest_collection_modifyitems(items):
     # The layout and the words of the pages are no interface for programs.
     items[:] = [item for item in items if "chromium" not in item.fixturenames]
     for item in items:
-        if reason := accepted.get(f"{item.path.name}::{item.originalname}"):
+        case, test = (f"{item.path.name}::{name}" for name in (item.name, item.originalname))
+        if reason := accepted.get(case) or accepted.get(test):
             item.add_marker(pytest.mark.xfail(reason=reason, strict=True))
 
 

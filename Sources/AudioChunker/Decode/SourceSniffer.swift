@@ -71,7 +71,7 @@ struct SourceSniffer: Sendable {
         switch medium {
         case .audio where looksLikeText: throw textInsteadOfAudio(input, suffix)
         case .audio: return nil
-        case .text where named == .document(.pdf) || named == .document(.docx): return named
+        case .text where DocumentFormat(fileName: input.name)?.isBinary == true: return named
         case .text where isText || hasExplicitEncoding || input.kind == .text && !head.contains(0): break
         case .text:
             throw ChunkingError(
@@ -84,7 +84,7 @@ struct SourceSniffer: Sendable {
         case nil:
             throw ChunkingError(
                 .notText, path: input.name, "it contains text, but .\(suffix) is not a supported text format",
-                remedy: "use .txt, .md, .html, .docx, .pdf, .srt, .vtt, .csv, .tsv, .json or .jsonl, "
+                remedy: "use .txt, .md, .html, .docx, .epub, .pdf, .srt, .vtt, .csv, .tsv, .json or .jsonl, "
                     + "or pass `\(option: .kind, "text")` to split it as plain text")
         }
         guard named == nil || named == .document(.plain) else { return named }

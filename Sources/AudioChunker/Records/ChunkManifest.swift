@@ -11,7 +11,7 @@ public struct ChunkManifest: Sendable {
     public static let waveformFile = "waveform"
     /// Lists speech probabilities, if `Chunker.writesProbabilities` is set.
     public static let speechFile = "speech.csv"
-    /// The text of an HTML, DOCX or PDF file, to which the offsets of its passages refer.
+    /// The text of an HTML, DOCX, EPUB or PDF file, to which the offsets of its passages refer.
     public static let textFile = "text.txt"
 
     public let source: SourceReport

@@ -68,7 +68,7 @@ public struct TextChunkRecord: Sendable, Equatable, Codable {
     public var id: String
     public var source: String
     public var sourceSHA256: String
-    /// Bytes `[startByte, endByte)` of the source as it is stored, whatever its encoding. For HTML, DOCX and PDF, they
+    /// Bytes `[startByte, endByte)` of the source as it is stored, whatever its encoding. For an extracted text, they
     /// are bytes of the extracted text.
     public var startByte: Int64
     public var endByte: Int64

@@ -1,9 +1,11 @@
 import CICU
+import Documents
 import QuorumCore
 
-/// Finds sentence boundaries with ICU, using UAX #29 and the language's abbreviations.
+/// Finds sentence boundaries with ICU, using UAX #29, the language's abbreviations and `SentenceMarks`.
 final class SentenceBreaker {
     private let iterator: OpaquePointer
+    private let language: String?
 
     /// - Parameter language: A BCP 47 tag, or nil for English.
     init(language: String?) throws(ChunkingError) {
@@ -14,13 +16,14 @@ final class SentenceBreaker {
                 remedy: "use a language tag such as en or pt-BR")
         }
         self.iterator = iterator
+        self.language = language
     }
 
     deinit { icu_breaks_close(iterator) }
 
     /// Returns the end offset of each sentence, including its trailing white space. The last is the end of the text.
     func ends(in utf8: UnsafeBufferPointer<UInt8>) -> [Int] {
-        CitationMarks.masked(utf8).withUnsafeBytes { masked in
+        SentenceMarks.standardised(CitationMarks.masked(utf8), language: language).withUnsafeBytes { masked in
             guard let bytes = masked.bindMemory(to: CChar.self).baseAddress, !masked.isEmpty else { return [] }
             guard icu_breaks_start(iterator, bytes, Int64(utf8.count)) else { return [utf8.count] }
             var ends: [Int] = []

@@ -47,6 +47,15 @@ struct DecodedFile {
         self = file
     }
 
+    /// Decodes a chapter of an e-book. It should be UTF-8 or UTF-16, but older ones declare other encodings.
+    static func utf8(ofChapter bytes: [UInt8], encoding: String?) -> [UInt8] {
+        let isWide = bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
+        let repaired = Array(String(decoding: bytes, as: UTF8.self).utf8)
+        let other = isWide ? "utf-16" : repaired == bytes ? nil : encoding ?? declaredEncoding(bytes.prefix(8192))
+        return Array(
+            (other.flatMap { TableReader.decode(bytes, from: $0) } ?? repaired).trimmingPrefix("\u{FEFF}".utf8))
+    }
+
     /// Finds `<meta charset=…>`, its older form with `content=`, or `<?xml encoding=…?>`.
     private static func declaredEncoding(_ start: ArraySlice<UInt8>) -> String? {
         for tag in String(decoding: start, as: UTF8.self).lowercased().split(separator: "<") {

@@ -22,7 +22,7 @@ package struct Document: Sendable {
 
     package var text: String { String(decoding: utf8, as: UTF8.self) }
 
-    /// Reads a plain text, Markdown, HTML, DOCX or PDF file.
+    /// Reads a plain text, Markdown, HTML, DOCX, EPUB or PDF file.
     ///
     /// - Parameters:
     ///   - name: The file's name, which suggests its format. Errors use it too.
@@ -55,10 +55,12 @@ package struct Document: Sendable {
             extract = try WebPage.extract(
                 format == .html ? file.utf8 : Self.html(ofMarkdown: file.utf8, name: name), name: name)
         case .docx: extract = try WordDocument.extract(path: path, name: name)
+        case .epub: extract = try EPUBBook.extract(path: path, name: name, encoding: encoding)
         case .pdf: extract = try PDFText.extract(path: path, name: name, isCancelled: isCancelled)
         }
         warnings += extract.warnings
         layOut(extract.paragraphs)
+        warnings += UnknownCharacters.warnings(about: text)
     }
 
     static func tooLong(_ name: String) -> TableError {

@@ -7,6 +7,9 @@ package enum DocumentFormat: String, Sendable {
     case html
     case docx
     case pdf
+    case epub
+
+    package var isBinary: Bool { self == .docx || self == .pdf || self == .epub }
 
     /// Infers the format from the file extension. Fails for any other extension, and if there is none.
     package init?(fileName: String) {
@@ -16,6 +19,7 @@ package enum DocumentFormat: String, Sendable {
         case "html", "htm", "xhtml": self = .html
         case "docx": self = .docx
         case "pdf": self = .pdf
+        case "epub": self = .epub
         default: return nil
         }
     }
@@ -26,8 +30,10 @@ package enum DocumentFormat: String, Sendable {
         switch kind {
         case .pdf: self = .pdf
         case .docx: self = .docx
+        case .epub: self = .epub
         // A damaged zip file has no list of its parts.
         case .archive where named == .docx: self = .docx
+        case .archive where named == .epub: self = .epub
         case .webPage where !kind.isPlaceholder(named: fileName) || !fileName.contains("."):
             self = named == .markdown ? .markdown : .html
         default: return nil

@@ -20,10 +20,12 @@ struct ParagraphBuilder {
     /// A longer row holds prose, and the table only lays out the page.
     private static let maxRowBytes = 2000
 
-    /// Runs of white space become one space, except in code.
+    /// Runs of white space become one space, except in code. Soft hyphens are removed.
     mutating func append(_ bytes: some Sequence<UInt8>) {
         for byte in bytes where byte >= 0x20 || byte.isBlank {
-            if kind == .code || !byte.isBlank {
+            if byte == 0xAD, text.last == 0xC2 {
+                text.removeLast()
+            } else if kind == .code || !byte.isBlank {
                 text.append(byte)
             } else if text.last?.isBlank == false {
                 text.append(0x20)

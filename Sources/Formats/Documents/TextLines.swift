@@ -22,15 +22,3 @@ extension ArraySlice<UInt8> {
         return rest
     }
 }
-
-extension Unicode.Scalar {
-    /// Whether it belongs to a script that is written without spaces, such as Chinese, Japanese or Thai.
-    package var isUnspaced: Bool {
-        switch value {
-        case 0x0E00...0x0EFF, 0x1000...0x109F, 0x1780...0x17FF, 0x2E80...0x312F, 0x3190...0x9FFF, 0xF900...0xFAFF,
-            0xFF00...0xFF9F, 0x20000...0x3FFFF:
-            true
-        default: false
-        }
-    }
-}

@@ -33,6 +33,14 @@ extension TableReader {
         return String(decoding: bytes.prefix(length), as: UTF8.self)
     }
 
+    /// Converts a text to UTF-8. Returns nil if the encoding is unknown, or the text is invalid in it.
+    package static func decode(_ bytes: [UInt8], from encoding: String) -> [UInt8]? {
+        guard let decoder = TextDecoder(encoding) else { return nil }
+        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 4 * bytes.count + 4, alignment: 16)
+        defer { buffer.deallocate() }
+        return decoder.decode(bytes[...], isLast: true, into: buffer).map { Array(buffer[..<$0.written]) }
+    }
+
     package static func canDecode(_ encoding: String) -> Bool {
         TextDecoder.isKnown(encoding)
     }

@@ -23,7 +23,7 @@ struct AlignCommand: AsyncParsableCommand {
             Exits with 0 on success, 1 if the recogniser failed, and 2 for bad input or a text that does not match.
             """)
 
-    @Argument(help: ArgumentHelp("The true text: plain, Markdown, HTML, DOCX or PDF.", valueName: "text"))
+    @Argument(help: ArgumentHelp("The true text: plain, Markdown, HTML, DOCX, EPUB or PDF.", valueName: "text"))
     var text: String
 
     @Argument(

@@ -10,7 +10,7 @@ struct ChunkCommand: AsyncParsableCommand {
         abstract: "Cut recordings into chunks at pauses, and texts into passages.",
         discussion: """
             Reads WAV, FLAC, MP3, M4A, MP4, MOV, MKV, WebM, Ogg, Opus, AAC, NIST SPHERE and more, and plain text, \
-            Markdown, HTML, DOCX, PDF, captions and tables. \
+            Markdown, HTML, DOCX, EPUB, PDF, captions and tables. \
             Writes DIR/chunks.jsonl with one line per chunk, DIR/source.json, and an audio and a waveform file for \
             each chunk. With several inputs, each gets its own subfolder and DIR/chunks.jsonl lists all chunks.
 

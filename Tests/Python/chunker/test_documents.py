@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from PIL import Image
 
-from support.documents import PICTURE, cut, docx, pdf, printed, refusal, run_chunk
+from support.documents import PICTURE, cut, docx, epub, pdf, printed, refusal, run, run_chunk
 from support.run_size import quick_or_whole
 from support.server import wait_for
 
@@ -141,10 +141,6 @@ def test_the_encodings_of_pages(tmp_path, declaration, encoding, text):
 def test_pages_without_text_or_end_are_refused(tmp_path):
     assert "no text outside of scripts" in refusal(tmp_path, "a.html", "<div id=app></div><script>run()</script>")
     assert "nested more than 2000 deep" in refusal(tmp_path, "a.html", "<div>" * 100_000 + "x")
-
-
-def run(text: str, properties: str = "") -> str:
-    return f'<w:r><w:rPr>{properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
 
 
 def paragraph(content: str, properties: str = "") -> str:
@@ -285,6 +281,8 @@ PIECES = [
     *("&#0;", "&#x110000;", "A: ", ">>"),
     *("<", ">", "</", "<table><tr><td>", "</tr>", "<main>", "<v A>", "<u>", "<00:09.000>", "{\\p1}", "\\N"),
     *("99:99:99.999", "1e30", " 0 ", "-99999999999", "<w:tr/>", "<w:tc/>", "<w:txbxContent/>", "<w:del/>", "<w:p/>"),
+    *("/>", "<![CDATA[", "]]>", "<!DOCTYPE a [", "'", "%", "../", "\\001", "\\013", " EMC ", "։", "፡", "…", "ի:"),
+    *('<w:sym w:char="D800"/>', '<w:fldChar w:fldCharType="end"/>', '<w:fldSimple w:instr="SYMBOL \\f"/>'),
 ]
 CUES = "1\n00:01.000 --> 00:02.000\nANN: <u>one</u> two\n\n2\n00:02.000 --> 00:02.010\none<00:02.005> <u>two</u>\n \n\n"
 SEEDS = {
@@ -295,6 +293,13 @@ SEEDS = {
     "html": (PAGE, str.encode),
     "docx": (BODY, docx),
     "pdf": (printed(textwrap.wrap(prose(4), 30)) + printed(["7"], 40), lambda page: pdf([page] * 2)),
+    "epub": (PAGE, lambda page: epub(["a.xhtml"], {"book/a.xhtml": page})),
+    "spine.epub": ("a.xhtml ./b/../a%20b.xhtml#c " * 9, lambda urls: epub(urls.split(), {"book/a.xhtml": PAGE})),
+    "scripts.pdf": (
+        printed(["1  ab (cd) 12 ea", "2  fg gf hh", "3  d"]) + printed(list("hhhh1h"), 600)
+        + "/Span << /ActualText <FEFF0915093F> >> BDC .7 .7 -.7 .7 0 0 cm " + printed(["gf"], 9, 400, 40) + "EMC",
+        lambda page: pdf([page] * 2, texts="בא\u0644\u064e،कि雨"),
+    ),
 }
 
 
@@ -311,4 +316,4 @@ def test_damaged_documents_are_cut_or_refused(tmp_path):
         assert ("error" in result) != out.exists()
 
     with ThreadPoolExecutor(2) as pool:
-        list(pool.map(check, range(quick_or_whole(21, 1400))))
+        list(pool.map(check, range(quick_or_whole(20, 2000))))

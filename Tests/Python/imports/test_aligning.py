@@ -8,6 +8,7 @@ import subprocess
 import pytest
 
 from support import transcripts as talk
+from support.documents import epub
 from support.models import ModelServer, ProjectModel, transcribe_tones
 from support.predict import import_file, import_predictions
 from support.program import quorum_binary
@@ -65,6 +66,14 @@ def test_drafts_keep_the_texts_spelling_and_mark_what_was_heard_differently(tmp_
     heard = [" ".join(changes.get(word, word) for word in sentence.split()) for sentence in STORY]
     assert aligned(tmp_path, STORY, heard) == (STORY, [])
     assert marked(tmp_path) == ["Gulls"]
+
+
+def test_the_text_can_be_an_e_book(tmp_path):
+    chapters = {"book/a.xhtml": " ".join(STORY[2:]), "book/b.xhtml": " ".join(STORY[:2])}
+    (tmp_path / "a.epub").write_bytes(epub(["b.xhtml", "a.xhtml"], chapters))
+    hear(tmp_path, STORY)
+    align(tmp_path, "a.epub", "--transcript", "heard.jsonl")
+    assert [row["label"] for row in written(tmp_path)] == STORY
 
 
 def test_a_skipped_sentence_is_in_no_draft(tmp_path):
@@ -147,10 +156,12 @@ def test_a_corrected_text_needs_no_new_requests(tmp_path):
             assert (" ".join(row["label"] for row in written(tmp_path)), len(server.requests)) == (text, 1)
 
 
-def test_an_uploaded_text_is_aligned_when_the_projects_model_has_listened(tmp_path):
+@pytest.mark.parametrize("name", ["talk.txt", "talk.epub"])
+def test_an_uploaded_text_is_aligned_when_the_projects_model_has_listened(tmp_path, name):
+    text = " ".join(TONES).encode()
     with running_site(tmp_path / "data", ["--private-models"]) as site, ModelServer(transcribe_tones) as server:
         project = talk_project(site)
-        site.upload(project, "talk.txt", " ".join(TONES).encode())
+        site.upload(project, name, epub(["a.xhtml"], {"book/a.xhtml": text}) if name.endswith("epub") else text)
         model = ProjectModel(site.lead, project)
         model.connect(server.url)
         model.run()

@@ -5,6 +5,7 @@ import json
 import subprocess
 import tempfile
 import zipfile
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -62,13 +63,32 @@ def zipped(members: dict[str, str | bytes]) -> bytes:
     return buffer.getvalue()
 
 
-def docx(body: str, footnotes: str = "") -> bytes:
+def docx(body: str, footnotes: str = "", styles: str = "") -> bytes:
     return zipped(
         {
             "[Content_Types].xml": "<Types/>",
             "word/document.xml": f"<w:document {WORD}><w:body>{body}</w:body></w:document>",
             "word/footnotes.xml": f"<w:footnotes {WORD}>{footnotes}</w:footnotes>",
+            "word/styles.xml": f"<w:styles {WORD}>{styles}</w:styles>",
         }
+    )
+
+
+def run(text: str, properties: str = "") -> str:
+    return f"<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>"
+
+
+def epub(spine: list[str], files: dict[str, str | bytes]) -> bytes:
+    """A book whose package document is in the folder `book`, and lists these URLs."""
+    items = "".join(f'<item id="i{index}" href="{url}"/>' for index, url in reversed(list(enumerate(spine))))
+    order = "".join(f'<itemref idref="i{index}"/>' for index in range(len(spine)))
+    return zipped(
+        {
+            "mimetype": "application/epub+zip",
+            "META-INF/container.xml": '<container><rootfile full-path="book/content.opf"/></container>',
+            "book/content.opf": f"<package><manifest>{items}</manifest><spine>{order}</spine></package>",
+        }
+        | files
     )
 
 
@@ -77,18 +97,27 @@ def printed(lines: list[str], top: int = 740, left: int = 60, size: int = 10) ->
     return f"BT /F {size} Tf {size * 1.2} TL {left} {top} Td {' '.join(f'({line}) Tj T*' for line in lines)} ET\n"
 
 
-def pdf(pages: list[str], trailer: str = "") -> bytes:
-    """A PDF of A4 pages with the given drawing commands."""
+def pdf(pages: list[str], trailer: str = "", glyphs: str = "", texts: Sequence[str] = ()) -> bytes:
+    """A PDF of A4 pages with the given drawing commands.
+
+    `glyphs` changes the font's encoding, as in `1 /fi`. The letters a, b, c and so on stand for `texts`.
+    """
+    font = f"/BaseFont /Courier /Encoding << /BaseEncoding /WinAnsiEncoding /Differences [{glyphs}] >>"
+    if texts:
+        font += f" /ToUnicode {4 + 2 * len(pages)} 0 R"
     kids = " ".join(f"{4 + 2 * index} 0 R" for index in range(len(pages)))
     objects = [
         "<< /Type /Catalog /Pages 2 0 R >>",
         f"<< /Type /Pages /Kids [{kids}] /Count {len(pages)} /MediaBox [0 0 595 842] >>",
-        "<< /Type /Font /Subtype /Type1 /BaseFont /Courier /Encoding /WinAnsiEncoding >>",
+        f"<< /Type /Font /Subtype /Type1 {font} >>",
     ]
     for page in pages:
         resources = "/Resources << /Font << /F 3 0 R >> >>"
         objects.append(f"<< /Type /Page /Parent 2 0 R {resources} /Contents {len(objects) + 2} 0 R >>")
         objects.append(f"<< /Length {len(page)} >>\nstream\n{page}\nendstream")
+    pairs = " ".join(f"<{code:x}> <{text.encode('utf-16-be').hex()}>" for code, text in enumerate(texts, ord("a")))
+    cmap = f"begincmap {len(texts)} beginbfchar {pairs} endbfchar endcmap"
+    objects.append(f"<< /Length {len(cmap)} >>\nstream\n{cmap}\nendstream")
     text, index = "%PDF-1.4\n", "0000000000 65535 f \n"
     for number, content in enumerate(objects, 1):
         index += f"{len(text):010} 00000 n \n"

@@ -7,9 +7,10 @@ const SORTS = [
   ["table", /\.(csv|tsv|tab|jsonl|ndjson|json|parquet|pq|parq|arrow|ipc|feather|xlsx|xlsm)$/i],
   ["table", /\.(conll|conllup?|iob2?|bio|train|dev|test[ab]?)$/i],
   ["archive", /\.(zip|tar|tgz|tbz2|txz|tar\.(gz|bz2|xz|zst))$/i],
-  ["text", /\.(txt|text|md|markdown|x?html?|docx|pdf)$/i],
+  ["text", /\.(txt|text|md|markdown|x?html?|docx|epub|pdf)$/i],
   ["transcript", /\.(srt|vtt|sbv|textgrid|eaf|ctm|stm|rttm)$/i],
-  ["other", /\.(doc|odt|rtf|pptx?|xls|ods|epub|gz|7z|rar)$/i],
+  ["other", /\.(doc|odt|rtf|pptx?|xls|ods|gz|7z|rar)$/i],
+  ["other", /\.(mobi|azw3?|kfx|fb2|lit|chm|djvu|o?xps|wp[ds]|hwpx?|pages|fodt|mht(ml)?)$/i],
 ];
 
 /**

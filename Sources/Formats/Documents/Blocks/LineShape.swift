@@ -28,8 +28,12 @@ struct LineShape {
         startsLowercase = first?.isLowercase ?? false
         startsCapitalised = first?.isUppercase == true && scalars.contains { $0.properties.isLowercase }
         startsWithBullet = scalars.first.map(Self.bullets.contains) ?? false
-        let last = scalars.reversed().first { !"\"'”’“»)]」』_*".unicodeScalars.contains($0) }
-        endsSentence = last.map(".!?…。！？؟।".unicodeScalars.contains) ?? false
-        endsClause = last.map(",;:—，、；".unicodeScalars.contains) ?? false
+        var ending = Array(trimmed.suffix(24).drop(while: UTF8.isContinuation))
+        if ending.contains(where: { $0 >= 0x80 }) { ending = SentenceMarks.standardised(ending) }
+        let last = String(decoding: ending, as: UTF8.self).unicodeScalars.reversed().first {
+            !"\"'”’“»)]」』_*".unicodeScalars.contains($0)
+        }
+        endsSentence = last.map(SentenceMarks.terminators.contains) ?? false
+        endsClause = last.map(",;:—，、；،؛".unicodeScalars.contains) ?? false
     }
 }

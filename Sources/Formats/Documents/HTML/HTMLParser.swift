@@ -1,4 +1,6 @@
-internal import CLibXML
+internal import CLexbor
+internal import QuorumCore
+internal import TableIO
 
 /// A start tag.
 struct HTMLTag {
@@ -7,91 +9,91 @@ struct HTMLTag {
     let attributes: [String: String]
 }
 
-/// Receives the events of a page. The parser supplies the end tags that HTML lets authors omit.
+/// Receives the elements and texts of a page in document order. Every element has an end.
 protocol HTMLHandler: AnyObject {
-    /// - Returns: false to stop parsing.
+    /// - Returns: false to stop reading.
     func start(_ tag: HTMLTag) -> Bool
     func end()
     func text(_ utf8: UnsafeBufferPointer<UInt8>)
 }
 
-/// Streams HTML through libxml2, which recovers from any error.
+/// Parses HTML with Lexbor, which builds the same tree as a browser.
 enum HTMLParser {
-    private final class Context {
-        let handler: any HTMLHandler
-        let parser: htmlParserCtxtPtr
-
-        init(_ handler: any HTMLHandler, _ parser: htmlParserCtxtPtr) {
-            self.handler = handler
-            self.parser = parser
-        }
-
-        /// The callbacks get the parser.
-        static func of(_ parser: UnsafeMutableRawPointer?) -> Context {
-            Unmanaged.fromOpaque(parser!.assumingMemoryBound(to: xmlParserCtxt.self).pointee._private)
-                .takeUnretainedValue()
-        }
-    }
-
-    private static let initialised: Void = xmlInitParser()
+    /// The standard's algorithm takes time in proportion to the depth for many tags.
+    private static let maxDepth = 2000
+    /// The limits are checked after this many bytes.
+    private static let chunkLength = 256
 
     /// - Parameter utf8: Valid UTF-8, whatever the page declares.
-    static func parse(_ utf8: [UInt8], into handler: any HTMLHandler) {
-        initialised
-        guard let parser = htmlNewParserCtxt() else { fatalError("out of memory") }
-        defer { htmlFreeParserCtxt(parser) }
-        let context = Context(handler, parser)
-        parser.pointee._private = Unmanaged.passUnretained(context).toOpaque()
-        parser.pointee.sax.pointee = callbacks
-        let options = [
-            HTML_PARSE_RECOVER, HTML_PARSE_NOERROR, HTML_PARSE_NOWARNING, HTML_PARSE_NONET, HTML_PARSE_IGNORE_ENC,
-        ]
-        let flags = options.reduce(XML_PARSE_HUGE.rawValue) { $0 | $1.rawValue }
-        let html = decodingReferences(utf8).map(CChar.init(bitPattern:))
-        // These callbacks build no tree, so there is no document to free.
-        withExtendedLifetime(context) {
-            _ = htmlCtxtReadMemory(parser, html, Int32(html.count), nil, "UTF-8", Int32(flags))
+    static func parse(_ utf8: [UInt8], name: String, into handler: any HTMLHandler) throws(TableError) {
+        guard let parser = lxb_html_parser_create(), lxb_html_parser_init(parser) == LXB_STATUS_OK.rawValue else {
+            fatalError("out of memory")
         }
+        defer { lxb_html_parser_destroy(parser) }
+        lxb_html_parser_scripting_set(parser, true)
+        lxb_html_parser_dom_opt_set(parser, LXB_DOM_DOCUMENT_OPT_WO_EVENTS.rawValue)
+        guard let document = lxb_html_parse_chunk_begin(parser) else { fatalError("out of memory") }
+        defer { lxb_html_document_destroy(document) }
+        if let problem = utf8.withUnsafeBufferPointer({ build(document, from: $0, with: parser) }) {
+            throw TableError(.malformed, name, problem)
+        }
+        walk(quorum_html_root(document), handler)
     }
 
-    private static var callbacks: xmlSAXHandler {
-        var sax = xmlSAXHandler()
-        sax.startElement = { parser, name, list in
-            var attributes: [String: String] = [:]
-            var entry = list
-            while let pair = entry, let key = pair[0] {
-                attributes[String(cString: key)] = pair[1].map { String(cString: $0) } ?? ""
-                entry = pair + 2
+    /// Returns the reason if the tree cannot be built.
+    private static func build(
+        _ document: UnsafeMutablePointer<lxb_html_document_t>, from html: UnsafeBufferPointer<UInt8>,
+        with parser: UnsafeMutablePointer<lxb_html_parser_t>
+    ) -> Message? {
+        let tooLarge: Message = "its elements need too much memory; save it from a browser as text"
+        // Formatting that is never closed is copied into each later paragraph, so a small page can have a huge tree.
+        let maxBytes = min((64 << 20) + 100 * html.count, 2 << 30)
+        let pools = [document.pointee.dom_document.mraw, document.pointee.dom_document.text].map { $0!.pointee.mem! }
+        for start in stride(from: 0, to: html.count, by: chunkLength) {
+            let length = min(chunkLength, html.count - start)
+            guard lxb_html_parse_chunk_process(parser, html.baseAddress! + start, length) == LXB_STATUS_OK.rawValue,
+                pools.reduce(0, { $0 + $1.pointee.chunk_length * $1.pointee.chunk_min_size }) <= maxBytes
+            else { return tooLarge }
+            guard parser.pointee.tree.pointee.open_elements.pointee.length <= maxDepth else {
+                return "its elements are nested more than \(maxDepth) deep; save it from a browser as text"
             }
-            let context = Context.of(parser)
-            let tag = HTMLTag(name: String(cString: name!), attributes: attributes)
-            if !context.handler.start(tag) { xmlStopParser(context.parser) }
         }
-        sax.endElement = { parser, _ in Context.of(parser).handler.end() }
-        sax.characters = { parser, bytes, count in
-            Context.of(parser).handler.text(UnsafeBufferPointer(start: bytes, count: Int(count)))
-        }
-        sax.ignorableWhitespace = sax.characters
-        return sax
+        return lxb_html_parse_chunk_end(parser) == LXB_STATUS_OK.rawValue ? nil : tooLarge
     }
 
-    /// libxml2 knows only the references of HTML 4. Those for ASCII stay references, so that they are not markup.
-    private static func decodingReferences(_ utf8: [UInt8]) -> [UInt8] {
-        var result: [UInt8] = []
-        result.reserveCapacity(utf8.count)
-        var rest = utf8[...]
-        while let byte = rest.first {
-            guard byte == UInt8(ascii: "&"), let reference = CharacterReference(rest) else {
-                // A zero would end the page.
-                if byte != 0 { result.append(byte) }
-                rest = rest.dropFirst()
+    private static func walk(_ root: UnsafeMutablePointer<lxb_dom_node_t>, _ handler: any HTMLHandler) {
+        var (parent, next) = (root, root.pointee.first_child)
+        while next != nil || parent != root {
+            guard let node = next else {
+                handler.end()
+                (parent, next) = (parent.pointee.parent, parent.pointee.next)
                 continue
             }
-            for scalar in reference.text.unicodeScalars {
-                result += (scalar.isASCII ? "&#\(scalar.value);" : String(scalar)).utf8
+            next = node.pointee.next
+            if let element = quorum_html_element(node) {
+                guard handler.start(tag(of: element)) else { return }
+                (parent, next) = (node, node.pointee.first_child)
+            } else if let text = quorum_html_text(node)?.pointee {
+                handler.text(UnsafeBufferPointer(start: text.data, count: text.length))
             }
-            rest = rest.dropFirst(reference.length)
         }
-        return result
+    }
+
+    private static func tag(of element: UnsafeMutablePointer<lxb_dom_element_t>) -> HTMLTag {
+        var attributes: [String: String] = [:]
+        var next = element.pointee.first_attr
+        while let attribute = next {
+            attributes[string { lxb_dom_attr_local_name(attribute, &$0) }] = string {
+                lxb_dom_attr_value(attribute, &$0)
+            }
+            next = attribute.pointee.next
+        }
+        return HTMLTag(name: string { lxb_dom_element_local_name(element, &$0) }, attributes: attributes)
+    }
+
+    private static func string(_ read: (_ length: inout Int) -> UnsafePointer<UInt8>?) -> String {
+        var length = 0
+        guard let start = read(&length) else { return "" }
+        return String(decoding: UnsafeBufferPointer(start: start, count: length), as: UTF8.self)
     }
 }

@@ -10,12 +10,13 @@ extension HTMLTag {
     private static let blocks: Set<String> = [
         "address", "article", "aside", "blockquote", "body", "caption", "center", "dd", "details", "div", "dl", "dt",
         "fieldset", "figcaption", "figure", "footer", "form", "header", "hgroup", "hr", "legend", "main", "nav", "ol",
-        "p", "section", "summary", "table", "ul",
+        "p", "search", "section", "summary", "table", "ul",
     ]
     /// Their text is code, a control's label, a reading aid, or shown only by browsers that lack a feature.
     private static let unread: Set<String> = [
         "annotation", "annotation-xml", "audio", "button", "canvas", "datalist", "dialog", "iframe", "noembed",
-        "noscript", "object", "rp", "rt", "script", "select", "style", "svg", "template", "textarea", "title", "video",
+        "noframes", "noscript", "object", "rp", "rt", "rtc",
+        "script", "select", "style", "svg", "template", "textarea", "title", "video",
     ]
     /// The classes with which common site generators hide text, or mark the link to a heading.
     private static let unreadClasses: Set<Substring> = ["headerlink", "mw-editsection", "sr-only", "visually-hidden"]
@@ -29,7 +30,7 @@ extension HTMLTag {
         switch name {
         case "h1", "h2", "h3", "h4", "h5", "h6": .block(.heading)
         case "li": .block(.list)
-        case "pre": .block(.code)
+        case "pre", "listing", "plaintext", "xmp": .block(.code)
         case "br": .lineBreak
         case "tr": .row
         case "td", "th": .cell
@@ -51,6 +52,20 @@ extension HTMLTag {
         return name == "sub" || style.contains("vertical-align:sub") ? .lowered : nil
     }
 
+    /// The first font that it asks for.
+    var font: Substring? {
+        let declared = style.split(separator: ";").last { $0.hasPrefix("font-family:") }?.trimmingPrefix("font-family:")
+        return (declared ?? attributes["face"]?[...])?.prefix { $0 != "," }
+    }
+
+    /// The character that a picture stands for, such as an ornate initial or an emoji.
+    var picturedCharacter: String? { name == "img" && attributes["alt"]?.count == 1 ? attributes["alt"] : nil }
+
+    /// Whether it marks where a page of the printed edition begins, which may be inside a sentence.
+    var isPageBreak: Bool { hasBookRole("pagebreak") || classes.contains("pagenum") }
+
+    var isNoteReference: Bool { hasBookRole("noteref") }
+
     /// Whether a reader of the page does not see its text.
     var isUnread: Bool {
         if Self.unread.contains(name) || classes.contains(where: Self.unreadClasses.contains) { return true }
@@ -70,7 +85,12 @@ extension HTMLTag {
             || name != "section" && Self.navigationNames.contains(attributes["id"]?[...] ?? "") && layout == .block(nil)
     }
 
-    private var style: String { attributes["style"]?.lowercased().filter { $0 != " " } ?? "" }
+    private func hasBookRole(_ role: Substring) -> Bool {
+        attributes["role"]?.trimmingPrefix("doc-") == role
+            || attributes["epub:type"]?.split(separator: " ").contains(role) == true
+    }
+
+    private var style: String { attributes["style"]?.lowercased().filter { !$0.isWhitespace } ?? "" }
 
     private var classes: [Substring] { attributes["class"]?.split(separator: " ") ?? [] }
 }

@@ -3,7 +3,7 @@ internal import TableIO
 
 /// Finds the text of an HTML page, without scripts, styles and navigation.
 ///
-/// If the page marks its main content, only that is taken.
+/// If the page marks its main content, only that is taken. The chapters of a book are read into one text.
 final class WebPage: HTMLHandler {
     /// An open element, and what holds inside it.
     private struct Element {
@@ -13,41 +13,55 @@ final class WebPage: HTMLHandler {
         var isUnread = false
         var isInContent = false
         var isStruck = false
+        var isNoteReference = false
+        var isPageBreak = false
         var scripts: [Script] = []
+        var font: SymbolFont?
     }
 
     private enum Region: Int, CaseIterable { case main, navigation, other }
 
-    /// The parser takes time in proportion to the depth for every stray end tag.
-    private static let maxDepth = 2000
     private static let maxScriptDepth = 4
 
-    private var open = [Element()]
+    private let isBook: Bool
+    private var open: [Element]
     private var builders = Region.allCases.map { _ in ParagraphBuilder() }
     private var formula: Formula?
     private var hasStruckText = false
-    private var problem: Message?
+
+    init(isBook: Bool = false) {
+        self.isBook = isBook
+        open = [Element(isInContent: isBook)]
+    }
 
     static func extract(_ html: [UInt8], name: String) throws(TableError) -> Extract {
         let page = WebPage()
-        HTMLParser.parse(html, into: page)
-        if let problem = page.problem { throw TableError(.malformed, name, problem) }
-        let texts = Region.allCases.map { region in
-            page.builders[region.rawValue].endParagraph()
-            return page.builders[region.rawValue].paragraphs
-        }
-        let (main, navigation, other) = (texts[0], texts[1], texts[2])
-        guard !main.isEmpty || !other.isEmpty else {
+        try page.read(html, name: name)
+        let extract = page.extract()
+        guard !extract.paragraphs.isEmpty else {
             throw TableError(
                 .empty, name,
                 "it has no text outside of scripts and navigation; open it in a browser, and save or print it from there"
             )
         }
+        return extract
+    }
+
+    func read(_ html: [UInt8], name: String) throws(TableError) {
+        let isXML = isBook || name.lowercased().hasSuffix(".xhtml") || XHTML.isDeclared(in: html)
+        try HTMLParser.parse(isXML ? XHTML.asHTML(html) : html, name: name, into: self)
+        if let problem = formula?.problem { throw TableError(.malformed, name, problem) }
+        for index in builders.indices { builders[index].endParagraph() }
+    }
+
+    /// The text of all that was read.
+    func extract() -> Extract {
+        let (main, navigation, other) = (builders[0].paragraphs, builders[1].paragraphs, builders[2].paragraphs)
         let words = (navigation + (main.isEmpty ? [] : other)).map { $0.utf8.split(whereSeparator: \.isBlank).count }
         let what: Message = main.isEmpty ? "navigation" : "navigation and other text around the page's main content"
         var extract = Extract(paragraphs: main.isEmpty ? other : main)
         if !words.isEmpty { extract.warnings.append("left out \(what) (words: \(words.reduce(0, +)))") }
-        if page.hasStruckText { extract.warnings.append(Extract.struckTextWarning) }
+        if hasStruckText { extract.warnings.append(Extract.struckTextWarning) }
         return extract
     }
 
@@ -56,7 +70,7 @@ final class WebPage: HTMLHandler {
         element.isUnread = element.isUnread || tag.isUnread
         element.layout = element.isUnread ? .inline : tag.layout
         if element.layout != .inline, element.layout != .lineBreak { builders[element.region.rawValue].endParagraph() }
-        if tag.isMain {
+        if tag.isMain, !isBook {
             element.region = .main
         } else if tag.isNavigation(isInContent: element.isInContent) {
             element.region = .navigation
@@ -64,6 +78,9 @@ final class WebPage: HTMLHandler {
         element.isInContent = element.isInContent || tag.isContent
         element.isStruck = element.isStruck || tag.isStruck
         if let script = tag.script, element.scripts.count < Self.maxScriptDepth { element.scripts.append(script) }
+        element.isNoteReference = element.isNoteReference || tag.isNoteReference
+        element.isPageBreak = element.isPageBreak || tag.isPageBreak
+        if let font = tag.font { element.font = SymbolFont(name: font) }
         formula?.start(tag.name, properties: tag.attributes)
         if formula == nil, tag.name == "math", !element.isUnread { formula = Formula(writing: MathML.write) }
         switch element.layout {
@@ -74,11 +91,8 @@ final class WebPage: HTMLHandler {
         case .inline: break
         }
         open.append(element)
-        if open.count > Self.maxDepth {
-            problem = "its elements are nested more than \(Self.maxDepth) deep; save it from a browser as text"
-        }
-        problem = problem ?? formula?.problem
-        return problem == nil
+        if var character = tag.picturedCharacter { character.withUTF8(text) }
+        return formula?.problem == nil
     }
 
     func end() {
@@ -97,7 +111,7 @@ final class WebPage: HTMLHandler {
 
     func text(_ utf8: UnsafeBufferPointer<UInt8>) {
         let element = open[open.count - 1]
-        guard !element.isUnread else { return }
+        guard !element.isUnread, !(element.isPageBreak && Self.isPageLabel(utf8)) else { return }
         guard !element.isStruck else {
             hasStruckText = true
             return
@@ -107,8 +121,20 @@ final class WebPage: HTMLHandler {
             if !text.isEmpty { formula?.append(text) }
             return
         }
-        builders[element.region.rawValue].place(in: element.scripts)
+        builders[element.region.rawValue].place(in: element.isNoteReference ? [.raised] : element.scripts)
         builders[element.region.rawValue].kind = element.kind
-        builders[element.region.rawValue].append(utf8)
+        if let font = element.font {
+            builders[element.region.rawValue].append(font.text(for: utf8).utf8)
+        } else {
+            builders[element.region.rawValue].append(utf8)
+        }
+    }
+
+    /// Matches `17`, `xiv` and `[Pg 17]`. Some books also have prose inside a page break.
+    private static func isPageLabel(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
+        guard ArraySlice(utf8).trimmed.count <= 12,
+            let last = utf8.split(whereSeparator: { !$0.isLetter && !$0.isDigit }).last
+        else { return false }
+        return last.allSatisfy { $0.isDigit || "ivxl".utf8.contains($0) }
     }
 }

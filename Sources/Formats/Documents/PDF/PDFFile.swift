@@ -5,6 +5,16 @@ internal import TableIO
 
 /// What is printed on a page.
 struct PDFPage {
+    struct GlyphCounts {
+        var all = 0
+        /// Glyphs whose font does not say which characters they are.
+        var unmapped = 0
+        /// Unmapped glyphs whose codes were taken for characters, which is often right.
+        var guessed = 0
+        /// Glyphs that were marked as unknown.
+        var unreadable = 0
+    }
+
     /// In the order in which the file draws them, which is nearly always the order of reading.
     var lines: [PDFLine] = []
     /// The share of the page that images cover.
@@ -12,11 +22,11 @@ struct PDFPage {
     /// The number of things drawn, such as runs of text, shapes and images.
     var objects = 0
     var isDamaged = false
-    var glyphs = 0
-    /// Glyphs whose font does not say which characters they are. Their codes are often right all the same.
-    var unmappedGlyphs = 0
-    /// Glyphs whose codes are no characters.
-    var unreadableGlyphs = 0
+    var glyphs = GlyphCounts()
+    /// The numbers that may count its lines.
+    var numbers: [MarginNumber] = []
+    /// The text that was left out as a watermark.
+    var watermark: String?
 }
 
 /// Reads PDF files with PDFium.
@@ -46,7 +56,7 @@ enum PDFFile {
             var glyphs = 0
             while pages.count < count, !isCancelled() {
                 pages.append(page(Int32(pages.count), of: document))
-                glyphs += pages[pages.count - 1].glyphs
+                glyphs += pages[pages.count - 1].glyphs.all
                 guard glyphs <= Document.maxTextBytes else { throw Document.tooLong(name) }
             }
             return pages
@@ -65,50 +75,16 @@ enum PDFFile {
     private static func page(_ index: Int32, of document: FPDF_DOCUMENT) -> PDFPage {
         guard let handle = FPDF_LoadPage(document, index) else { return PDFPage(isDamaged: true) }
         defer { FPDF_ClosePage(handle) }
-        guard let text = FPDFText_LoadPage(handle) else { return PDFPage(isDamaged: true) }
-        defer { FPDFText_ClosePage(text) }
         var bounds = FS_RECTF()
         FPDF_GetPageBoundingBox(handle, &bounds)
-        var page = PDFPage(objects: Int(FPDFPage_CountObjects(handle)))
+        guard let layer = PDFTextLayer(handle, bounds: bounds) else { return PDFPage(isDamaged: true) }
+        var page = PDFPage(objects: Int(FPDFPage_CountObjects(handle)), glyphs: layer.counts)
         page.imageShare = imageArea(of: handle) / Double((bounds.right - bounds.left) * (bounds.top - bounds.bottom))
-        var lines = PDFLineBuilder()
-        for index in 0..<max(FPDFText_CountChars(text), 0) {
-            let code = FPDFText_IsHyphen(text, index) == 1 ? 0x2D : FPDFText_GetUnicode(text, index)
-            if Unicode.Scalar(code)?.properties.isWhitespace == true {
-                lines.addSpace()
-            } else if let glyph = glyph(index, code: code, in: text, bounds: bounds) {
-                page.glyphs += 1
-                if FPDFText_HasUnicodeMapError(text, index) == 1 { page.unmappedGlyphs += 1 }
-                if glyph.isReadable { lines.add(glyph) } else { page.unreadableGlyphs += 1 }
-            }
-        }
-        page.lines = lines.finish()
+        var glyphs = layer.glyphs
+        page.watermark = Watermarks.remove(from: &glyphs)
+        let builder = PDFLineBuilder(VerticalText.turned(glyphs, bounds: bounds))
+        (page.lines, page.numbers) = (builder.lines, builder.numbers)
         return page
-    }
-
-    /// Returns nil for a glyph outside of the page.
-    private static func glyph(_ index: Int32, code: UInt32, in text: FPDF_TEXTPAGE, bounds: FS_RECTF) -> PDFGlyph? {
-        var (x, y) = (0.0, 0.0)
-        var (box, matrix) = (FS_RECTF(), FS_MATRIX())
-        FPDFText_GetCharOrigin(text, index, &x, &y)
-        FPDFText_GetLooseCharBox(text, index, &box)
-        FPDFText_GetMatrix(text, index, &matrix)
-        guard box.right >= bounds.left, box.left <= bounds.right, box.top >= bounds.bottom, box.bottom <= bounds.top
-        else { return nil }
-        let isLevel = abs(matrix.a) >= abs(matrix.b)
-        let direction: PDFDirection = isLevel ? (matrix.a >= 0 ? .right : .left) : (matrix.b > 0 ? .up : .down)
-        let size = abs(FPDFText_GetFontSize(text, index) * Double(isLevel ? matrix.d : matrix.c))
-        func corners(_ box: FS_RECTF) -> [(along: Double, down: Double)] {
-            [direction.turn(Double(box.left), Double(box.top)), direction.turn(Double(box.right), Double(box.bottom))]
-        }
-        let (ends, edges) = (corners(box).map(\.along), corners(bounds).map(\.down))
-        let baseline = direction.turn(x, y).down - min(edges[0], edges[1])
-        guard size < 1e6, abs(baseline) < 1e6, abs(ends[0]) < 1e6, abs(ends[1]) < 1e6 else { return nil }
-        return PDFGlyph(
-            code: code, direction: direction, left: min(ends[0], ends[1]), right: max(ends[0], ends[1]),
-            baseline: baseline, pageHeight: abs(edges[1] - edges[0]),
-            // A bitmap font has its size in its glyphs.
-            size: size >= 2 ? size : max(Double(isLevel ? box.top - box.bottom : box.right - box.left) * 1.5, 8))
     }
 
     private static func imageArea(of page: FPDF_PAGE) -> Double {

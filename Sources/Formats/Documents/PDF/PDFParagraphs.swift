@@ -99,7 +99,7 @@ struct PDFParagraphs {
         let drop = (line.baseline - last.baseline) / line.size
         guard placed.page == previous.page, drop > 0 else {
             // The next column or page.
-            let isIndented = line.left - placed.column.left > 0.7 * line.size
+            let isIndented = line.isIndented(from: placed.column)
             return isFull && (runsOn || !last.shape.endsSentence && !isIndented) ? .wrap : .none
         }
         let leading = leadings[line.size.rounded()] ?? Self.minLeading
@@ -107,7 +107,7 @@ struct PDFParagraphs {
             line.right > last.left || isFull
         else { return .none }
         if last.shape.endsSentence {
-            let isIndented = line.left - last.left > 0.7 * line.size && !isInItem
+            let isIndented = line.isIndented(from: (last.left, last.right)) && !isInItem
             return isFull && !isIndented ? .wrap : .none
         }
         return isFull ? .wrap : .lineBreak
@@ -144,7 +144,8 @@ struct PDFParagraphs {
         var drops: [Double: [Double]] = [:]
         for (line, next) in zip(lines, lines.dropFirst()) where line.hasSize(of: next) && !line.isRow {
             let drop = (next.baseline - line.baseline) / next.size
-            let runsOn = line.shape.width >= 30 && !line.shape.endsSentence && !next.shape.startsCapitalised
+            let minWidth = line.text.unicodeScalars.last?.isWide == true ? 20 : 30
+            let runsOn = line.shape.width >= minWidth && !line.shape.endsSentence && !next.shape.startsCapitalised
             if runsOn, (0.8...3).contains(drop) { drops[next.size.rounded(), default: []].append(drop) }
         }
         return drops.mapValues { max($0.sorted()[$0.count / 2], minLeading) }

@@ -60,16 +60,8 @@ enum RunningHeads {
     private static func edgeRows(of lines: [PDFLine], running direction: PDFDirection, page: Int, bodySize: Double)
         -> [Row]
     {
-        var rows: [[Int]] = []
-        for index in lines.indices.filter({ lines[$0].direction == direction }).sorted(by: {
-            lines[$0].baseline < lines[$1].baseline
-        }) {
-            if let last = rows.last?.last, lines[index].baseline - lines[last].baseline < 2 {
-                rows[rows.count - 1].append(index)
-            } else {
-                rows.append([index])
-            }
-        }
+        let rows = lines.indices.filter { lines[$0].direction == direction }
+            .sorted { lines[$0].baseline < lines[$1].baseline }.chains { lines[$1].baseline - lines[$0].baseline < 2 }
         return [true, false].flatMap { isTop -> [Row] in
             let ordered = isTop ? rows : rows.reversed()
             let distances = ordered.prefix(4).map {

@@ -9,13 +9,17 @@ enum WordDocument {
     static func extract(path: String, name: String) throws(TableError) -> Extract {
         guard let file = try? ZippedXML(path: path, name: name), let main = file.parts.first(where: FileKind.isWordBody)
         else { throw TableError(.malformed, name, "it is not a Word document, or is incomplete; get a fresh copy") }
-        let body = WordPart()
+        let styles = WordStyles()
+        if let part = file.parts.first(where: ["word/styles.xml", "word/styles2.xml"].contains) {
+            try file.read(part, into: styles, maxBytes: maxPartBytes)
+        }
+        let body = WordPart(styles: styles)
         try file.read(main, into: body, maxBytes: maxPartBytes)
         var extract = Extract(paragraphs: body.paragraphs)
         var hasStruckText = body.hasStruckText
         for (part, ids) in [("word/footnotes.xml", body.footnotes), ("word/endnotes.xml", body.endnotes)] {
             guard !ids.isEmpty, file.parts.contains(part) else { continue }
-            let notes = WordPart(notes: ids)
+            let notes = WordPart(styles: styles, notes: ids)
             try file.read(part, into: notes, maxBytes: maxPartBytes)
             extract.paragraphs += notes.paragraphs
             hasStruckText = hasStruckText || notes.hasStruckText
@@ -33,6 +37,9 @@ enum WordDocument {
         if body.hasComments { extract.warnings.append("left out its comments") }
         if body.hasAttachedText {
             extract.warnings.append("left out text that is attached in another format; save it again with Word")
+        }
+        if body.embeddedObjects > 0 {
+            extract.warnings.append("left out charts, diagrams and embedded files (objects: \(body.embeddedObjects))")
         }
         return extract
     }

@@ -3,13 +3,6 @@ internal import TableIO
 
 /// Reads one XML part of a Word document.
 final class WordPart: XMLHandler {
-    /// The formatting of a run of text, as far as it changes the meaning.
-    private struct Run {
-        var isHidden = false
-        var isStruck = false
-        var scripts: [Script] = []
-    }
-
     let isDone = false
     private(set) var problem: Message?
     /// The IDs of the notes that the text refers to.
@@ -19,14 +12,16 @@ final class WordPart: XMLHandler {
     private(set) var hasComments = false
     private(set) var hasAttachedText = false
     private(set) var hasStruckText = false
+    private(set) var embeddedObjects = 0
 
     private static let maxDepth = 1000
 
     /// The notes to read, if this part holds notes.
     private let notes: Set<String>
+    private let styles: WordStyles
     private var builder = ParagraphBuilder()
     /// The text around each open text box.
-    private var outer: [ParagraphBuilder] = []
+    private var outer: [(ParagraphBuilder, RunFormat)] = []
     /// The text boxes of the open paragraph, which follow it.
     private var boxes: [Paragraph] = []
     private var depth = 0
@@ -35,12 +30,19 @@ final class WordPart: XMLHandler {
     private var textBytes = 0
     private var isInText = false
     private var isInParagraphProperties = false
-    private var run = Run()
+    private var paragraphFormat = RunFormat()
+    private var characterFormat = RunFormat()
+    private var directFormat = RunFormat()
+    private var symbols = WordSymbols()
     private var formula: Formula?
     /// Whether the end of the open paragraph is a tracked deletion.
     private var joinsNext = false
 
-    init(notes: Set<String> = []) {
+    /// The formatting of the open run.
+    private var run: RunFormat { directFormat.inheriting(from: characterFormat).inheriting(from: paragraphFormat) }
+
+    init(styles: WordStyles, notes: Set<String> = []) {
+        self.styles = styles
         self.notes = notes
     }
 
@@ -65,41 +67,38 @@ final class WordPart: XMLHandler {
             formula?.start(office: element)
             problem = formula?.problem
             isInText = name == "t"
+            if let symbol = symbols.start(element) { append(symbol.utf8) }
         } else if name == "oMath" {
-            (formula, run) = (Formula(writing: OfficeMath.write), Run())
+            formula = Formula(writing: OfficeMath.write)
         } else if isInParagraphProperties {
             let isListStyle =
                 name == "pStyle"
                 && ["ListBullet", "ListNumber"].contains { element.text("val")?.hasPrefix($0) == true }
+            if name == "pStyle" { paragraphFormat = styles.format(of: element.text("val")) }
             if name == "numPr" || isListStyle { builder.kind = .list }
             if name == "numId", element.text("val") == "0" { builder.kind = .paragraph }
-        } else if name == "r" {
-            run = Run()
-        } else if name == "vanish" {
-            run.isHidden = Self.isOn(element)
-        } else if name == "strike" || name == "dstrike" {
-            run.isStruck = run.isStruck || Self.isOn(element)
-        } else if name == "vertAlign" {
-            run.scripts = ["superscript": [.raised], "subscript": [.lowered]][element.text("val") ?? ""] ?? []
-        } else if !run.isHidden, startInRun(element) {
+        } else if name == "r" || name == "fldSimple" {
+            (directFormat, characterFormat) = (RunFormat(), RunFormat())
+            _ = symbols.start(element)
+        } else if name == "rStyle" {
+            characterFormat = styles.format(of: element.text("val"))
+        } else if directFormat.read(element) || run.isHidden != true && startInRun(element) {
             return
         } else {
             startStructure(element)
         }
     }
 
-    private static func isOn(_ element: XMLElement) -> Bool { !["0", "false", "off"].contains(element.text("val")) }
-
     private func startInRun(_ element: XMLElement) -> Bool {
         let name = element.name
-        if name == "t" {
+        if let symbol = symbols.start(element) {
+            append(symbol.utf8)
+        } else if name == "t" {
             isInText = true
         } else if name == "tab" || name == "ptab" {
             builder.append(" ".utf8)
         } else if name == "br" || name == "cr" {
             builder.breakLine()
-        } else if name == "noBreakHyphen" {
-            append("-".utf8)
         } else if name == "footnoteReference" {
             footnotes.insert(element.text("id") ?? "")
         } else if name == "endnoteReference" {
@@ -113,7 +112,7 @@ final class WordPart: XMLHandler {
     private func startStructure(_ element: XMLElement) {
         let name = element.name
         if name == "p" {
-            builder.kind = .paragraph
+            (builder.kind, paragraphFormat) = (.paragraph, RunFormat())
         } else if name == "pPr" {
             isInParagraphProperties = true
         } else if name == "tr" {
@@ -121,7 +120,7 @@ final class WordPart: XMLHandler {
         } else if name == "tc" {
             builder.beginCell()
         } else if name == "txbxContent" {
-            outer.append(builder)
+            outer.append((builder, paragraphFormat))
             builder = ParagraphBuilder()
         } else if name == "footnote" || name == "endnote" {
             if !notes.contains(element.text("id") ?? "") { skipDepth = depth }
@@ -131,6 +130,8 @@ final class WordPart: XMLHandler {
             hasComments = true
         } else if name == "altChunk" {
             hasAttachedText = true
+        } else if name == "OLEObject" || name == "relIds" || name == "chart" {
+            embeddedObjects += 1
         }
     }
 
@@ -140,6 +141,7 @@ final class WordPart: XMLHandler {
             if skipDepth == depth { skipDepth = nil }
             return
         }
+        if let symbol = symbols.end(name) { append(symbol.utf8) }
         if let text = formula?.end() {
             formula = nil
             builder.append(formula: text)
@@ -157,13 +159,18 @@ final class WordPart: XMLHandler {
             builder.endRow()
         } else if name == "txbxContent", let around = outer.popLast() {
             boxes += paragraphs
-            builder = around
+            (builder, paragraphFormat) = around
         }
     }
 
     func text(_ bytes: UnsafeBufferPointer<UInt8>) {
-        guard isInText, skipDepth == nil, problem == nil else { return }
-        append(bytes)
+        guard skipDepth == nil, problem == nil else { return }
+        guard isInText else { return symbols.text(bytes) }
+        if formula == nil, let font = run.font.flatMap(SymbolFont.init) {
+            append(font.text(for: bytes).utf8)
+        } else {
+            append(bytes)
+        }
         textBytes += bytes.count
         if textBytes > Document.maxTextBytes { problem = Document.tooLong("").reason }
     }
@@ -171,10 +178,10 @@ final class WordPart: XMLHandler {
     private func append(_ bytes: some Collection<UInt8>) {
         if formula != nil {
             formula?.append(bytes)
-        } else if run.isStruck {
+        } else if run.isStruck == true {
             hasStruckText = true
         } else {
-            builder.place(in: run.scripts)
+            builder.place(in: run.scripts ?? [])
             builder.append(bytes)
         }
     }

@@ -25,6 +25,31 @@ enum ZipArchive {
         return names
     }
 
+    /// Unpacks some members in one pass. Returns nil as soon as they have more than `maxBytes` in all.
+    static func contents(
+        of members: Set<String>, in file: SeekableFile, path: String, maxBytes: Int
+    ) throws(TableError) -> [String: [UInt8]]? {
+        let archive = try open(file, path: path)
+        var decoder = EntryNames(zip: file.path)
+        let locale = UTF8Locale()
+        defer { locale.end() }
+        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 16, alignment: 16)
+        defer { buffer.deallocate() }
+        var contents: [String: [UInt8]] = [:]
+        var remaining = maxBytes
+        while let entry = try archive.next() {
+            guard case let name = decoder.name(of: entry), members.contains(name) else { continue }
+            var bytes: [UInt8] = []
+            while case let count = try archive.read(into: buffer), count > 0 {
+                remaining -= count
+                guard remaining >= 0 else { return nil }
+                bytes += buffer[..<count]
+            }
+            contents[name] = bytes
+        }
+        return contents
+    }
+
     fileprivate static func open(_ file: SeekableFile, path: String) throws(TableError) -> ArchiveReader {
         let archive = try ArchiveReader(path: path)
         archive_read_support_format_zip_seekable(archive.handle)

@@ -19,7 +19,13 @@ extension FileKind {
         (0, "7z\u{BC}\u{AF}", .otherArchive("7z")),
         (0, "Rar!\u{1A}\u{07}", .otherArchive("RAR")),
         (257, "ustar", .archive),
-        (60, "BOOKMOBI", .epub),
+        (60, "BOOKMOBI", .book(format: "Kindle (MOBI, AZW)")),
+        (0, "\u{EA}DRMION", .book(format: "Kindle (KFX)")),
+        (0, "CONT\u{02}\0", .book(format: "Kindle (KFX)")),
+        (60, "TEXtREAd", .book(format: "PalmDOC")),
+        (0, "ITOLITLS", .book(format: "Microsoft Reader (LIT)")),
+        (0, "ITSF", .document(format: "CHM")),
+        (0, "\u{FF}WPC", .document(format: "WordPerfect")),
         (0, "\u{7F}ELF", .otherData("a program")),
         (0, "MZ\u{90}\0", .otherData("a program")),
         (0, "\u{93}NUMPY", .otherData("a NumPy array")),
@@ -72,6 +78,9 @@ extension FileKind {
         }
         return switch suffix {
         case "ppt", "pps", "pptx": .slides
+        case "hwp": .document(format: "Hangul HWP")
+        case "wps": .document(format: "WPS")
+        case "pub": .document(format: "Publisher")
         case "msg": .otherDocument("an Outlook message")
         default: .otherSpreadsheet("an Excel workbook of the old format (.xls) or one with a password")
         }

@@ -30,7 +30,7 @@ extension FileKind {
     /// The extensions of files that people take for data sets. A server reads them, to say what they are.
     package static let commonExtensions = [
         "7z", "db", "doc", "docx", "epub", "htm", "html", "jpeg", "jpg", "ods", "odt", "pdf", "png", "pptx", "rar",
-        "rtf", "sqlite", "xls",
+        "rtf", "sqlite", "xls", "azw", "azw3", "fb2", "mobi",
     ]
 
     /// Whether a download or checkout left this in the place of the file that its name promises.
@@ -86,12 +86,11 @@ extension FileKind {
             case .text, .recordingOrText: "use that"
             }
         return switch self {
-        case .pdf, .docx: asText
+        case .pdf, .docx, .epub: asText
         case .webPage:
             "if it is an error or sign-in page, download the file itself, or else name it .html and \(asText)"
-        case .otherDocument: "save it as DOCX, PDF or plain text, and \(asText)"
+        case .otherDocument: "save it as DOCX, EPUB, PDF or plain text, and \(asText)"
         case .slides: "export it as PDF, and \(asText)"
-        case .epub: "convert it to HTML or plain text, for example with pandoc or Calibre, and \(asText)"
         case .image: "Quorum labels recordings and texts, so run OCR first if it shows a text"
         case .recording where need == .table: "upload it to a project for recordings, or list it in a table's column"
         case .recording: "upload it to a project for recordings, or pass `\(option: .kind, "audio")` to `quorum chunk`"

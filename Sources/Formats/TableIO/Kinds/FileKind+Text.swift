@@ -33,6 +33,7 @@ extension FileKind {
             return .pointer("a DVC pointer", remedy: "run dvc pull")
         }
         if text.starts(with: #"{\rtf"#.utf8) { return .otherDocument("an RTF document") }
+        if ["mht", "mhtml"].contains(suffix) { return .document(format: "MHTML") }
         if text.starts(with: "%!PS".utf8) { return .otherDocument("a PostScript file") }
         if text.starts(with: #"File type = "ooTextFile"#.utf8) { return .transcript("Praat") }
         if text.first == UInt8(ascii: "<"), let kind = ofMarkup(text) { return kind }
@@ -53,6 +54,9 @@ extension FileKind {
         if ["<!doctype html", "<html", "<head>", "<body>"].contains(where: tag.hasPrefix) { return .webPage }
         if tag.hasPrefix("<annotation_document") { return .transcript("ELAN") }
         if tag.hasPrefix("<svg") || tag.hasPrefix("<!doctype svg") { return .image("SVG") }
+        if tag.hasPrefix("<fictionbook") { return .book(format: "FictionBook (FB2)") }
+        if tag.hasPrefix("<office:document") { return .document(format: "OpenDocument XML") }
+        if tag.hasPrefix("<w:worddocument") || tag.hasPrefix("<pkg:package") { return .document(format: "Word XML") }
         guard tag.hasPrefix("<error>"), rest.contains("<Code>".utf8) else { return nil }
         return .pointer("a storage service's error message", remedy: "download it again with a valid link")
     }

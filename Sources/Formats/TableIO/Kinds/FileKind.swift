@@ -7,7 +7,7 @@ package enum FileKind: Sendable, Hashable {
     case pdf
     case docx
     case webPage
-    /// A word processor's format that Quorum does not read, with its name.
+    /// A format of documents or e-books that Quorum does not read, with its name.
     case otherDocument(Message)
     case slides
     case epub
@@ -72,6 +72,8 @@ package enum FileKind: Sendable, Hashable {
         if members.contains("xl/workbook.xml") { return .binaryTable("an Excel workbook") }
         if members.contains("xl/workbook.bin") { return .otherSpreadsheet("an Excel workbook in binary form (.xlsb)") }
         if hasTypes, members.contains("ppt/presentation.xml") { return .slides }
+        if members.contains("Contents/content.hpf") { return .document(format: "Hangul HWPX") }
+        if hasTypes, members.contains(where: { $0.hasSuffix(".fpage") }) { return .document(format: "XPS") }
         if members.contains("META-INF/container.xml") { return .epub }
         if members.contains("Index/Document.iwa") { return .otherDocument("a Pages, Numbers or Keynote file") }
         if members.contains(where: { $0.hasSuffix("/data.pkl") }) { return .otherData("a PyTorch checkpoint") }
@@ -81,6 +83,10 @@ package enum FileKind: Sendable, Hashable {
         if type.contains("opendocument.text".utf8) { return .otherDocument("an OpenDocument text (.odt)") }
         return type.contains("opendocument.presentation".utf8) ? .slides : .otherSpreadsheet("an OpenDocument file")
     }
+
+    static func document(format: String) -> FileKind { .otherDocument("a document in the format \(format)") }
+
+    static func book(format: String) -> FileKind { .otherDocument("an e-book in the format \(format)") }
 
     /// Word for the web names this part `document2.xml`.
     package static func isWordBody(_ member: String) -> Bool {

@@ -1,6 +1,6 @@
 internal import QuorumCore
 
-/// A document that is a zip archive of XML parts, as those of Office are.
+/// A document that is a zip archive of XML parts, as EPUB and those of Office are.
 package struct ZippedXML {
     package let parts: [String]
     private let file: SeekableFile
@@ -17,9 +17,23 @@ package struct ZippedXML {
     ///
     /// - Throws: `TableError` as soon as the part has expanded to more than `maxBytes`.
     package func read(_ part: String, into handler: any XMLHandler, maxBytes: Int) throws(TableError) {
-        let excess = TableError(.malformed, name, "it expands to more than \(maxBytes >> 20) MiB; split it")
-        let source = LimitedSource(try ZipMember(part, in: file, path: name), maxBytes: maxBytes, excess: excess)
+        let source = LimitedSource(
+            try ZipMember(part, in: file, path: name), maxBytes: maxBytes, excess: excess(maxBytes))
         try XMLReader(source, handler, path: name, part: part, remedy: "save the document again").readAll()
+    }
+
+    /// The bytes of those of the parts that exist.
+    ///
+    /// - Throws: `TableError` as soon as they have expanded to more than `maxBytes` in all.
+    package func contents(of parts: Set<String>, maxBytes: Int) throws(TableError) -> [String: [UInt8]] {
+        guard let contents = try ZipArchive.contents(of: parts, in: file, path: name, maxBytes: maxBytes) else {
+            throw excess(maxBytes)
+        }
+        return contents
+    }
+
+    private func excess(_ maxBytes: Int) -> TableError {
+        TableError(.malformed, name, "it expands to more than \(maxBytes >> 20) MiB; split it")
     }
 }
 

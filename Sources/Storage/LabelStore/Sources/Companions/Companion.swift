@@ -16,7 +16,7 @@ package struct CompanionOptions: Sendable, Equatable {
     ]
     private static let recordingExtensions = [
         "json", "jsonl", "tsv", "csv", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
-        "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "pdf",
+        "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "epub", "pdf",
     ]
 
     package var subject: String?
