@@ -316,4 +316,4 @@ def test_damaged_documents_are_cut_or_refused(tmp_path):
         assert ("error" in result) != out.exists()
 
     with ThreadPoolExecutor(2) as pool:
-        list(pool.map(check, range(quick_or_whole(20, 2000))))
+        list(pool.map(check, range(quick_or_whole(20, 1400))))

@@ -45,7 +45,7 @@ enum ReadingOrder {
 
     /// One character for each piece, so that a ligature is not reversed.
     ///
-    /// `Windows 10` and `10 km` are both printed with the number on the right. A number beside a name counts as its end.
+    /// `Windows 10` and `10 km` are both printed with the number on the right. A number beside a name follows it.
     private static func representatives(of pieces: [String]) -> [UInt16] {
         var scalars = pieces.map { $0.unicodeScalars.first ?? " " }
         for index in scalars.indices.dropFirst() where ("0"..."9").contains(scalars[index]) {

@@ -1,6 +1,6 @@
 internal import CPDFium
 
-/// Finds Chinese, Japanese and Korean that is written in columns. Its glyphs stand upright, so only their positions tell.
+/// Finds Chinese, Japanese and Korean in columns. Its glyphs stand upright, so only their positions tell.
 enum VerticalText {
     /// Fewer characters below each other count only on a page that is mostly vertical.
     private static let minColumnLength = 4
