@@ -11,13 +11,16 @@ import { t } from "./i18n/messages.js";
 import { bindKey, openShortcuts } from "./keys/keys.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { bindCommands, openGuidelines } from "./review/commands.js";
+import { contestedTasks } from "./review/contested-tasks.js";
 
 await openProjectPage("adjudicate", async (page) => {
   const { project, session } = page;
   usePreferencesOf(session.user);
   showBar(project);
   const query = new URLSearchParams(location.search);
-  const adjudication = new Adjudication(page, query.get("tasks")?.split(",").map(Number) ?? null);
+  const filter = Object.fromEntries(query);
+  const list = filter.question || filter.annotator ? () => contestedTasks(page, filter, { withAnswers: query.has("question") }) : null;
+  const adjudication = new Adjudication(page, list);
   bindCommands({
     submit: () => adjudication.decide(),
     "ask-more": () => adjudication.askMore(),

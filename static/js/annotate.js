@@ -57,7 +57,7 @@ function start() {
   const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
-  const tasksLeft = new TasksLeft({ api, path, outbox, queue, element: byId("tasks-left") });
+  const tasksLeft = new TasksLeft({ api, path, outbox, queue, history });
   const desk = new Desk({
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
@@ -92,6 +92,7 @@ function showFrame() {
   setTitle(project.name);
   showHeader(
     element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
+    element("progress", { id: "own-progress", "aria-label": t("desk.progress"), hidden: true }),
     element("p", { class: "note number", id: "tasks-left", hidden: true }),
     element("p", { class: "note muted number", id: "counter" }),
     accountLinks(session, { topic: "annotator", onShortcuts: openShortcuts }),

@@ -84,6 +84,16 @@ export function focusLabelled(container, label) {
   container.querySelector(`[aria-label="${CSS.escape(label)}"]`)?.focus();
 }
 
+/** Calls `show` once, when the element first scrolls into view. */
+export function whenVisible(target, show) {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    observer.disconnect();
+    show();
+  });
+  observer.observe(target);
+}
+
 /** The project id, which is the second segment of the page's path. */
 export function projectIdFromURL() {
   return decodeURIComponent(location.pathname.split("/")[2] ?? "");

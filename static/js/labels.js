@@ -7,7 +7,7 @@ import { t } from "./i18n/messages.js";
 import { LabelEditor } from "./labels/label-editor.js";
 import { LabelTable } from "./labels/label-table.js";
 import { lines } from "./settings/controls.js";
-import { votedQuestions } from "./tasks/questions.js";
+import { questionTitle, votedQuestions } from "./tasks/questions.js";
 import { Form } from "./ui/form.js";
 import { showHeadline } from "./ui/headline.js";
 import { Notice } from "./ui/notice.js";
@@ -57,10 +57,10 @@ function chooseQuestion(project) {
   const questions = votedQuestions(project).filter(({ kind, labels }) => labels?.length > 0 && kind !== "ranking");
   const wanted = new URLSearchParams(location.search).get("question");
   const chosen = (questions.find(({ name }) => name === wanted) ?? questions[0])?.name;
-  const link = ({ name, title }) =>
+  const link = ({ name }) =>
     name === chosen
-      ? element("b", { "aria-current": "page", dir: "auto" }, title || name)
-      : element("a", { href: pageURL(project, "labels", { question: name }), dir: "auto" }, title || name);
+      ? element("b", { "aria-current": "page", dir: "auto" }, questionTitle(project, name))
+      : element("a", { href: pageURL(project, "labels", { question: name }), dir: "auto" }, questionTitle(project, name));
   byId("questions").append(...questions.map(link));
   byId("questions").hidden = questions.length === 0;
   return chosen;

@@ -1,4 +1,5 @@
 import { Outbox } from "./annotate/outbox.js";
+import { showChecks } from "./check/check-list.js";
 import { byId } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
@@ -22,7 +23,7 @@ byId("new-project").hidden = byId("check-data").hidden = !session.isAdmin;
 
 async function load() {
   try {
-    await Promise.all([list.load(), inactive.load(), showOwnJoinRequests(session.api, load)]);
+    await Promise.all([list.load(), inactive.load(), showOwnJoinRequests(session.api, load), session.isAdmin && showChecks(session.api)]);
     notice.clear();
   } catch (error) {
     notice.showError(error, load);

@@ -49,7 +49,7 @@ def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site
     page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
     expect(page.get_by_role("heading", name="7 answers, 6 different")).to_be_visible()
     rows = page.locator(".answer-groups > li")
-    expect(rows.first.get_by_role("img", name="2 votes")).to_be_visible()
+    expect(rows.first.get_by_role("img", name="2 answers")).to_be_visible()
     expect(rows.first.locator("mark")).to_have_text(["stern", "quick"])
     for part in (page.locator("#transcript"), page.get_by_role("button", name="Decide")):
         expect(part).to_be_in_viewport(ratio=1)

@@ -121,5 +121,5 @@ def test_arabic_has_one_noun_for_label_and_keeps_the_other_for_tag():
 
 def test_the_pages_use_the_words_of_the_field():
     texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items()}
-    avoided = r"\b(expert|picture|data set|rewording|recogniser|flaw|final label)"
+    avoided = r"\b(expert|picture|data set|rewording|reworded t|recogniser|flaw|final label|ask again|settle the g)"
     assert [key for key, text in texts.items() if re.search(avoided, PLACEHOLDER.sub("", text), re.IGNORECASE)] == []

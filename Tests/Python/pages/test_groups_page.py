@@ -72,7 +72,7 @@ def test_an_expert_settles_similar_tasks(site, new_page):
     expect(members).to_have_count(3)
 
     # The label is not preselected, although all answers agree.
-    settle = page.get_by_role("button", name="Settle the group")
+    settle = page.get_by_role("button", name="Label the group")
     expect(settle).to_be_hidden()
     page.get_by_role("button", name="Confirm the group").click()
     settle.click()

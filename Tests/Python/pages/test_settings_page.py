@@ -29,7 +29,7 @@ def settings(site, project, new_page):
 def test_a_looser_quorum_settles_what_agrees(site, project, new_page):
     page = settings(site, project, new_page)
     page.locator("#settings-name").fill("Feelings")
-    page.get_by_label("Matching votes that settle").fill("2")
+    page.get_by_label("Matching answers that settle").fill("2")
     page.get_by_label("Prefill answers with a model's suggestion").check()
     page.get_by_role("button", name="Save settings").click()
     expect(page.get_by_text("Saved.")).to_be_visible()

@@ -90,11 +90,11 @@ def test_a_label_is_corrected_from_the_side_panel(site, new_page):
 def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id, "?label=ham")
     expect(page.locator("#range")).to_have_text("2 tasks")
-    page.get_by_role("button", name="Download").click()
+    page.get_by_role("button", name="Export").click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("You will not be asked any task whose answers or label are in the file.")
     with page.expect_download() as download:
-        dialog.get_by_role("button", name="Download").click()
+        dialog.get_by_role("button", name="Export").click()
     assert len(download.value.path().read_text().splitlines()) == 3
 
     page.get_by_role("button", name="Freeze").click()
@@ -231,7 +231,7 @@ def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
         expect(page.get_by_role("heading", name="All done")).to_be_visible()
         page.goto(f"/projects/{tasks.id}/tasks")
         expect(page.locator("td.cell-label")).to_have_text(label)
-        page.locator("#panel").get_by_role("button", name="Ask again").click()
+        page.locator("#panel").get_by_role("button", name="Send to people").click()
         expect(page.locator(".toast p")).to_have_text("1 task is back for you to label again.")
         page.goto(f"/annotate/{tasks.id}")
 

@@ -42,7 +42,7 @@ def test_the_form_does_not_empty_a_split(site, new_page):
     page.expected.append("422")
     log_in(page, "lead", f"/projects/{project.id}/versions")
     page.get_by_role("button", name="Freeze").first.click()
-    page.get_by_label("Keep reworded texts").check()
+    page.get_by_label("Keep paraphrases").check()
     page.get_by_role("dialog").get_by_role("button", name="Freeze").click()
     expect(page.get_by_role("dialog")).to_contain_text("would leave a split empty")
     assert project.call("GET", "split-ties")["ties"] == []

@@ -21,10 +21,10 @@ export class Adjudication {
   /** The ids of the tasks that are queued again because their decision could not be saved. */
   #unsaved = new Set();
 
-  /** @param {number[] | null} listed the only tasks to go through */
-  constructor(page, listed) {
+  /** @param {(() => Promise<{tasks: object[]}>) | null} list loads the only tasks to go through */
+  constructor(page, list) {
     this.#page = page;
-    this.#queue = new Queue(page.api, page.path, () => this.#sending.size > 0, listed);
+    this.#queue = new Queue(page.api, page.path, () => this.#sending.size > 0, list);
     this.#view = new TaskView(page, () => this.#reload());
     warnBeforeLeaving(() => this.#sending.size + this.#unsaved.size > 0 || this.#hasDrafts);
   }

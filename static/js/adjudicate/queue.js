@@ -17,11 +17,13 @@ export class Queue {
   #after = null;
   #fetching = null;
   /** The ids of the tasks that are still to be fetched, or null for all that wait. */
-  #listed;
+  #listed = null;
+  /** Loads the tasks of a filter, or is null. */
+  #list;
 
   /** @param {() => boolean} isSending whether a decision is on its way, which the server's count may or may not have */
-  constructor(api, projectPath, isSending, listed) {
-    this.#listed = listed;
+  constructor(api, projectPath, isSending, list) {
+    this.#list = list;
     this.#api = api;
     this.#path = `${projectPath}/adjudication`;
     this.#isSending = isSending;
@@ -49,7 +51,7 @@ export class Queue {
 
   /** Goes back to the first task, which finds those that became contested in the meantime. */
   rewind(skipped) {
-    if (skipped.length === 0) this.#listed = null;
+    if (skipped.length === 0) this.#list = this.#listed = null;
     this.#entries = skipped;
     this.#seen = new Set(skipped.map(({ task }) => task.id));
     this.#after = null;
@@ -61,6 +63,7 @@ export class Queue {
   }
 
   async #fetchNext() {
+    if (this.#list) this.#listed ??= (await this.#list()).tasks.map(({ id }) => id);
     while (this.#entries.length === 0 && this.#listed?.length !== 0) {
       const entry = await this.#get(this.#listed ? { task: this.#listed[0] } : this.#after && { after: this.#after });
       this.#listed?.shift();

@@ -43,8 +43,7 @@ export class TaskView {
     byId("input").hidden = this.#isTranscript;
     byId("edit").hidden = !this.#isTranscript;
     const onChoose = (answer) => this.#take(answer);
-    const [first, ...others] = hasQuestions ? project.form.questions : [];
-    const isRepeated = Boolean(first) && others.length === 0 && !first.each && !shapeOf(first).isTimed;
+    const isRepeated = hasQuestions && !project.form.questions.some((question) => shapeOf(question).isTimed);
     this.#answers = new AnswerPanel(byId("answers"), { api, project, onChoose, onReturn, isRepeated });
     this.#picker = new WordPicker(byId("words"), onChoose);
     this.#reasons = new Reasons(project);
@@ -114,7 +113,7 @@ export class TaskView {
     this.#answers.show(this.#task, value);
     this.#picker.follow(value);
     if (this.#isTranscript) return;
-    const label = value !== "" && said(answerText(this.#project, value, this.#task.chunk));
+    const label = value !== "" && said(answerText(this.#project, value, this.#task.chunk).replaceAll("\n", " · "));
     const unfinished = this.#hasQuestions ? "adjudicate.unfinished" : "adjudicate.nothing-chosen";
     const sentence = label ? tNodes("adjudicate.chosen", { label }) : t(unfinished);
     byId("decided").replaceChildren(element("p", { class: "chosen" }, sentence));

@@ -1,3 +1,4 @@
+import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** Counting many tasks takes the server longer, and colleagues change a large number by less. */
@@ -9,7 +10,8 @@ export class TasksLeft {
   #api;
   #path;
   #outbox;
-  #element;
+  #history;
+  #element = byId("tasks-left");
   /** @type {{min: number, max: number | null}} */
   #bounds = { min: 0, max: 0 };
   #nextAt = 0;
@@ -21,13 +23,14 @@ export class TasksLeft {
    * @param {string} parts.path the project's API path
    * @param {import("./outbox.js").Outbox} parts.outbox
    * @param {EventTarget} parts.queue
-   * @param {HTMLElement} parts.element
+   * @param {import("./history.js").AnswerHistory} parts.history
    */
-  constructor({ api, path, outbox, queue, element }) {
+  constructor({ api, path, outbox, queue, history }) {
     this.#api = api;
     this.#path = `${path}/tasks-left`;
     this.#outbox = outbox;
-    this.#element = element;
+    this.#history = history;
+    history.addEventListener("change", () => this.#show(this.#bounds));
     queue.addEventListener("change", () => this.#schedule());
     outbox.addEventListener("drained", () => this.#schedule());
   }
@@ -59,6 +62,8 @@ export class TasksLeft {
   /** @param {{min: number, max: number | null}} bounds */
   #show(bounds) {
     const { min, max } = (this.#bounds = bounds);
+    const done = this.#history.count;
+    Object.assign(byId("own-progress"), { hidden: min <= 0 || max === null, max: done + (max ?? min), value: done });
     this.#element.hidden = min <= 0;
     if (min === max) this.#element.textContent = t("desk.left.exactly", { count: min });
     else if (max !== null && min === 1) this.#element.textContent = t("desk.left.under", { limit: max + 1 });

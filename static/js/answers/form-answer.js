@@ -50,7 +50,7 @@ export class FormAnswer {
       );
       return `${questionTitle(form, question).replace(/(?<![?:؟？])$/, ":")} ${texts.join(" | ")}`;
     });
-    return lines.join(" · ") || t("answers.form.blank");
+    return lines.join("\n") || t("answers.form.blank");
   }
 
   parts;

@@ -7,6 +7,7 @@ import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton, deleteIfPresent } from "../ui/row-action.js";
+import { fileNames, loadReport, showChecks } from "./check-list.js";
 import { cleanedSection, doubtedSection } from "./outcomes.js";
 import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
 
@@ -57,20 +58,7 @@ export class CheckView {
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
     this.#showDropZone("start");
-    const { checks } = await this.#api.get("/data-checks");
-    /** @param {any} check */
-    const entry = ({ id, files, changed_at: time, project }) =>
-      element(
-        "li",
-        { class: "row" },
-        element("a", { href: `/check?id=${id}` }, fileNames(files)),
-        element("span", { class: "muted" }, project ? t("check.with-people") : formatDate(time)),
-      );
-    byId("earlier").hidden = checks.length === 0;
-    byId("earlier").replaceChildren(
-      element("h2", { id: "earlier-title" }, t("check.earlier")),
-      element("ul", {}, checks.map(entry)),
-    );
+    await showChecks(this.#api);
   }
 
   /** @param {"start" | "more" | null} purpose */
@@ -131,7 +119,7 @@ export class CheckView {
   /** @param {{name: string, split: string}[]} added the new files. The newest settings file is the one that counts. */
   async #runWith(added) {
     const check = await this.#api.get(this.#path);
-    const settings = check.settings ?? { files: [] };
+    const settings = check.settings ?? { files: [], drop_empty: true, unify_labels: true };
     const files = [...settings.files, ...added.filter(({ name }) => isTable(name))];
     const settingsFile = check.files.map((/** @type {any} */ { name }) => name).filter(isSettingsFile).at(-1);
     if (files.length > 0) await this.#run({ ...settings, files, settings_file: settingsFile });
@@ -153,7 +141,7 @@ export class CheckView {
     const unread = check.unread.length > 0 ? ` · ${t("check.unread", { names: formatList(check.unread) })}` : "";
     byId("subject").textContent = fileNames(check.files) + unread;
     if (!outcome) this.#report = null;
-    else this.#report ??= await this.#loadReport(outcome);
+    else this.#report ??= await this.#showReport(check);
     const report = this.#report;
     if (report) {
       showVerdict(byId("headline"), report);
@@ -181,13 +169,10 @@ export class CheckView {
     });
   }
 
-  /** @param {any} outcome */
-  async #loadReport(outcome) {
+  /** @param {any} check */
+  async #showReport({ id: check, outcome }) {
     const results = `${this.#path}/results`;
-    const [report, findings] = await Promise.all(
-      ["report.json", "findings.json"].map((name) => this.#api.get(`${results}/${name}`)),
-    );
-    report.checks.push(...(report.comparison?.changes ?? []));
+    const [report, findings] = await Promise.all([loadReport(this.#api, check), this.#api.get(`${results}/findings.json`)]);
     /** @type {(name: string, text: string) => HTMLElement} */
     const link = (name, text) => element("a", { href: this.#api.url(`${results}/${name}`), download: true }, text);
     const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
@@ -212,11 +197,10 @@ export class CheckView {
   async #showOutcomes(check) {
     const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
     const onChange = () => this.load();
-    const context = { api: this.#api, path: this.#path, onChange, report: this.#report };
+    const context = { api: this.#api, path: this.#path, onChange };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
-      // Once labels are corrected, these files are out of date.
-      element("div", { id: "cleaned", style: { order: check.corrected ? 1 : 0 } }, cleanedSection(context, check)),
+      element("div", { id: "cleaned" }, cleanedSection(context, check)),
       element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel)),
     ]);
   }
@@ -242,11 +226,6 @@ export class CheckView {
 /** @param {{name: string}} file */
 function hasTableName({ name }) {
   return isTable(name);
-}
-
-/** @param {{name: string}[]} files */
-function fileNames(files) {
-  return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
 }
 
 /** @param {any} error */

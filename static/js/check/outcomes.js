@@ -4,10 +4,10 @@ import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { progressOf } from "../report/report-view.js";
+import { folded } from "../settings/controls.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { busyButton } from "../ui/row-action.js";
-import { checkCorrected, nameAfter, resultURL } from "./corrected.js";
 import { guessSplit } from "./setup.js";
 
 /**
@@ -15,36 +15,42 @@ import { guessSplit } from "./setup.js";
  * @property {any} api
  * @property {string} path the check's
  * @property {() => Promise<void>} onChange
- * @property {any} report
  */
 
-const CHANGE_LOG = "clean/changes.csv";
+/** The lists of what cleaning did, with the message for each. */
+const LOGS = new Map([["changes.csv", "check.cleaned.log"], ["changed-labels.csv", "check.cleaned.label-log"]]);
+const EXTENSION = /(\.[^.]+(\.(gz|zst|bz2|xz))?)?$/i;
 
 /**
+ * The files to train on. Once labels have been corrected, they have those too.
+ *
  * @param {Context} context
  * @param {any} check
  */
-export function cleanedSection(context, { outcome: { cleaned, not_cleaned: reason }, project, settings }) {
-  const title = t("check.cleaned");
+export function cleanedSection(context, { outcome, corrected, project }) {
+  const isCorrected = Boolean(corrected?.cleaned ?? corrected?.not_cleaned);
+  const { cleaned, not_cleaned: reason } = isCorrected ? corrected : outcome;
+  const title = t(isCorrected ? "check.cleaned.corrected" : "check.cleaned");
   if (!cleaned) {
     return section(title, note(t(`check.not-cleaned.${hasMessage(`check.not-cleaned.${reason}`) ? reason : "other"}`)));
   }
-  const { dropped, moved } = cleaned;
-  const isChanged = dropped + moved > 0;
-  /** @type {string[]} */
-  const files = cleaned.files.filter((/** @type {string} */ file) => file !== CHANGE_LOG);
+  /** @type {{files: string[], dropped: number, moved: number, relabeled?: number}} */
+  const { files, dropped, moved, relabeled = 0 } = cleaned;
+  const [isChanged, isOutdated] = [dropped + moved + relabeled > 0, project !== null && !isCorrected];
+  const splits = files.filter((file) => !LOGS.has(baseName(file)));
   // Training comes first, and the test split last.
-  files.sort((a, b) => Number(a.includes("/test.")) - Number(b.includes("/test.")));
-  const isCorrected = settings.files.every((/** @type {any} */ { name }) => name === nameAfter(name, "corrected"));
+  splits.sort((a, b) => Number(a.includes("/test.")) - Number(b.includes("/test.")));
   const step = isCorrected ? "corrected-cleaned" : "cleaned";
-  const links = files.map((file, at) => download(context, file, step, isChanged && at === 0 && project === null));
-  const log = { href: resultURL(context, CHANGE_LOG), download: "changes.csv" };
+  const links = splits.map((file, at) => download(context, file, step, isChanged && !isOutdated && at === 0));
+  const logs = files.filter((file) => !splits.includes(file)).map((file) =>
+    element("a", { href: resultURL(context, file), download: baseName(file) }, t(LOGS.get(baseName(file)) ?? "")));
   return section(
     title,
-    note(isChanged ? t("check.cleaned.changes", { dropped, moved }) : t("check.cleaned.unchanged")),
+    note(isChanged ? t("check.cleaned.changes", { dropped, moved, relabeled }) : t("check.cleaned.unchanged")),
     element("div", { class: "row" }, links),
-    isChanged && element("p", {}, element("a", log, t("check.cleaned.log"))),
-    element("p", { class: "hint" }, t(project === null ? "check.cleaned.hint" : "check.cleaned.old-labels")),
+    isChanged && element("div", { class: "stack tight" }, logs),
+    cleaned.converted && element("p", { class: "notice warn" }, t("check.converted")),
+    element("p", { class: "hint" }, t(isOutdated ? "check.cleaned.old-labels" : "check.cleaned.hint")),
   );
 }
 
@@ -81,7 +87,7 @@ export function doubtedSection(context, check, tasks, hasModel) {
     note(t("check.settled", { settled: tasks.settled, total: count })),
     state === "correcting" && progressOf(t("check.correcting"), check.progress),
     state === "failed" && element("p", { class: "error", role: "alert" }, check.failure),
-    corrected && state !== "correcting" && correctedFiles(context, check, isCurrent),
+    corrected && state !== "correcting" && correctedFiles(context, corrected),
     element(
       "div",
       { class: "row" },
@@ -95,19 +101,15 @@ export function doubtedSection(context, check, tasks, hasModel) {
 
 /**
  * @param {Context} context
- * @param {any} check
- * @param {boolean} isCurrent
+ * @param {{files: string[], converted: string[], changed: number}} corrected
  */
-function correctedFiles(context, check, isCurrent) {
-  /** @type {{files: string[], converted: string[], changed: number}} */
-  const { files, converted, changed } = check.corrected;
-  const clean = button(t("check.clean-corrected"), isCurrent, () => checkCorrected(context, check));
-  return [
+function correctedFiles(context, { files, converted, changed }) {
+  return folded(
+    t("check.corrected.not-cleaned"),
     note(t("check.corrected", { count: changed })),
-    note(t("check.corrected.not-cleaned")),
-    element("div", { class: "row" }, clean, files.map((file) => download(context, file, "corrected", false))),
+    element("div", { class: "row" }, files.map((file) => download(context, file, "corrected", false))),
     converted.length > 0 && element("p", { class: "hint" }, t("check.converted")),
-  ];
+  );
 }
 
 /**
@@ -149,7 +151,17 @@ const button = (text, isPrimary, action) => busyButton(isPrimary ? "button prima
  * @param {boolean} isPrimary
  */
 function download(context, file, step, isPrimary) {
-  const name = nameAfter(file.split("/")[1], step);
+  const name = baseName(file).replace(EXTENSION, `-${step}$&`);
   const link = { class: isPrimary ? "button primary" : "button", href: resultURL(context, file), download: name };
   return element("a", link, t("check.download", { name }));
+}
+
+/** @type {(context: Context, file: string) => string} */
+function resultURL({ api, path }, file) {
+  return api.url(`${path}/results/${file.split("/").map(encodeURIComponent).join("/")}`);
+}
+
+/** @param {string} file */
+function baseName(file) {
+  return file.slice(file.lastIndexOf("/") + 1);
 }

@@ -52,6 +52,8 @@ export function setupForm(check, report, run) {
   const options = [
     splits.length > 1 && splits.includes("test") && "keep_test",
     splits.length === 1 && "divide",
+    (settings.drop_empty || report?.settings.columns.text) && "drop_empty",
+    (settings.unify_labels || report?.settings.columns.label) && "unify_labels",
     canCompare && "join_similar",
     (settings.drop_violations || report?.checks.some(({ id }) => id.startsWith("rules."))) && "drop_violations",
     (settings.accept_loss || check.outcome?.not_cleaned === "nothing_left") && "accept_loss",

@@ -29,7 +29,7 @@ export function agreementSummary(project, questions) {
   const worst = judged[0].verdict;
   const titles = judged.filter(({ verdict }) => verdict === worst).map(({ title }) => title);
   const scope = titles.length < questions.length && t("quality.questions.scope", { names: formatList(titles) });
-  const link = { class: "button small", href: pageURL(project, "tasks", { state: "contested" }) };
+  const link = { class: "button small", href: pageURL(project, "tasks", { max_agreement: 99, sort: "agreement" }) };
   const lines = judged.map(({ title, alpha, verdict }) => gaugeLine({
     title: element("b", {}, element("bdi", {}, title)),
     estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",

@@ -4,14 +4,13 @@ import { formatCount, formatDecimal, formatPercent, formatRate } from "../i18n/f
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
-import { errorRateCell, formatCoefficient, matchRateCell, withTrend } from "./rate-cells.js";
+import { errorRateCell, matchRateCell, withTrend } from "./rate-cells.js";
 
 /** The columns after the name. One that is empty for everybody is left out. */
 const COLUMNS = {
   answers: (person) => formatCount(person.answers),
   labels: (person) => matchRateCell(person.labels),
   "word-errors": (person) => (person.word_error_rate ? errorRateCell(person.word_error_rate) : "–"),
-  spammer: (person) => formatCoefficient(person.spammer_score),
   recent: recentCell,
   experts: (person) => matchRateCell(person.experts),
   gold: (person) => matchRateCell(person.gold),

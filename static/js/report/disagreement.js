@@ -1,7 +1,7 @@
 // The way on from low agreement. It is measured on people's answers, so no decision on a label removes the finding.
 
 import { element } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
+import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 
 /** As many as one request lists. */
@@ -13,7 +13,7 @@ const MAX_TASKS = 500;
  * @param {any} page
  * @param {any} version
  */
-export async function disagreementAdvice({ api, path, project, may }, version) {
+export async function disagreementAdvice({ api, path, project }, version) {
   // Listing a task counts as seeing its label, so those that were answered after the version are left out.
   const before = new Date(Date.parse(version.created_at) + 1000).toISOString();
   const query = new URLSearchParams({ state: "settled", max_agreement: "99", sort: "agreement", before });
@@ -24,28 +24,19 @@ export async function disagreementAdvice({ api, path, project, may }, version) {
       .filter((/** @type {any} */ task) => (task.consensus?.method === "adjudicated") === isDecided)
       .map((/** @type {any} */ task) => task.id);
   const [decided, undecided] = [ids(true), ids(false)];
-  /** @type {(page: string, text: string, query?: object) => HTMLElement} */
-  const link = (page, text, query) => element("a", { href: pageURL(project, page, query) }, text);
-  /** @type {(list: number[], text: string) => HTMLElement | false} */
-  const taskLink = (list, text) => list.length > 0 && element("p", {}, link("tasks", text, { tasks: list.join(",") }));
   const isAllDecided = decided.length > 0 && undecided.length === 0 && next === null;
-  const steps = [
-    may("curate") && link("settings", t("disagreement.guidelines")),
-    link("quality", t("report.see.labels.workers")),
-    may("adjudicate") && link("spot-checks", t("disagreement.spot-check")),
-    may("curate") && link("download", t("disagreement.download")),
-  ];
+  /** @type {(page: string, text: string) => HTMLElement | false} */
+  const link = (page, text) => mayOpen(project, page) && element("a", { href: pageURL(project, page) }, text);
   const more = element(
     "div",
     { class: "stack" },
     element("p", {}, t("disagreement.stays")),
     next !== null && element("p", { class: "muted" }, t("disagreement.first", { number: MAX_TASKS })),
-    taskLink(decided, t("disagreement.decided", { count: decided.length })),
-    taskLink(undecided, t("disagreement.undecided", { count: undecided.length })),
+    decided.length > 0 && element("p", {}, t("disagreement.decided", { count: decided.length })),
     element("p", {}, t(isAllDecided ? "disagreement.all-decided" : "disagreement.decide")),
-    element("div", { class: "row" }, steps),
+    element("div", { class: "row" }, link("quality", t("report.see.labels.workers")), link("spot-checks", t("disagreement.spot-check"))),
   );
   const href = `${pageURL(project, "tasks", { tasks: undecided.join(",") })}#review`;
   const text = t("disagreement.review", { count: undecided.length });
-  return { main: undecided.length > 0 && element("a", { class: "button", href }, text), more };
+  return { main: undecided.length > 0 && element("a", { class: "button tinted", href }, text), more };
 }

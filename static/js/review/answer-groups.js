@@ -57,7 +57,7 @@ export function groupAnswers(annotations) {
 
 /** A number of votes as in "2 ×". */
 export function voteCount(count) {
-  const name = { role: "img", "aria-label": t("review.votes", { count }) };
+  const name = { role: "img", "aria-label": t("tasks.answer-count", { count }) };
   return element("span", { class: "vote-count number", ...name }, `${formatCount(count)} ×`);
 }
 

@@ -14,48 +14,45 @@ import { Notice } from "../ui/notice.js";
 import { saidInOneLine } from "../ui/said.js";
 import { table } from "../ui/table.js";
 import { groupAnswers } from "./answer-groups.js";
+import { contestedTasks } from "./contested-tasks.js";
 import { FormVotes } from "./form-votes.js";
 
 const MAX_ROWS = 100;
 /** The ids of the projects in which the user has chosen to see the answers. */
 const PREFERENCE = "review-answers";
 
-/** @typedef {{id: number, chunk: any, people: string[], questions: string[], answers: string}} Row */
+/** @typedef {{id: number, chunk: any, questions: string[], answers: string}} Row */
 
 /** Lists the contested tasks. Seeing their answers keeps a reviewer from being asked them, so that is a choice. */
 export class ContestedList {
   #page;
   #notice = new Notice(byId("hidden-answers"));
   #filter = { question: "", annotator: "" };
-  /** @type {Row[]} */
-  #rows = [];
-  #total = 0;
 
   /** @param {import("../frame/project-page.js").ProjectPage} page */
   constructor(page) {
     this.#page = page;
     byId("more").setAttribute("href", pageURL(page.project, "tasks", { state: "contested" }));
     byId("filters").addEventListener("change", (/** @type {any} */ { target }) => {
-      Object.assign(this.#filter, { [target.name]: target.value });
-      this.#show();
+      this.#filter = { ...this.#filter, [target.name]: target.value };
+      byId("start").hidden = true;
+      this.load().catch((error) => page.notice.showError(error));
     });
   }
 
   async load() {
-    const { api, path, project } = this.#page;
-    if (preference(PREFERENCE, []).includes(project.id)) {
-      const { tasks, remaining } = await api.get(`${path}/adjudication?limit=${MAX_ROWS}`);
-      [this.#rows, this.#total] = [tasks.map((/** @type {any} */ { task }) => openRow(project, task)), remaining];
-      this.#notice.clear();
-    } else {
-      const search = api.get(`${path}/task-search?state=contested&limit=${MAX_ROWS}`);
-      const [{ tasks }, counts] = await Promise.all([search, api.get(`${path}/counts`)]);
-      [this.#rows, this.#total] = [tasks.map(closedRow), counts.tasks.contested];
-      this.#offerAnswers();
-    }
-    this.#showFilters();
-    this.#show();
-    return false;
+    const [{ api, path, project }, filter] = [this.#page, this.#filter];
+    const withAnswers = preference(PREFERENCE, []).includes(project.id);
+    const [{ tasks, hasMore }, counts, { annotators }] = await Promise.all([
+      contestedTasks(this.#page, filter, { withAnswers, limit: MAX_ROWS }),
+      api.get(`${path}/counts`),
+      api.get(`${path}/task-search/choices`),
+    ]);
+    if (filter !== this.#filter) return;
+    if (withAnswers) this.#notice.clear();
+    else this.#offerAnswers();
+    this.#showFilters(withAnswers ? votedQuestions(project) : [], annotators);
+    this.#show(tasks.map((task) => (withAnswers ? openRow(project, task) : closedRow(task))), hasMore, counts.tasks.contested);
   }
 
   #offerAnswers() {
@@ -69,54 +66,54 @@ export class ContestedList {
     }
   }
 
-  #showFilters() {
-    const offered = { question: this.#rows.map((row) => row.questions), annotator: this.#rows.map((row) => row.people) };
-    const filters = Object.entries(this.#filter).map(([name, chosen]) => {
-      const values = new Set([chosen, ...offered[/** @type {keyof offered} */ (name)].flat()].filter(Boolean).sort());
-      return { name, options: [["", t(`tasks.any.${name}`)], ...[...values].map((value) => [value, value])], chosen };
-    });
-    renderIfChanged(byId("filters"), filters, () => filters.filter(({ options }) => options.length > 1).map(filterMenu));
+  /** @type {(questions: any[], people: {name: string}[]) => void} */
+  #showFilters(questions, people) {
+    const { question, annotator } = this.#filter;
+    const titled = questions.map((each) => [each.name, questionTitle(this.#page.project.form, each)]);
+    renderIfChanged(byId("filters"), [titled, people], () => [
+      titled.length > 1 && filterMenu("question", titled, question),
+      filterMenu("annotator", people.map(({ name }) => [name, name]), annotator),
+    ].filter(Boolean));
   }
 
-  #show() {
-    const [{ project }, { question, annotator }, total] = [this.#page, this.#filter, this.#total];
-    const rows = this.#rows.filter(({ questions, people }) =>
-      (!question || questions.includes(question)) && (!annotator || people.includes(annotator)));
-    const tasks = question || annotator ? { tasks: rows.map(({ id }) => id).join(",") } : null;
+  /** @type {(rows: Row[], hasMore: boolean, total: number) => void} */
+  #show(rows, hasMore, total) {
+    const { project } = this.#page;
+    const filter = Object.entries(this.#filter).filter(([, value]) => value !== "");
+    const count = filter.length > 0 ? rows.length : total;
     const sequel = votedQuestions(project).length > 1 ? t("contested.only-question") : t("progress.next.settle.text");
     if (total > 0) showHeadline(byId("headline"), t("contested.waiting", { count: total }), sequel);
     else showHeadline(byId("headline"), t("contested.none"), t("adjudicate.done.none-text"));
-    byId("start").setAttribute("href", pageURL(project, "adjudicate", tasks ?? {}));
-    byId("start").textContent = t("contested.start", { count: tasks ? rows.length : total });
+    byId("start").setAttribute("href", pageURL(project, "adjudicate", filter));
+    byId("start").textContent = filter.length > 0 && hasMore ? t("contested.start-matching") : t("contested.start", { count });
     byId("start").hidden = rows.length === 0;
-    byId("list").hidden = this.#rows.length === 0;
-    byId("more").hidden = total <= this.#rows.length;
+    byId("list").hidden = rows.length === 0 && filter.length === 0;
+    byId("more").hidden = !hasMore;
     renderIfChanged(byId("tasks"), rows, () => rowTable(project, rows));
   }
 }
 
-/** @param {{name: string, options: any[], chosen: string}} filter */
-function filterMenu({ name, options, chosen }) {
+/** @type {(name: string, options: any[], chosen: string) => HTMLElement} */
+function filterMenu(name, options, chosen) {
   const ariaLabel = name === "question" ? t("contested.question") : t("tasks.column.annotator");
-  return Object.assign(select(name, options, chosen), { className: "input", ariaLabel });
+  return Object.assign(select(name, [["", t(`tasks.any.${name}`)], ...options], chosen), { className: "input", ariaLabel });
 }
 
 /** @type {(row: any) => Row} for an item of the task search */
-function closedRow({ id, chunk, annotators, answers }) {
-  return { id, chunk, people: annotators, questions: [], answers: t("tasks.answer-count", { count: answers }) };
+function closedRow({ id, chunk, answers }) {
+  return { id, chunk, questions: [], answers: t("tasks.answer-count", { count: answers }) };
 }
 
 /** @type {(project: any, task: any) => Row} */
 function openRow(project, task) {
   const [{ id, chunk }, { form }] = [task, project];
   const counted = task.annotations.filter((/** @type {any} */ { set_aside: isSetAside }) => !isSetAside);
-  const row = { id, chunk, people: counted.map((/** @type {any} */ { annotator }) => annotator) };
   const against = (/** @type {string[]} */ texts) => texts.map(isolate).join(` ${t("contested.against")} `);
   if (votedQuestions(project).length === 0) {
     // A transcript that is decided word by word shows only its contested words.
     const words = task.words?.filter((/** @type {any} */ { settled }) => !settled).map(candidateTexts) ?? [];
     const whole = groupAnswers(counted).map(({ answer }) => answerText(project, answer, chunk));
-    return { ...row, questions: [], answers: (words.length > 0 ? words : [whole]).map(against).join(" · ") };
+    return { id, chunk, questions: [], answers: (words.length > 0 ? words : [whole]).map(against).join(" · ") };
   }
   const votes = new FormVotes(project, task);
   const questions = votedQuestions(project).filter(({ name }) => task.questions?.[name]?.state === "contested");
@@ -125,7 +122,7 @@ function openRow(project, task) {
     .filter((part) => votes.standing(part)?.state === "contested")
     .map((part) => votes.answers(part).map((answer) => shortAnswer(project, part, answer)));
   const titles = questions.map((question) => questionTitle(form, question));
-  return { ...row, questions: titles, answers: answers.map(against).join(" · ") };
+  return { id, chunk, questions: titles, answers: answers.map(against).join(" · ") };
 }
 
 /** @param {{candidates: {text: string}[]}} word */

@@ -39,12 +39,10 @@ export function actionButtons(page, target, onChange) {
     return askForLabel(page, chosen.row, texts, async (label) => void (await act({ action: "label", label })));
   });
   // Where one answer settles a task, there is no number of people to ask about.
-  const askMore =
-    page.project.policy === "1/1"
-      ? button(t("tasks.action.ask-again"), (act) => act({ action: "more_votes" }))
-      : button(t("adjudicate.ask-more"), (act, { count }) =>
-          askForMoreAnswers((votes) => act({ action: "more_votes", votes }), t("tasks.ask-more", { count })),
-        );
+  const askMore = button(t("adjudicate.ask-more"), (act, { count }) => {
+    const send = (/** @type {number | undefined} */ votes) => act({ action: "more_votes", votes });
+    return page.project.policy === "1/1" ? send(undefined) : askForMoreAnswers(send, t("tasks.ask-more", { count }));
+  });
   return {
     setLabel,
     askMore,

@@ -24,7 +24,7 @@ function slot({ settled, candidates }) {
         "span",
         { class: "candidate" },
         text === "" ? element("em", {}, t("tasks.panel.no-word")) : text,
-        element("sup", { role: "img", "aria-label": t("review.votes", { count: votes }) }, formatCount(votes)),
+        element("sup", { role: "img", "aria-label": t("tasks.answer-count", { count: votes }) }, formatCount(votes)),
       ),
     ),
   );

@@ -113,7 +113,7 @@ export function factsOf({ project, may }, row) {
   const columns = Object.entries(chunk.metadata ?? {}).filter(([name]) => !shown.includes(name));
   const facts = [
     [t("tasks.column.source"), link({ source: chunk.source }, chunk.filename)],
-    [t("tasks.panel.chunk"), formatCount(chunk.ordinal + 1)],
+    [t("tasks.panel.chunk"), times && formatCount(chunk.ordinal + 1)],
     [t("tasks.panel.time"), times && t("tasks.panel.span", times)],
     [t("tasks.panel.cut"), chunk.cut === "forced" && t("tasks.panel.forced")],
     [t("tasks.column.group"), ownName(row.group) && link({ group: row.group }, row.group)],

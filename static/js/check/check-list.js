@@ -1,0 +1,31 @@
+import { element, whenVisible } from "../dom.js";
+import { formatDate, formatList } from "../i18n/format.js";
+import { t } from "../i18n/messages.js";
+import { showVerdict } from "../report/report-view.js";
+import { line, sectionHeading, showSection } from "../ui/section.js";
+
+/** @type {(api: any) => Promise<void>} lists the datasets that the user has checked, each with its verdict */
+export async function showChecks(api) {
+  const { checks } = await api.get("/data-checks");
+  const entry = (/** @type {any} */ { id, files, changed_at: time, project, state, outcome }) => {
+    const verdict = element("p", { class: "check-verdict" }, !outcome && t(`check.state.${state}`));
+    // The check's own page says why a report cannot be loaded.
+    if (outcome) whenVisible(verdict, () => loadReport(api, id).then((report) => showVerdict(verdict, report), () => {}));
+    const link = element("a", { href: `/check?id=${id}` }, fileNames(files));
+    return line(link, [formatDate(time), project && ` · ${t("check.with-people")}`], verdict);
+  };
+  showSection("earlier", checks.length > 0 ? checks : null, () =>
+    [sectionHeading("earlier", t("check.earlier")), element("ul", { class: "lines" }, checks.map(entry))]);
+}
+
+/** @type {(api: any, id: number) => Promise<any>} changes from a baseline count as checks */
+export async function loadReport(api, id) {
+  const report = await api.get(`/data-checks/${id}/results/report.json`);
+  report.checks.push(...(report.comparison?.changes ?? []));
+  return report;
+}
+
+/** @param {{name: string}[]} files */
+export function fileNames(files) {
+  return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
+}
