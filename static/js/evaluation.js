@@ -6,6 +6,7 @@ import { conclusion, resultSections } from "./evaluation/result-view.js";
 import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
+import { questionTitle, votedQuestions } from "./tasks/questions.js";
 import { field, select } from "./ui/field.js";
 import { Notice } from "./ui/notice.js";
 
@@ -26,7 +27,7 @@ async function open({ api, path, project, may }) {
   const choice = new ModelChoice((await api.get(`${version}/models`)).models);
   const form = /** @type {HTMLFormElement} */ (byId("choice"));
   const status = new Notice(byId("status"));
-  if (project.kind === "form") form.prepend(questionField(project.form.questions));
+  if (project.kind === "form") form.prepend(questionField(project));
   form.hidden = false;
   byId("reveals").hidden = !may("label");
   form.addEventListener("submit", async (event) => {
@@ -56,8 +57,7 @@ function show(result) {
   if (result) byId("headline").focus();
 }
 
-/** @param {{name: string, title?: string, match: string, each?: string}[]} questions */
-function questionField(questions) {
-  const scored = questions.filter(({ match }) => match !== "none");
-  return field(t("export.question"), select("question", scored.map(({ name, title }) => [name, title || name]), null));
+/** @param {import("./tasks/questions.js").Project} project */
+function questionField(project) {
+  return field(t("export.question"), select("question", votedQuestions(project).map(({ name }) => [name, questionTitle(project, name)]), null));
 }

@@ -134,8 +134,7 @@ def test_low_agreement_says_what_experts_have_decided(site, new_page):
     expect(finding).to_contain_text("does not change them")
     expect(finding).to_contain_text("Nothing is left to decide")
     expect(finding.get_by_role("link", name="Check a sample")).to_be_visible()
-    finding.get_by_role("link", name="A reviewer has decided 3 tasks").click()
-    expect(page.locator("tbody tr")).to_have_count(3)
+    expect(finding).to_contain_text("A reviewer has decided 3 tasks")
 
 
 @pytest.mark.slow

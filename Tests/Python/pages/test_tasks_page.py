@@ -65,7 +65,7 @@ def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_pa
     assert tasks.row("f")["hidden"]
     panel.get_by_role("button", name="Open the answers").click()
     expect(panel.get_by_role("list", name="Answers").first).to_contain_text("secret")
-    expect(panel).to_contain_text("The most frequent answer has 1 of the 2 votes it needs.")
+    expect(panel).to_contain_text("Matching answers: 1 of the 2 that are needed.")
     assert tasks.served_texts() == {TEXTS["g"]}
 
     page.get_by_role("button", name="7 All").click()

@@ -34,7 +34,7 @@ export function agreementSummary(project, questions) {
     title: element("b", {}, element("bdi", {}, title)),
     estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",
     remark: [t(`quality.word.${verdict}`), " ", alpha.isSimilarity && t("quality.by-similarity")],
-    action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-contested")),
+    action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-differences")),
   }));
   const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"));
   const heading = element("div", { class: "row heading" }, element("h2", {}, t("quality.by-question")), hint);
