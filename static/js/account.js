@@ -10,10 +10,8 @@ import { Session } from "./frame/session.js";
 import { formatDate } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
 import { showHeadline } from "./ui/headline.js";
-import { Notice } from "./ui/notice.js";
 
-const { api, user, isAdmin } = await Session.open();
-const notice = new Notice(byId("notice"));
+const { api, user, isAdmin, notice } = await Session.open();
 const views = [passwordForm(api, user), new Identities(api, notice), new TokenList(api)];
 if (isAdmin) views.push({ load: (loginMethods) => showUsers(api, user, loginMethods) });
 
@@ -25,15 +23,8 @@ showHeadline(
 );
 byId("audit-link").hidden = !isAdmin;
 byId("language").append(languagePicker());
-await load();
-
-async function load() {
-  notice.clear();
-  try {
-    const loginMethods = await api.get("/login");
-    await Promise.all(views.map((view) => view.load(loginMethods)));
-  } catch (error) {
-    notice.showError(error, load);
-  }
-  byId("main").classList.remove("waiting");
-}
+await notice.loading(async () => {
+  const loginMethods = await api.get("/login");
+  await Promise.all(views.map((view) => view.load(loginMethods)));
+});
+byId("main").classList.remove("waiting");

@@ -25,14 +25,12 @@ import { editCut } from "./player/cut-editor.js";
 import { Player } from "./player/player.js";
 import { TextContext } from "./player/text-context.js";
 import { showMarkdown } from "./ui/markdown.js";
-import { Notice } from "./ui/notice.js";
 
 const SILENCE = "[silence]";
 
 const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
 const { session, loading } = await Session.openWith(path);
-const { api, user } = session;
-const notice = new Notice(byId("notice"));
+const { api, user, notice } = session;
 const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
 if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, "progress"));
 else if (project) start();

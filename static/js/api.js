@@ -20,17 +20,20 @@ export class APIError extends Error {
   }
 }
 
+/** A handler for `catch` that turns an expected status into null. */
+export function nullOn(status) {
+  return (error) => (error.status === status ? null : Promise.reject(error));
+}
+
 export const UNREACHABLE = t("api.unreachable");
 
 /** A client for the HTTP API, authenticated by the browser's session cookie. */
 export class API {
-  #root;
   #clockOffset = 0;
   #onLoggedOut;
 
-  /** @param {{root?: string, onLoggedOut?: () => void}} options `onLoggedOut`: called when the session has ended */
-  constructor({ root = "/api/v1", onLoggedOut = () => {} } = {}) {
-    this.#root = root;
+  /** @param {{onLoggedOut?: () => void}} options `onLoggedOut`: called when the session has ended */
+  constructor({ onLoggedOut = () => {} } = {}) {
     this.#onLoggedOut = onLoggedOut;
   }
 
@@ -73,6 +76,11 @@ export class API {
     return this.#call("DELETE", path);
   }
 
+  /** Deletes a resource, unless it is gone already. */
+  deleteIfPresent(path) {
+    return this.delete(path).catch(nullOn(404));
+  }
+
   /** Fetches a recording or waveform from a URL that the server provided. */
   async file(url) {
     const response = await this.#fetch(url, { method: "GET" });
@@ -84,7 +92,7 @@ export class API {
   upload(path, file, onProgress) {
     return new Promise((resolve, reject) => {
       const request = new XMLHttpRequest();
-      request.open("POST", this.#root + path);
+      request.open("POST", this.url(path));
       request.setRequestHeader("X-Quorum-Request", "1");
       request.setRequestHeader("Quorum-Language", language);
       request.upload.addEventListener("progress", (event) => {
@@ -102,7 +110,7 @@ export class API {
 
   /** The URL of an endpoint, for requests that bypass this class. */
   url(path) {
-    return this.#root + path;
+    return `/api/v1${path}`;
   }
 
   /** Notifies the page that the session has ended. */
@@ -120,7 +128,7 @@ export class API {
     // The server requires this header as protection against cross-site request forgery.
     if (method !== "GET") headers["X-Quorum-Request"] = "1";
     if (body !== undefined) headers["Content-Type"] = "application/json";
-    const response = await this.#fetch(this.#root + path, {
+    const response = await this.#fetch(this.url(path), {
       method,
       headers: { ...headers, ...extraHeaders },
       body: body === undefined ? undefined : JSON.stringify(body),

@@ -18,6 +18,13 @@ export function actionButton(className, content, click, attributes = {}) {
   return element("button", { class: className, type: "button", on: { click }, ...attributes }, content);
 }
 
+// The layouts of `css/`. Each takes children as `element` does.
+export const stack = (...children) => element("div", { class: "stack" }, children);
+export const tightStack = (...children) => element("div", { class: "stack tight" }, children);
+export const flexRow = (...children) => element("div", { class: "row" }, children);
+export const columns = (...children) => element("div", { class: "columns" }, children);
+export const folded = (summary, ...children) => element("details", {}, element("summary", {}, summary), stack(children));
+
 function fill(target, properties, children) {
   for (const [key, value] of Object.entries(properties)) {
     if (isOmitted(value)) continue;
@@ -26,8 +33,12 @@ function fill(target, properties, children) {
     else if (key === "on") listen(target, value);
     else target.setAttribute(key, value === true ? "" : value);
   }
-  target.append(...children.flat(Infinity).filter((child) => !isOmitted(child)));
+  target.append(...present(children));
   return target;
+}
+
+function present(children) {
+  return children.flat(Infinity).filter((child) => !isOmitted(child));
 }
 
 function isOmitted(value) {
@@ -67,7 +78,7 @@ const renderedValues = new WeakMap();
  *
  * @param {HTMLElement} container
  * @param {T} value compared as JSON
- * @param {(value: T) => Node | Node[]} render
+ * @param {(value: T) => unknown} render returns children as for `element`
  * @template T
  */
 export function renderIfChanged(container, value, render) {
@@ -75,7 +86,7 @@ export function renderIfChanged(container, value, render) {
   if (renderedValues.get(container) === text) return;
   renderedValues.set(container, text);
   const focused = container.contains(document.activeElement) ? document.activeElement.getAttribute("aria-label") : null;
-  container.replaceChildren(...[render(value)].flat());
+  container.replaceChildren(...present([render(value)]));
   if (focused !== null) focusLabelled(container, focused);
 }
 

@@ -39,7 +39,6 @@ await openProjectPage("download", (page) => {
     form.hidden = tasks.settled === 0;
     byId("next-step").hidden = tasks.settled > 0;
     await showVersions(page);
-    return false;
   }
 
   const progress = { class: "button primary", href: pageURL(project, "progress") };

@@ -8,16 +8,10 @@ import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
 import { questionTitle, votedQuestions } from "./tasks/questions.js";
 import { field, select } from "./ui/field.js";
+import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
 
-/** @typedef {import("./frame/project-page.js").ProjectPage} ProjectPage */
-
-await openProjectPage("evaluation", (page) =>
-  open(page).catch((error) => page.notice.showError(error, () => location.reload())),
-);
-
-/** @param {ProjectPage} page */
-async function open({ api, path, project, may }) {
+await openProjectPage("evaluation", async ({ api, path, project, may }) => {
   const name =
     new URLSearchParams(location.search).get("version") ?? (await api.get(`${path}/versions`)).versions.at(-1)?.name;
   const versions = element("a", { href: pageURL(project, "versions") }, t("report.to-versions"));
@@ -30,24 +24,16 @@ async function open({ api, path, project, may }) {
   if (project.kind === "form") form.prepend(questionField(project));
   form.hidden = false;
   byId("reveals").hidden = !may("label");
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
+  const submit = async () => {
     const { names, archive } = choice.chosen;
     const options = { missing: "skip", ...Object.fromEntries(new FormData(form)) };
     const query = new URLSearchParams({ ...options, models: JSON.stringify(names), filename: archive?.name ?? "" });
-    byId("compare").toggleAttribute("disabled", true);
     status.show("good", t("evaluation.running"));
-    try {
-      show(await api.upload(`${version}/evaluation?${query}`, archive, () => {}));
-      status.clear();
-    } catch (error) {
-      show(null);
-      status.showError(error);
-    } finally {
-      byId("compare").toggleAttribute("disabled", false);
-    }
-  });
-}
+    if (await status.attempt(() => api.upload(`${version}/evaluation?${query}`, archive, () => {}).then(show))) status.clear();
+    else show(null);
+  };
+  new Form(form, { submit });
+});
 
 /** @param {import("./evaluation/result-view.js").Evaluation | null} result */
 function show(result) {

@@ -11,7 +11,6 @@ import { questionTitle, votedQuestions } from "./tasks/questions.js";
 import { Form } from "./ui/form.js";
 import { showHeadline } from "./ui/headline.js";
 import { Notice } from "./ui/notice.js";
-import { FormDraft } from "./ui/unsaved.js";
 
 const APPLYING_INTERVAL_MS = 2_000;
 
@@ -24,9 +23,8 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
 
   async function load() {
     clearTimeout(timer);
-    try {
+    await notice.loading(async () => {
       const [usage, settings] = await Promise.all([api.get(`${path}/labels`), api.get(path)]);
-      notice.clear();
       usage.labels = usage.labels.filter((label) => label.question === question);
       showUsage(usage);
       const asked = settings.form.questions.find(({ name }) => name === question) ?? settings;
@@ -35,18 +33,15 @@ await openProjectPage("labels", async ({ api, path, project, notice, refreshCoun
       if (!usage.applying) return applying.clear();
       applying.show("good", t("labels.applying"));
       timer = setTimeout(load, APPLYING_INTERVAL_MS);
-    } catch (error) {
-      notice.showError(error, load);
-    }
+    });
   }
 
   byId("add-form").hidden = Boolean(project.archived_at);
-  const draft = new FormDraft(byId("add-form"), "add");
   const form = new Form(byId("add-form"), {
+    draftName: "add",
     submit: async () => {
       await editor.add(lines(form.text("labels")));
       form.clear();
-      draft.markSaved();
     },
   });
   await load();

@@ -1,21 +1,17 @@
-import { ProviderButton, sameOriginURL } from "./account/provider.js";
-import { API } from "./api.js";
+import { providerButton, sameOriginURL } from "./account/provider.js";
 import { byId } from "./dom.js";
-import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { Form } from "./ui/form.js";
 
-setTitle(t("login.title"));
-showHeader(languagePicker());
-
-const api = new API();
+const api = openPublicPage(t("login.title"));
 const form = new Form(byId("login"), {
   async submit() {
     await api.post("/session", { name: form.text("name"), password: byId("password").value });
     location.assign(destination().href);
   },
 });
-const provider = new ProviderButton(byId("provider"), api, {
+const provider = providerButton(byId("provider"), api, {
   request: () => ({ next: pathOf(destination()) }),
   onError: (error) => form.reject("", error.message),
 });

@@ -5,18 +5,15 @@ import { setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
 import { t } from "./i18n/messages.js";
 import { showMarkdown } from "./ui/markdown.js";
-import { Notice } from "./ui/notice.js";
 
 const folder = new URL("../manual/", import.meta.url).href;
-const { api } = await Session.open();
+const { api, notice } = await Session.open();
 const file = `${folder}${new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/) ?? "data-lead"}.md`;
-try {
+await notice.attempt(async () => {
   const text = (await (await api.file(file)).text()).replace(/<\/?kbd>/g, "`").replace(/<!--.*?-->/gs, "");
   showMarkdown(byId("text"), (await api.post("/markdown", { texts: [text] })).html[0], adapt);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
-} catch (error) {
-  new Notice(byId("notice")).showError(error);
-}
+});
 setTitle(t("frame.manual"));
 
 /** @param {HTMLElement} body rendered as for a task, with its line breaks kept and its headings two levels down */

@@ -4,11 +4,11 @@ import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { ModelView } from "./model/model-view.js";
 import { showRetraining } from "./model/retraining.js";
-import { showSavings } from "./model/savings.js";
+import { SavingsView } from "./model/savings.js";
 
 await openProjectPage("model", (page) => {
   const model = new ModelView(page, () => refresher.soon());
-  const savings = { load: () => showSavings(page.api, page.project, byId("savings"), (models) => model.offerTo(models)) };
+  const savings = new SavingsView(page.api, page.project, byId("savings"), (models) => model.offerTo(models));
   const retraining = showRetraining(page.api, page.project, byId("retraining"));
   const refresher = page.keepFresh(model, savings, retraining);
 });

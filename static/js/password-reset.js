@@ -1,19 +1,16 @@
 // The page behind a reset link, on which somebody chooses a new password.
 
-import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
 
-const api = new API();
+const api = openPublicPage(t("reset.title"));
 const notice = new Notice(byId("notice"));
 const token = location.hash.slice(1);
 const inputs = byId("reset").elements;
 
-setTitle(t("reset.title"));
-showHeader(languagePicker());
 // Opening another link in this tab changes only the fragment, as does the skip link.
 addEventListener("hashchange", () => {
   if (location.hash !== "#main") location.reload();
@@ -25,17 +22,10 @@ new Form(byId("reset"), {
     location.replace("/");
   },
 });
-await start();
-
-async function start() {
-  notice.clear();
-  try {
-    const { name } = await api.post("/reset-link", { token });
-    inputs.username.value = name;
-    byId("account").textContent = t("reset.account", { name });
-    byId("reset").hidden = false;
-    inputs.password.focus();
-  } catch (error) {
-    notice.showError(error, start);
-  }
-}
+await notice.loading(async () => {
+  const { name } = await api.post("/reset-link", { token });
+  inputs.username.value = name;
+  byId("account").textContent = t("reset.account", { name });
+  byId("reset").hidden = false;
+  inputs.password.focus();
+});

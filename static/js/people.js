@@ -37,7 +37,6 @@ await openProjectPage("people", (page) => {
     // Joining raises no event, and the lead is likely to be waiting for it.
     clearTimeout(timer);
     if (pending.some((each) => each.uses_left)) timer = setTimeout(() => document.hidden || reload(), 5000);
-    return false;
   }
 
   /** @param {string[]} roles those that the user may grant */

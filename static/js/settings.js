@@ -10,12 +10,7 @@ import { SettingsForm } from "./settings/settings-form.js";
 
 await openProjectPage("settings", async (page) => {
   const form = new SettingsForm(page, (project) => showProject(Object.assign(page.project, project)));
-  try {
-    await form.load();
-  } catch (error) {
-    byId("main").classList.add("waiting");
-    return page.notice.showError(error, () => location.reload());
-  }
+  await form.load();
   byId("lifecycle").append(
     transcriptionAidsForm(page.api, page.project),
     ...lifecycleSections(page, () => form.confirmDiscard()),

@@ -1,15 +1,11 @@
 // The first-run page, which creates the admin account with the server's setup token.
 
-import { API } from "./api.js";
 import { byId } from "./dom.js";
-import { languagePicker, setTitle, showHeader } from "./frame/header.js";
+import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { Form } from "./ui/form.js";
 
-setTitle(t("setup.title"));
-showHeader(languagePicker());
-
-const api = new API();
+const api = openPublicPage(t("setup.title"));
 const token = new URLSearchParams(location.search).get("token") ?? "";
 byId("token").value = token;
 byId("token-field").hidden = token !== "";

@@ -22,19 +22,15 @@ await openProjectPage("storage", async ({ session, api, project, path, notice, m
   };
 
   byId("sources-link").href = pageURL(project, "sources");
-  try {
-    const storage = await refresh();
-    const settings = new StorageSettings(api, path, refresh);
-    const isActive = !project.archived_at;
-    if (isActive && session.isAdmin) new QuotaForm(settings);
-    if (isActive && may("curate")) new RulesForm(settings);
-    else showRules(storage);
-    await settings.load();
-    const onErase = () => Promise.all([refresh(), refreshCounts()]);
-    if (may("people")) await showSpeakerForm({ api, path }, onErase);
-  } catch (error) {
-    notice.showError(error, () => location.reload());
-  }
+  const storage = await refresh();
+  const settings = new StorageSettings(api, path, refresh);
+  const isActive = !project.archived_at;
+  if (isActive && session.isAdmin) new QuotaForm(settings);
+  if (isActive && may("curate")) new RulesForm(settings);
+  else showRules(storage);
+  await settings.load();
+  const onErase = () => Promise.all([refresh(), refreshCounts()]);
+  if (may("people")) await showSpeakerForm({ api, path }, onErase);
 });
 
 function showRules(storage) {

@@ -2,8 +2,8 @@ import { byId, element } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { actionsHeader, rowAction } from "../ui/row-action.js";
-import { table } from "../ui/table.js";
-import { ProviderButton } from "./provider.js";
+import { tableOr } from "../ui/table.js";
+import { providerButton } from "./provider.js";
 
 /** The OpenID Connect identities linked to the account. Hidden when there are none and no provider is configured. */
 export class Identities {
@@ -12,7 +12,7 @@ export class Identities {
 
   constructor(api, notice) {
     this.#api = api;
-    this.#button = new ProviderButton(byId("connect"), api, {
+    this.#button = providerButton(byId("connect"), api, {
       request: () => ({ connect: true }),
       onError: (error) => notice.showError(error),
     });
@@ -28,11 +28,8 @@ export class Identities {
   async #refresh() {
     const { identities } = await this.#api.get("/identities");
     const headers = [t("account.provider"), t("account.connected"), actionsHeader()];
-    byId("identities").replaceChildren(
-      identities.length === 0
-        ? element("p", { class: "muted" }, t("account.no-identities"))
-        : table(t("account.identities"), headers, identities.map((identity) => this.#row(identity)), [2]),
-    );
+    const rows = identities.map((identity) => this.#row(identity));
+    byId("identities").replaceChildren(tableOr(t("account.no-identities"), t("account.identities"), headers, rows, [2]));
     return identities;
   }
 

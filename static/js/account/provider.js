@@ -1,33 +1,18 @@
-/** A button that starts a login at the OpenID Connect provider, which redirects back to `/login/callback`. */
-export class ProviderButton {
-  #button;
+import { withAction } from "../ui/row-action.js";
 
-  /**
-   * @param {HTMLButtonElement} button hidden until there is a provider
-   * @param {API} api
-   * @param {object} options
-   * @param {() => object} options.request returns the body for `POST /login`
-   * @param {(error: APIError) => void} options.onError
-   */
-  constructor(button, api, { request, onError }) {
-    this.#button = button;
-    button.addEventListener("click", async () => {
-      button.disabled = true;
-      try {
-        location.assign((await api.post("/login", request())).url);
-      } catch (error) {
-        onError(error);
-      }
-      // The user may return with the Back button and try again.
-      button.disabled = false;
-    });
-  }
-
-  /** @param {string | null} label the button's text, or null if no provider is configured */
-  show(label) {
-    this.#button.textContent = label ?? "";
-    this.#button.hidden = label === null;
-  }
+/**
+ * Makes a hidden button start a login at the OpenID Connect provider, which redirects back to `/login/callback`.
+ *
+ * @param {HTMLButtonElement} button
+ * @param {API} api
+ * @param {object} options
+ * @param {() => object} options.request returns the body for `POST /login`
+ * @param {(error: APIError) => void} options.onError
+ * @returns {{show: (label: string | null) => void}} `label` is null if no provider is configured
+ */
+export function providerButton(button, api, { request, onError }) {
+  withAction(button, async () => location.assign((await api.post("/login", request())).url), onError);
+  return { show: (label) => Object.assign(button, { textContent: label, hidden: label === null }) };
 }
 
 /** Parses a redirect target. Anything not on this origin becomes the home page, which prevents open redirects. */

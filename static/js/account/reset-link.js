@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
@@ -18,7 +18,7 @@ function openResetDialog(api, path, name) {
   const result = element("div", { class: "notice-area", "aria-live": "polite" });
   const create = element("button", { class: "button primary" }, t("people.create-link"));
   const close = actionButton("button", t("common.close"), () => dialog.close());
-  const form = element("form", { class: "stack" }, result, element("div", { class: "row" }, create, close));
+  const form = element("form", { class: "stack" }, result, flexRow(create, close));
   const dialog = openDialog(t("reset.action-for", { name }), element("p", {}, t("reset.explanation", { name })), form);
   new Form(form, {
     async submit() {

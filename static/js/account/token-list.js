@@ -3,9 +3,9 @@ import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { FormDialog } from "../ui/form-dialog.js";
-import { actionsHeader, deleteIfPresent, rowAction } from "../ui/row-action.js";
+import { actionsHeader, rowAction } from "../ui/row-action.js";
 import { secretNotice } from "../ui/secret-notice.js";
-import { table } from "../ui/table.js";
+import { tableOr } from "../ui/table.js";
 
 /** The user's API tokens, and the dialog that creates one. */
 export class TokenList {
@@ -20,17 +20,9 @@ export class TokenList {
   async load() {
     if (this.#projects === null) this.#enableDialog((await this.#api.get("/projects")).projects);
     const { tokens } = await this.#api.get("/tokens");
-    const headers = ["login.name", "tokens.scopes", "frame.project", "people.created", "people.expires"];
-    byId("tokens").replaceChildren(
-      tokens.length === 0
-        ? element("p", {}, t("tokens.none"))
-        : table(
-            t("tokens.list"),
-            [...headers.map((key) => t(key)), actionsHeader()],
-            tokens.map((token) => this.#row(token)),
-            [5],
-          ),
-    );
+    const headers = ["login.name", "tokens.scopes", "frame.project", "people.created", "people.expires"].map((key) => t(key));
+    const rows = tokens.map((token) => this.#row(token));
+    byId("tokens").replaceChildren(tableOr(t("tokens.none"), t("tokens.list"), [...headers, actionsHeader()], rows, [5]));
   }
 
   /** Without the projects, a new token could only be for all of them. */
@@ -70,7 +62,7 @@ export class TokenList {
 
   async #revoke({ id, name }) {
     if (!(await confirmed(t("tokens.revoke-title", { name }), [t("tokens.revoke-text")], t("people.revoke")))) return;
-    await deleteIfPresent(this.#api, `/tokens/${id}`);
+    await this.#api.deleteIfPresent(`/tokens/${id}`);
     byId("created-token").replaceChildren();
     await this.load();
     byId("tokens-title").focus();

@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { describeDecision, historyEntry, undoButton } from "../review/history-entry.js";
+import { describeDecision, recordEntry } from "../review/history-entry.js";
 import { taskLink } from "../review/task-facts.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
@@ -16,20 +16,12 @@ export async function openOwnDecisions({ api, project, path }, undo) {
   const list = element("ol", { class: "decisions" });
   const dialog = openDialog(t("adjudicate.own-decisions"), notice.element, list, closeButton());
   const entry = (decision) => {
-    const isUndone = decision.undone_at !== null;
     const onUndo = () => undo(decision).then(() => dialog.close(), (error) => notice.showError(error));
-    return historyEntry([taskLink(project, decision.task), " · ", describeDecision(project, decision)], {
-      ...decision,
-      at: decision.created_at,
-      undone: isUndone && t("review.undone"),
-      action: decision.can_undo && !project.archived_at && undoButton(onUndo),
-    });
+    return recordEntry(project, [taskLink(project, decision.task), " · ", describeDecision(project, decision)], decision, onUndo);
   };
-  try {
+  await notice.attempt(async () => {
     const { adjudications } = await api.get(`${path}/adjudications?limit=20`);
     list.append(...adjudications.map(entry));
     if (adjudications.length === 0) list.replaceWith(element("p", { class: "muted" }, t("review.history.none")));
-  } catch (error) {
-    notice.showError(error);
-  }
+  });
 }

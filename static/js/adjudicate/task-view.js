@@ -5,7 +5,7 @@ import { t, tNodes } from "../i18n/messages.js";
 import { Player } from "../player/player.js";
 import { AnswerPanel } from "../review/answer-panel.js";
 import { releaseFocus } from "../review/commands.js";
-import { describeDecision, historyEntry } from "../review/history-entry.js";
+import { describeDecision, recordEntry } from "../review/history-entry.js";
 import { Reasons } from "../review/reasons.js";
 import { showProblem, showTaskFacts } from "../review/task-facts.js";
 import { said } from "../ui/said.js";
@@ -13,8 +13,7 @@ import { WordPicker } from "./word-picker.js";
 
 /** Shows a contested task with its answers, and holds the expert's decision until it is sent. */
 export class TaskView {
-  #api;
-  #project;
+  #page;
   #isTranscript;
   #hasQuestions;
   #player;
@@ -27,9 +26,9 @@ export class TaskView {
   #untouched = "";
 
   /** @param {() => void} onReturn called when an answer has gone back to its author */
-  constructor({ api, project }, onReturn) {
-    this.#api = api;
-    this.#project = project;
+  constructor(page, onReturn) {
+    const { api, project } = page;
+    this.#page = page;
     const { isTranscript = false, hasQuestions, hasLabelList } = shapeOf(project);
     [this.#isTranscript, this.#hasQuestions] = [isTranscript, hasQuestions];
     this.#player = new Player(api, { tape: byId("tape"), controls: byId("controls") }, { context: true });
@@ -74,7 +73,7 @@ export class TaskView {
     const { task, draft = {}, opinions, history } = entry;
     this.#task = task;
     byId("task").hidden = byId("decision").hidden = false;
-    showTaskFacts({ api: this.#api, project: this.#project, player: this.#player }, task);
+    showTaskFacts({ ...this.#page, player: this.#player }, task);
     this.#showNeighbour("before", entry.label_before);
     this.#showNeighbour("after", entry.label_after);
     this.#picker.show(task.words ?? []);
@@ -83,7 +82,8 @@ export class TaskView {
     const subject = count > 0 ? "words" : task.annotations.length > 1 ? "answers" : "second-opinion";
     byId("question").textContent = t(`adjudicate.question.${subject}`, { count });
     byId("second-opinion").hidden = opinions === 0;
-    byId("history").replaceChildren(...history.toReversed().map((decision) => this.#historyEntry(decision)));
+    const historyEntry = (decision) => recordEntry(this.#page.project, describeDecision(this.#page.project, decision, task), decision);
+    byId("history").replaceChildren(...history.toReversed().map(historyEntry));
     this.#reasons.value = draft;
     this.#take("");
     this.#untouched = this.#input.draft;
@@ -113,7 +113,7 @@ export class TaskView {
     this.#answers.show(this.#task, value);
     this.#picker.follow(value);
     if (this.#isTranscript) return;
-    const label = value !== "" && said(answerText(this.#project, value, this.#task.chunk).replaceAll("\n", " · "));
+    const label = value !== "" && said(answerText(this.#page.project, value, this.#task.chunk).replaceAll("\n", " · "));
     const unfinished = this.#hasQuestions ? "adjudicate.unfinished" : "adjudicate.nothing-chosen";
     const sentence = label ? tNodes("adjudicate.chosen", { label }) : t(unfinished);
     byId("decided").replaceChildren(element("p", { class: "chosen" }, sentence));
@@ -122,12 +122,6 @@ export class TaskView {
   #showNeighbour(side, label) {
     byId(side).hidden = !label || Boolean(this.#hasQuestions);
     if (!this.#isTranscript) byId(side).querySelector("h2").textContent = t(`adjudicate.label-${side}`);
-    byId(`label-${side}`).replaceChildren(said(label ? answerText(this.#project, label) : ""));
-  }
-
-  #historyEntry(decision) {
-    const undone = decision.undone_at !== null && t("review.undone");
-    const sentence = describeDecision(this.#project, decision, { chunk: this.#task.chunk });
-    return historyEntry(sentence, { ...decision, at: decision.created_at, undone });
+    byId(`label-${side}`).replaceChildren(said(label ? answerText(this.#page.project, label) : ""));
   }
 }

@@ -1,5 +1,6 @@
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { labeledBox, suggest } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { FormDraft } from "../ui/unsaved.js";
 
@@ -34,7 +35,7 @@ export class AllocationForm {
     const { api, path } = this.#page;
     const [{ members }, { sources }] = await Promise.all([api.get(`${path}/skills`), api.get(`${path}/sources`)]);
     byId("source").replaceChildren(...sources.map(({ id, filename }) => element("option", { value: id }, filename)));
-    byId("people").replaceChildren(...members.map(personChoice));
+    byId("people").replaceChildren(...members.map(({ id, name }) => labeledBox({ name: "people", value: id }, element("bdi", {}, name))));
     suggest("languages", sources.map(({ language }) => language));
     suggest("groups", sources.map(({ group }) => group));
     suggest("known-skills", members.flatMap(({ skills }) => skills));
@@ -88,14 +89,4 @@ export class AllocationForm {
     this.#dialog.close();
     await this.#onCreated(allocation);
   }
-}
-
-function personChoice({ id, name }) {
-  const box = element("input", { type: "checkbox", name: "people", value: id });
-  return element("label", { class: "check" }, box, element("bdi", {}, name));
-}
-
-function suggest(listId, values) {
-  const distinct = [...new Set(values)].filter(Boolean).sort();
-  byId(listId).replaceChildren(...distinct.map((value) => element("option", { value })));
 }

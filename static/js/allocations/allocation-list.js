@@ -1,9 +1,10 @@
 import { progressBar, totalOf } from "../charts/progress-bar.js";
-import { actionButton, byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, renderIfChanged, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { headline } from "../ui/headline.js";
+import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { describeState, describeTasks, describeTerms } from "./descriptions.js";
@@ -22,7 +23,6 @@ export class AllocationList {
     renderIfChanged(byId("summary"), allocations, summary);
     byId("allocations").hidden = allocations.length === 0;
     renderIfChanged(byId("allocations"), allocations, () => allocations.map((allocation) => this.#item(allocation)));
-    return false;
   }
 
   /** Shows an allocation that was just created. */
@@ -41,21 +41,17 @@ export class AllocationList {
     return element(
       "li",
       {},
-      element(
-        "div",
-        { class: "stack tight" },
+      tightStack(
         element("h2", {}, title),
         element("p", { class: "muted" }, describeTerms(allocation).join(" · ")),
         state !== "active" && element("p", { class: state === "blocked" && "blocked" }, describeState(allocation)),
       ),
-      element(
-        "div",
-        { class: "stack tight" },
+      tightStack(
         total > 0 && progressBar(tasks),
         element("p", {}, total > 0 ? t("allocations.settled", { ...tasks, total }) : t("allocations.no-tasks")),
         element("ul", { class: "row people" }, people.map((person) => this.#person(person, allocation))),
       ),
-      !isPast && actionButton("button small", t("allocations.end"), () => this.#end(allocation.id), label),
+      !isPast && busyButton("button small", t("allocations.end"), () => this.#end(allocation.id), label),
     );
   }
 
@@ -72,12 +68,8 @@ export class AllocationList {
   }
 
   async #end(id) {
-    try {
-      await this.#setEnded(id, true);
-      showToast(t("allocations.ended"), { undo: () => this.#setEnded(id, false) });
-    } catch (error) {
-      this.#page.notice.showError(error);
-    }
+    await this.#setEnded(id, true);
+    showToast(t("allocations.ended"), { undo: () => this.#setEnded(id, false) });
   }
 
   async #setEnded(id, isEnded) {

@@ -33,7 +33,6 @@ export class SkillTable {
       input.defaultValue = skills.join(", ");
       if (!wasEdited && isEdited(input)) input.value = input.defaultValue;
     }
-    return false;
   }
 
   #render(members) {

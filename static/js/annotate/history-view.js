@@ -1,6 +1,6 @@
 import { answerText } from "../answers/shapes.js";
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
-import { textOf } from "../fields/values.js";
+import { gistOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
 import { noticeBox } from "../ui/notice.js";
@@ -45,9 +45,7 @@ export class HistoryView {
   #row(own, distance) {
     const [isOpened, isNext] = [distance === 0, distance === 1];
     const { chunk, language } = own.task;
-    // Chats often start alike, and differ in their last request.
-    const turns = [chunk.fields?.[this.#project.form.fields[0].name]].flat();
-    const gist = textOf(turns.findLast((turn) => turn?.role === "user")) || chunk.text;
+    const gist = gistOf(this.#project.form, chunk);
     const text = gist ? saidInOneLine(excerpt(gist), { language }) : null;
     const content = element(
       "span",

@@ -1,4 +1,4 @@
-import { actionButton, byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
@@ -96,7 +96,7 @@ export class NoTaskView {
   /** @param {*} key tells the views apart, so that an unchanged one keeps the focus */
   #showEmpty(key, title, text, actions) {
     const previous = this.#container.firstChild;
-    this.#show(key, () => emptyState(title, text, element("div", { class: "row" }, actions)));
+    this.#show(key, () => emptyState(title, text, flexRow(actions)));
     if (this.#container.firstChild === previous) return;
     const heading = this.#container.querySelector("h2");
     heading.tabIndex = -1;

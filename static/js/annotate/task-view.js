@@ -1,5 +1,5 @@
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { byId, element } from "../dom.js";
+import { byId, element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
 import { excerpt, quoted } from "./history-view.js";
@@ -85,7 +85,7 @@ export class TaskView {
     byId("silence").hidden = isLocked || !shapeOf(this.#project).isTranscript;
     byId("context").hidden = !context;
     byId("context").className = `notice ${tone}`;
-    byId("context").replaceChildren(element("div", { class: "stack tight" }, context));
+    byId("context").replaceChildren(tightStack(context));
     this.showProblem("");
     this.#input.isLocked = false;
     this.#input.show(task, value);

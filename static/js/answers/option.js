@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { element, stack, uniqueID } from "../dom.js";
 
 const COLORS = 8;
 
@@ -61,6 +61,6 @@ export function questionText(project, defaultText) {
 /** The question with the controls that answer it. */
 export function question(project, defaultText, ...controls) {
   const text = questionText(project, defaultText);
-  const body = element("div", { class: "stack" }, controls);
+  const body = stack(controls);
   return element("fieldset", { class: "question" }, element("legend", {}, text), body);
 }

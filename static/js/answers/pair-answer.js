@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { element, tightStack, uniqueID } from "../dom.js";
 import { optionAt } from "../fields/options.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
@@ -53,9 +53,7 @@ export class PairAnswer {
   show({ chunk, swapped, language, options }, value) {
     this.#isSwapped = options ? options[0]?.position === 1 : Boolean(swapped);
     const side = (name) =>
-      element(
-        "div",
-        { class: "stack tight" },
+      tightStack(
         element("p", { class: "muted" }, t(`answers.text.${name}`)),
         said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
       );

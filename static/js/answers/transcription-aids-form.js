@@ -1,10 +1,9 @@
-import { element } from "../dom.js";
+import { columns, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { checkbox, columns, field, lines, section } from "../settings/controls.js";
+import { checkbox, field, lines, section } from "../settings/controls.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
-import { FormDraft } from "../ui/unsaved.js";
 import { shapeOf } from "./shapes.js";
 
 const LISTS = ["speaker_tags", "tags", "glossary"];
@@ -16,13 +15,9 @@ export function transcriptionAidsForm(api, project) {
   const topic = section(t("aids.title"), t("aids.introduction"), content);
   topic.id = "transcription-aids";
   const path = `/projects/${project.id}/transcription-aids`;
-  const load = () =>
-    api.getWithETag(path).then(
-      (saved) => showForm(content, { api, path, saved }),
-      (error) => new Notice(content).showError(error, load),
-    );
+  const load = async () => showForm(content, { api, path, saved: await api.getWithETag(path) });
   topic.hidden = !shapeOf(project).isTranscript;
-  if (!topic.hidden) load();
+  if (!topic.hidden) new Notice(content).loading(load);
   return topic;
 }
 
@@ -34,12 +29,12 @@ function showForm(container, { api, path, saved }) {
     columns(LISTS.map(listField)),
     checkbox("suggests_settled_words", t("aids.settled-words")),
     element("p", { class: "hint" }, t("aids.settled-words-hint")),
-    element("div", { class: "row" }, element("button", { class: "button" }, t("aids.save"))),
+    flexRow(element("button", { class: "button" }, t("aids.save"))),
   );
   container.replaceChildren(form);
   fill(form, saved.body);
-  const draft = new FormDraft(form, "transcription-aids");
   new Form(form, {
+    draftName: "transcription-aids",
     async submit() {
       try {
         saved = await api.putWithETag(path, read(form), saved.etag);
@@ -51,7 +46,6 @@ function showForm(container, { api, path, saved }) {
         throw new Error(t("aids.merged"));
       }
       fill(form, saved.body);
-      draft.markSaved();
       showToast(t("aids.saved"));
     },
   });

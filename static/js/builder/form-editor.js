@@ -1,7 +1,7 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, columns, element, flexRow, folded, stack, tightStack } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { checkbox, columns, folded } from "../settings/controls.js";
+import { checkbox } from "../settings/controls.js";
 import { showToast } from "../ui/toast.js";
 import { kindOfQuestion, Outline } from "./outline.js";
 import { PartInputs } from "./part-inputs.js";
@@ -73,7 +73,7 @@ export class FormEditor {
       mayAdd && element("p", {}, element("button", add, t(`builder.add.${section}`))),
     ];
     const content = section === "fields" && this.columns ? this.#columnChoice(this.columns, list) : list;
-    return element("div", { class: "stack tight" }, element(this.#heading, {}, t(`builder.${section}`)), content);
+    return tightStack(element(this.#heading, {}, t(`builder.${section}`)), content);
   }
 
   /** @type {(all: Field[], settings: unknown) => HTMLElement[]} a checkbox for each column, above the fields' settings */
@@ -106,7 +106,7 @@ export class FormEditor {
       "details",
       { open: Boolean(before?.open) || isOnly || !part.name || part.labels?.length === 0 },
       summary(section, part),
-      element("div", { class: "stack" }, settings, growth, actions),
+      stack(settings, growth, actions),
     );
     entry.classList.toggle("only", isOnly);
     if (before?.querySelector("[open]")) entry.querySelector("details").open = true;
@@ -169,7 +169,7 @@ export class FormEditor {
     };
     const mayRemove = parts.length > 1 && !this.outline.isJudged(part);
     const remove = button("remove", mayRemove, () => this.#remove(section, part));
-    return element("div", { class: "row" }, move("up", index - 1), move("down", index), remove);
+    return flexRow(move("up", index - 1), move("down", index), remove);
   }
 
   /** @param {Section} section */

@@ -1,9 +1,8 @@
 // Where a question's options come from.
 
-import { element } from "../dom.js";
+import { columns, element } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { columns } from "../settings/controls.js";
 import { hasElements, isChoice, kindOfQuestion } from "./outline.js";
 
 /** @typedef {import("./outline.js").Field} Field */

@@ -1,9 +1,9 @@
 // The settings of one question, as far as they apply to its kind and to the form's fields.
 
-import { element } from "../dom.js";
+import { columns, element, flexRow, folded } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { columns, folded, lines } from "../settings/controls.js";
+import { lines } from "../settings/controls.js";
 import { matchingInputs } from "./matching-inputs.js";
 import { optionInputs } from "./option-inputs.js";
 import { answersTo, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
@@ -131,7 +131,7 @@ function conditionInputs({ when }, parents, inputs) {
       return inputs.toggle(`when.${position}.${index}`, label, { value: values.includes(answer), set });
     });
     const legend = element("legend", {}, t("builder.when", { name: titleOf(parent) }));
-    return element("fieldset", {}, legend, element("div", { class: "row" }, toggles));
+    return element("fieldset", {}, legend, flexRow(toggles));
   });
   const others = parents.filter((parent) => !when.has(parent) && answersTo(parent).length > 0);
   const choices = [[undefined, t("import.choose")], ...titled(others)];

@@ -1,3 +1,4 @@
+import { nullOn } from "../api.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -6,7 +7,7 @@ import { progressOf, reportBody, reportSummary, showVerdict } from "../report/re
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
-import { busyButton, deleteIfPresent } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { fileNames, loadReport, showChecks } from "./check-list.js";
 import { cleanedSection, doubtedSection } from "./outcomes.js";
 import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
@@ -103,7 +104,7 @@ export class CheckView {
         }
       }
       if (isNew && added.length === 0) {
-        await deleteIfPresent(this.#api, this.#path);
+        await this.#api.deleteIfPresent(this.#path);
         this.#id = null;
       } else if (isNew) {
         history.pushState(null, "", `/check?id=${this.#id}`);
@@ -151,7 +152,7 @@ export class CheckView {
       this.#showState(check);
     }
     byId("report").hidden = byId("outcomes").hidden = !report;
-    byId("setup").hidden = state === "checking" || project !== null || !check.files.some(hasTableName);
+    byId("setup").hidden = state === "checking" || project !== null || !check.files.some((/** @type {File} */ { name }) => isTable(name));
     renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
       setupForm(check, report, (settings) => this.#run(settings)),
     );
@@ -195,7 +196,7 @@ export class CheckView {
 
   /** @param {any} check */
   async #showOutcomes(check) {
-    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
+    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(nullOn(404)));
     const onChange = () => this.load();
     const context = { api: this.#api, path: this.#path, onChange };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
@@ -211,7 +212,7 @@ export class CheckView {
     const remove = async () => {
       const consequences = [t("check.delete.text"), ...(project ? [t("check.delete.project")] : [])];
       if (!(await confirmed(t("check.delete.title"), consequences, t("check.delete")))) return;
-      await deleteIfPresent(this.#api, this.#path);
+      await this.#api.deleteIfPresent(this.#path);
       location.assign("/check");
     };
     byId("keeping").hidden = false;
@@ -221,14 +222,4 @@ export class CheckView {
       element("p", { class: "muted" }, text),
     ]);
   }
-}
-
-/** @param {{name: string}} file */
-function hasTableName({ name }) {
-  return isTable(name);
-}
-
-/** @param {any} error */
-function ignoreMissing(error) {
-  if (error.status !== 404) throw error;
 }

@@ -1,10 +1,9 @@
 // What one can do with a checked data set: download it cleaned, or have people correct its doubted labels.
 
-import { element } from "../dom.js";
+import { element, flexRow, folded, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { progressOf } from "../report/report-view.js";
-import { folded } from "../settings/controls.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { busyButton } from "../ui/row-action.js";
@@ -47,8 +46,8 @@ export function cleanedSection(context, { outcome, corrected, project }) {
   return section(
     title,
     note(isChanged ? t("check.cleaned.changes", { dropped, moved, relabeled }) : t("check.cleaned.unchanged")),
-    element("div", { class: "row" }, links),
-    isChanged && element("div", { class: "stack tight" }, logs),
+    flexRow(links),
+    isChanged && tightStack(logs),
     cleaned.converted && element("p", { class: "notice warn" }, t("check.converted")),
     element("p", { class: "hint" }, t(isOutdated ? "check.cleaned.old-labels" : "check.cleaned.hint")),
   );
@@ -68,7 +67,7 @@ export function doubtedSection(context, check, tasks, hasModel) {
   if (check.project === null) {
     const ask = button(t("check.ask"), false, () => openProjectDialog(context, check));
     const found = note(t("check.doubted.rows", { count: rows }));
-    return section(title, found, element("div", { class: "row" }, ask), limit);
+    return section(title, found, flexRow(ask), limit);
   }
   if (!tasks) return section(title, note(t("check.project-deleted")));
   const project = { id: check.project };
@@ -88,9 +87,7 @@ export function doubtedSection(context, check, tasks, hasModel) {
     state === "correcting" && progressOf(t("check.correcting"), check.progress),
     state === "failed" && element("p", { class: "error", role: "alert" }, check.failure),
     corrected && state !== "correcting" && correctedFiles(context, corrected),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       mayCorrect && button(t(corrected ? "check.correct-again" : "check.correct"), !isCurrent, correct),
       tasks.open > 0 && [link("annotate", t("check.label"), tasks.settled === 0), link("people", t("check.invite"))],
       link("progress", t("check.open-project")),
@@ -107,7 +104,7 @@ function correctedFiles(context, { files, converted, changed }) {
   return folded(
     t("check.corrected.not-cleaned"),
     note(t("check.corrected", { count: changed })),
-    element("div", { class: "row" }, files.map((file) => download(context, file, "corrected", false))),
+    flexRow(files.map((file) => download(context, file, "corrected", false))),
     converted.length > 0 && element("p", { class: "hint" }, t("check.converted")),
   );
 }

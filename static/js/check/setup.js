@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { splitName } from "../report/checks.js";
 import { field, labeledBox, select } from "../ui/field.js";
-import { Form } from "../ui/form.js";
+import { buildForm } from "../ui/form.js";
 
 const SPLIT_WORDS = {
   train: /^train(ing)?(set|data)?$/,
@@ -58,20 +58,19 @@ export function setupForm(check, report, run) {
     (settings.drop_violations || report?.checks.some(({ id }) => id.startsWith("rules."))) && "drop_violations",
     (settings.accept_loss || check.outcome?.not_cleaned === "nothing_left") && "accept_loss",
   ].flatMap((name) => name || []);
-  const form = element(
-    "form",
-    { class: "stack", novalidate: true },
+  const content = [
     settingsFile && element("p", { class: "hint" }, t("check.settings-hint", { name: settingsFile })),
     names.length > 1 && element("div", { class: "columns" }, names.map((name, at) => splitField(name, at, settings))),
     element("div", { class: "columns" }, ROLES.map((role) => roleField(role, settings[role], report))),
     options.map((name) => labeledBox({ name, checked: settings[name] === true }, t(`check.option.${name}`))),
-    element("div", { class: "row" }, element("button", { class: "button" }, t("check.again"))),
-  );
+  ];
   const chosenFiles = () =>
     names
       .map((name, at) => ({ name, split: names.length > 1 ? form.elements[`file-${at}`].value : "train" }))
       .filter(({ split }) => split !== "");
-  new Form(form, {
+  /** @type {any} */
+  const form = buildForm(content, {
+    action: t("check.again"),
     check: () => (chosenFiles().length > 0 ? null : ["file-0", t("check.no-file-chosen")]),
     submit: () =>
       run({
@@ -80,7 +79,7 @@ export function setupForm(check, report, run) {
         ...Object.fromEntries(ROLES.map((role) => [role, form.elements[role].value || undefined])),
         ...Object.fromEntries(options.map((name) => [name, form.elements[name].checked])),
       }),
-  });
+  }).element;
   const isUnsure = !report || (names.length > 1 && !names.every(guessSplit)) || options.includes("accept_loss");
   const label = report?.settings.columns.label?.column;
   const summary = [t("check.setup"), report && (label ? t("check.label-is", { label }) : t("check.no-label"))];

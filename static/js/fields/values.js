@@ -184,3 +184,9 @@ function shuffledSides(form) {
 function shuffledItems(form, name) {
   return shuffles(form).find(({ names }) => names.length === 1 && names[0] === name)?.positions;
 }
+
+/** @type {(form: Form, chunk: any) => string | null} chats often start alike, so one is known by its last request */
+export function gistOf(form, { fields, text }) {
+  const requests = [fields?.[form.fields[0].name]].flat().filter((turn) => turn?.role === "user");
+  return textOf(requests.at(-1)) || text;
+}

@@ -1,7 +1,8 @@
-import { element } from "../dom.js";
+import { element, stack } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { Form } from "../ui/form.js";
+import { field, labeledBox } from "../ui/field.js";
+import { buildForm } from "../ui/form.js";
 import { said } from "../ui/said.js";
 
 /** A list of comments, each with its author and time. */
@@ -25,40 +26,24 @@ export function commentList(comments) {
 /**
  * A flag's comments with a form to reply.
  *
- * @param {{api: API, path: string, mayShare?: boolean, onReply?: (flag: object) => void}} options `path` is the
+ * @param {{api: API, path: string, mayShare?: boolean}} options `path` is the
  *   project's API path; `mayShare` offers to show a reply to everybody who answers the task
  */
-export function conversation(flag, { api, path, mayShare = false, onReply = () => {} }) {
+export function conversation(flag, { api, path, mayShare = false }) {
   let list = commentList(flag.comments);
-  const input = element("input", {
-    class: "input",
-    id: `reply-${flag.id}`,
-    name: "text",
-    required: true,
-    maxlength: 2000,
-    dir: "auto",
-  });
-  const share = element("input", { type: "checkbox" });
-  const form = element(
-    "form",
-    { class: "reply stack tight", novalidate: true, autocomplete: "off" },
-    element("div", { class: "field" }, element("label", { for: input.id }, t("flags.reply")), input),
-    element(
-      "div",
-      { class: "row" },
-      element("button", { class: "button" }, t("flags.send")),
-      mayShare && element("label", { class: "check" }, share, t("flags.share")),
-    ),
-  );
-  const replyForm = new Form(form, {
+  const input = element("input", { name: "text", required: true, maxlength: 2000, dir: "auto" });
+  const share = labeledBox({}, t("flags.share"));
+  const form = buildForm([field(t("flags.reply"), input)], {
+    action: t("flags.send"),
+    buttons: mayShare && share,
     async submit() {
-      const updated = await api.post(`${path}/flags/${flag.id}/comments`, { text: input.value, shared: share.checked });
+      const updated = await api.post(`${path}/flags/${flag.id}/comments`, { text: input.value, shared: share.control.checked });
       const previous = list;
       list = commentList(updated.comments);
       previous.replaceWith(list);
-      replyForm.clear();
-      onReply(updated);
+      form.clear();
     },
   });
-  return element("div", { class: "stack" }, list, form);
+  form.element.classList.add("reply", "tight");
+  return stack(list, form.element);
 }

@@ -2,7 +2,8 @@ import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { digitOf } from "../keys/key-names.js";
 import { openDialog } from "../ui/dialog.js";
-import { Form } from "../ui/form.js";
+import { field } from "../ui/field.js";
+import { buildForm } from "../ui/form.js";
 import { askBeforeClosing } from "../ui/unsaved.js";
 
 const REASONS = {
@@ -19,19 +20,22 @@ const NEEDS_NOTE = new Set(["question", "other"]);
  */
 export function askForFlag(api, task) {
   const reasons = REASONS[task.audio ? "audio" : "text"];
-  const note = element("input", { class: "input", id: "flag-note", name: "note", maxlength: 2000, dir: "auto" });
-  const submitButton = element("button", { class: "button primary" }, t("flags.submit"));
-  const form = element(
-    "form",
-    { class: "stack", novalidate: true, autocomplete: "off" },
-    element("div", { role: "radiogroup", "aria-label": t("flags.reason") }, reasons.map(reasonOption)),
-    element("div", { class: "field" }, element("label", { for: note.id }, t("flags.note")), note),
-    element("div", { class: "row" }, submitButton, actionButton("button", t("common.cancel"), () => cancel())),
-  );
+  const note = element("input", { id: "flag-note", name: "note", maxlength: 2000, dir: "auto" });
+  const choices = element("div", { role: "radiogroup", "aria-label": t("flags.reason") }, reasons.map(reasonOption));
+  let flag = null;
+  const { element: form } = buildForm([choices, field(t("flags.note"), note)], {
+    action: t("flags.submit"),
+    look: "primary",
+    buttons: actionButton("button", t("common.cancel"), () => cancel()),
+    async submit() {
+      flag = await api.post(`/tasks/${task.id}/flags`, { reason: form.elements.reason.value, note: note.value });
+      dialog.close();
+    },
+  });
   form.addEventListener("change", () => {
     const { value } = form.elements.reason;
     note.required = NEEDS_NOTE.has(value);
-    submitButton.textContent = value === "question" ? t("flags.ask") : t("flags.submit");
+    form.querySelector(".primary").textContent = value === "question" ? t("flags.ask") : t("flags.submit");
   });
   form.addEventListener("keydown", (event) => {
     const digit = event.target === note ? null : digitOf(event);
@@ -42,13 +46,6 @@ export function askForFlag(api, task) {
     (note.required ? note : choice).focus();
   });
 
-  let flag = null;
-  new Form(form, {
-    async submit() {
-      flag = await api.post(`/tasks/${task.id}/flags`, { reason: form.elements.reason.value, note: note.value });
-      dialog.close();
-    },
-  });
   const dialog = openDialog(t("flags.title"), form);
   dialog.classList.add("flag-dialog");
   const cancel = askBeforeClosing(dialog, () => note.value.trim() !== "");

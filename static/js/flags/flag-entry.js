@@ -1,5 +1,5 @@
 import { shapeOf } from "../answers/shapes.js";
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow, stack, tightStack, whenVisible } from "../dom.js";
 import { FieldsView } from "../fields/fields-view.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDateTime } from "../i18n/format.js";
@@ -25,12 +25,8 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
   return element(
     "article",
     { class: "flag" },
-    element(
-      "div",
-      { class: "stack" },
-      element(
-        "div",
-        { class: "stack tight" },
+    stack(
+      tightStack(
         element("h2", { tabindex: -1 }, t(`flags.reason.${flag.reason}`)),
         element("p", { class: "note muted" }, byline),
       ),
@@ -39,9 +35,7 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
         ? new FieldsView(api, project.form, { ...task, swapped: false, order: undefined }).element
         : !task.audio && said(task.chunk.text, { tag: "p" }),
       withholds && element("p", { class: "notice warn" }, t("flags.withheld")),
-      element(
-        "div",
-        { class: "row" },
+      flexRow(
         withholds && actionButton("button", t("flags.discard"), onDiscard),
         actionButton("button", withholds ? t("flags.release") : isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
         isOpen && task.audio !== null && flag.reason === "cut" && actionButton("button", t("flags.move-cut"), moveCut),
@@ -60,11 +54,6 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
 function recording(api, task) {
   const tape = element("div", { class: "flag-tape" });
   const controls = element("div");
-  const observer = new IntersectionObserver((entries) => {
-    if (!entries.some((entry) => entry.isIntersecting)) return;
-    observer.disconnect();
-    new Player(api, { tape, controls }, { compact: true, keys: false, autoplay: false }).load(task);
-  });
-  observer.observe(tape);
+  whenVisible(tape, () => new Player(api, { tape, controls }, { compact: true, keys: false, autoplay: false }).load(task));
   return [tape, controls];
 }

@@ -37,7 +37,7 @@ export class FlagList {
     const { api, path, notice } = this.#page;
     const generation = ++this.#generation;
     const cursor = this.#next === null ? "" : `&before=${this.#next}`;
-    try {
+    await notice.loading(async () => {
       const [page] = await Promise.all([api.get(`${path}/flags?state=${this.#state}${cursor}`), this.#showHeadline()]);
       if (generation !== this.#generation) return;
       if (cursor === "") this.#list.replaceChildren();
@@ -45,10 +45,7 @@ export class FlagList {
       this.#next = page.next;
       byId("more").hidden = page.next === null;
       this.#showIfEmpty();
-      notice.clear();
-    } catch (error) {
-      notice.showError(error, () => this.#loadPage());
-    }
+    });
   }
 
   async #showHeadline() {
@@ -77,11 +74,7 @@ export class FlagList {
       this.#remove(entry);
       await this.#setResolved(flag, true).catch((error) => this.#page.notice.showError(error));
     };
-    try {
-      await actOnTasks(this.#page, { action: "discard", tasks: [flag.task.id] }, onChange);
-    } catch (error) {
-      this.#page.notice.showError(error);
-    }
+    await this.#page.notice.attempt(() => actOnTasks(this.#page, { action: "discard", tasks: [flag.task.id] }, onChange));
   }
 
   #remove(entry) {
@@ -93,11 +86,7 @@ export class FlagList {
   /** Resolves an open flag, or reopens a resolved one. */
   async #toggle(flag, entry) {
     const resolves = flag.resolved_at === null;
-    try {
-      await this.#setResolved(flag, resolves);
-    } catch (error) {
-      return this.#page.notice.showError(error);
-    }
+    if (!(await this.#page.notice.attempt(() => this.#setResolved(flag, resolves)))) return;
     this.#remove(entry);
     const undo = async () => {
       await this.#setResolved(flag, !resolves);

@@ -1,5 +1,6 @@
 // The parts that the header of every page is made of.
 
+import { API } from "../api.js";
 import { actionButton, byId, element, svgElement } from "../dom.js";
 import { LANGUAGES, language, switchLanguage } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -10,6 +11,13 @@ import { openTerms } from "../ui/term.js";
 export function showHeader(...parts) {
   const skipLink = element("a", { class: "skip-link visually-hidden", href: "#main" }, t("frame.skip"));
   byId("header").replaceChildren(skipLink, brand(), ...parts.filter(Boolean));
+}
+
+/** Starts a page that needs no login, and returns its client for the API. */
+export function openPublicPage(title) {
+  setTitle(title);
+  showHeader(languagePicker());
+  return new API();
 }
 
 /** Sets the tab's title, most specific part first. */

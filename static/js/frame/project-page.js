@@ -1,7 +1,7 @@
+import { APIError } from "../api.js";
 import { byId, element, projectIdFromURL } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { menu } from "../ui/menu.js";
-import { Notice } from "../ui/notice.js";
 import { archivedNotice } from "./archived-notice.js";
 import { accountLinks, setTitle, showHeader } from "./header.js";
 import { homeURL, mayOpen, PAGES, pageURL, ProjectNav } from "./project-nav.js";
@@ -14,10 +14,10 @@ import { Session } from "./session.js";
  * @property {API} api
  * @property {any} project
  * @property {string} path the project's API path
- * @property {Notice} notice the message area at the top of the page
+ * @property {Session["notice"]} notice the message area at the top of the page
  * @property {(permission: string) => boolean} may
  * @property {() => Promise<void>} refreshCounts reloads the numbers in the navigation
- * @property {(...views: {load: () => Promise<boolean>}[]) => Refresher} keepFresh loads the views now and whenever the
+ * @property {(...views: {load: () => Promise<boolean | void>}[]) => Refresher} keepFresh loads the views now and whenever the
  *   project changes
  */
 
@@ -31,14 +31,9 @@ import { Session } from "./session.js";
 export async function openProjectPage(name, build) {
   const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
   const { session, loading } = await Session.openWith(path);
-  const { api } = session;
-  const notice = new Notice(byId("notice"));
-  let project;
-  try {
-    project = await loading;
-  } catch (error) {
-    return notice.showError(error, () => location.reload());
-  }
+  const { api, notice } = session;
+  const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
+  if (!project) return;
   if (!mayOpen(project, name)) return location.replace(homeURL(project));
   const nav = showFrame(session, project, name);
   if (project.archived_at) byId("notice").before(archivedNotice(api, project));
@@ -56,7 +51,13 @@ export async function openProjectPage(name, build) {
   const keepFresh = (...views) => new Refresher(path, [...views, counts], notice);
   const may = (permission) => project.permissions.includes(permission);
   byId("main").classList.remove("waiting");
-  await build({ session, api, project, path, notice, may, refreshCounts, keepFresh });
+  try {
+    await build({ session, api, project, path, notice, may, refreshCounts, keepFresh });
+  } catch (error) {
+    if (!(error instanceof APIError)) throw error;
+    byId("main").classList.add("waiting");
+    notice.showError(error, () => location.reload());
+  }
 }
 
 function showFrame(session, project, name) {

@@ -24,7 +24,7 @@ export class Refresher {
 
   /**
    * @param {string} path the project's API path
-   * @param {{load: () => Promise<boolean>}[]} views `load` returns true if work is in progress
+   * @param {{load: () => Promise<boolean | void>}[]} views `load` returns true if work is in progress
    */
   constructor(path, views, notice) {
     this.#views = views;

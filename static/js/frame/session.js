@@ -17,6 +17,8 @@ let nextRedirectAt = 0;
 export class Session {
   /** What the page has to do while it still has a session. */
   beforeLogOut = async () => {};
+  /** The message area at the top of the page. */
+  notice = new Notice(byId("notice"));
 
   constructor(api, user) {
     this.api = api;

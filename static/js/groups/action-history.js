@@ -1,7 +1,7 @@
 import { answerText } from "../answers/shapes.js";
 import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { historyEntry, undoButton } from "../review/history-entry.js";
+import { recordEntry } from "../review/history-entry.js";
 import { showToast } from "../ui/toast.js";
 
 /** The history of group actions, each of which can be undone. */
@@ -20,13 +20,11 @@ export class ActionHistory {
   }
 
   async load() {
-    try {
+    await this.#page.notice.attempt(async () => {
       const { acts } = await this.#page.api.get(`${this.#path}?limit=20`);
       byId("history").hidden = acts.length === 0;
       byId("actions").replaceChildren(...acts.map((action) => this.#entry(action)));
-    } catch (error) {
-      this.#page.notice.showError(error, () => this.load());
-    }
+    }, () => this.load());
   }
 
   /** Reports an action and offers to undo it. */
@@ -42,11 +40,7 @@ export class ActionHistory {
   }
 
   async #undo(action) {
-    try {
-      await this.#page.api.delete(`${this.#path}/${action.id}`);
-    } catch (error) {
-      return this.#page.notice.showError(error);
-    }
+    if (!(await this.#page.notice.attempt(() => this.#page.api.delete(`${this.#path}/${action.id}`)))) return;
     this.#own = this.#own.filter(({ id }) => id !== action.id);
     showToast(t("groups.undone", { group: String(action.group) }));
     await Promise.all([this.#onUndo(), this.load(), this.#page.refreshCounts()]);
@@ -60,12 +54,7 @@ export class ActionHistory {
   }
 
   #entry(action) {
-    const isUndone = action.undone_at !== null;
-    return historyEntry([element("bdi", {}, action.expert), " · ", this.#describe(action)], {
-      at: action.created_at,
-      note: action.note,
-      undone: isUndone && t("review.undone"),
-      action: action.can_undo && !this.#page.project.archived_at && undoButton(() => this.#undo(action)),
-    });
+    const sentence = [element("bdi", {}, action.expert), " · ", this.#describe(action)];
+    return recordEntry(this.#page.project, sentence, action, () => this.#undo(action));
   }
 }

@@ -76,13 +76,8 @@ export class GroupList {
     const state = this.#state;
     const query = new URLSearchParams({ limit: PAGE_SIZE, ...(state && { state }), ...(after && { after }) });
     const request = ++this.#requests;
-    let page;
-    try {
-      page = await api.get(`${path}/groups?${query}`);
-    } catch (error) {
-      return notice.showError(error, () => this.#load(after));
-    }
-    if (request !== this.#requests) return;
+    const page = await api.get(`${path}/groups?${query}`).catch((error) => notice.showError(error, () => this.#load(after)));
+    if (!page || request !== this.#requests) return;
     this.#next = page.next;
     if (after === null) byId("groups").replaceChildren();
     byId("groups").append(...page.groups.map((summary) => this.#row(summary)));

@@ -11,15 +11,14 @@ import { countedAnswers, taskSummary } from "./task-summary.js";
 
 /** A group's tasks, each with a checkbox and with its differences from the first one marked. */
 export class MemberList {
-  #api;
-  #project;
+  #page;
   #player;
   #group = null;
   #reference = "";
 
-  constructor({ api, project }) {
-    this.#api = api;
-    this.#project = project;
+  constructor(page) {
+    const { api } = page;
+    this.#page = page;
     const containers = { tape: byId("tape"), controls: byId("controls") };
     this.#player = new Player(api, containers, { compact: true, autoplay: true });
     byId("members").addEventListener("change", () => this.#showSelection());
@@ -32,7 +31,7 @@ export class MemberList {
 
   show(group, tasks) {
     this.#group = group;
-    this.#reference = tasks.length === 0 ? "" : taskSummary(tasks[0], group.basis, this.#project);
+    this.#reference = tasks.length === 0 ? "" : taskSummary(tasks[0], group.basis, this.#page.project);
     this.stopPlaying();
     byId("members").replaceChildren();
     this.append(tasks);
@@ -65,9 +64,9 @@ export class MemberList {
   }
 
   #row(task) {
-    const summary = taskSummary(task, this.#group.basis, this.#project);
+    const summary = taskSummary(task, this.#group.basis, this.#page.project);
     const isEditable = ["proposed", "confirmed"].includes(this.#group.state);
-    const facts = [this.#playButton(task), taskLink(this.#project, task.id), taskState(task.state)];
+    const facts = [this.#playButton(task), taskLink(this.#page.project, task.id), taskState(task.state)];
     return element(
       "li",
       { class: "member" },
@@ -85,16 +84,16 @@ export class MemberList {
   /** Labels fit on a line. Transcripts and forms would bury the tasks, so they are folded. */
   #answers(task) {
     const groups = countedAnswers(task);
-    const { isTyped, hasQuestions } = shapeOf(this.#project);
+    const { isTyped, hasQuestions } = shapeOf(this.#page.project);
     if (isTyped || hasQuestions) {
       const summary = t("review.answer-count", { count: task.annotations.length, different: groups.length });
       const details = element("details", { class: "answers" }, element("summary", { class: "muted" }, summary));
-      const list = () => details.append(answerGroups(this.#project, task, { describe: answerText }));
+      const list = () => details.append(answerGroups(this.#page.project, task, { describe: answerText }));
       details.addEventListener("toggle", list, { once: true });
       return details;
     }
     const labels = groups.map(({ answer, annotations }) =>
-      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#project, answer, task.chunk))),
+      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#page.project, answer, task.chunk))),
     );
     return element("p", { class: "row answers muted" }, labels);
   }
@@ -106,7 +105,7 @@ export class MemberList {
       if (row.ariaCurrent === "true") return this.#player.toggle();
       for (const other of byId("members").children) other.ariaCurrent = other === row ? "true" : null;
       byId("player").hidden = false;
-      return this.#player.load(playable(this.#api, task));
+      return this.#player.load(playable(this.#page.api, task));
     };
     return actionButton("button small", t("groups.listen"), click);
   }

@@ -1,6 +1,6 @@
 import { AnswerInput } from "../answers/input.js";
 import { shapeOf } from "../answers/shapes.js";
-import { byId, element } from "../dom.js";
+import { byId, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey, keyHint } from "../keys/keys.js";
 import { Reasons } from "../review/reasons.js";
@@ -33,7 +33,7 @@ export class SettleForm {
     const reasons = new Reasons(this.#project);
     const label = element("input", { type: "hidden", name: "label" });
     const button = element("button", { class: "button primary" }, t("groups.settle"), keyHint("submit"));
-    this.#form = element("form", { class: "stack" }, label, reasons.element, element("div", { class: "row" }, button));
+    this.#form = element("form", { class: "stack" }, label, reasons.element, flexRow(button));
     byId("settle-form").replaceChildren(this.#form);
     this.#draft = new FormDraft(this.#form, `group-${group.id}`);
     // The list above shows the texts. Only spans need one here, to be marked in.

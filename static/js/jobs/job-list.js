@@ -1,3 +1,4 @@
+import { nullOn } from "../api.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -87,12 +88,8 @@ export class JobList {
     const question = [t("jobs.cancel-title", { number: jobs.length }), [t("jobs.cancel-text")], t("jobs.cancel-all")];
     if (jobs.length > 1 && !(await confirmed(...question))) return;
     try {
-      for (const job of jobs) {
-        await api.delete(`${path}/jobs/${job.id}`).catch((error) => {
-          // A 409 means that the job has already ended.
-          if (error.status !== 409) throw error;
-        });
-      }
+      // A 409 means that the job has already ended.
+      for (const job of jobs) await api.delete(`${path}/jobs/${job.id}`).catch(nullOn(409));
     } finally {
       this.#onChange();
     }

@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
@@ -27,9 +27,7 @@ export function showShortcutsDialog(actions, sections) {
       "div",
       { class: "stack tight shortcuts-foot" },
       list.status,
-      element(
-        "div",
-        { class: "row" },
+      flexRow(
         actionButton("button", t("common.close"), () => dialog.close()),
         actionButton("button", t("keys.reset"), () => list.reset()),
       ),

@@ -1,4 +1,4 @@
-import { byId, element, focusLabelled } from "../dom.js";
+import { actionButton, byId, element, focusLabelled } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -159,7 +159,6 @@ export class LabelTable {
 
   /** @param {(() => void) | false} click false disables the button */
   #button(text, label, click) {
-    const properties = { type: "button", "aria-label": label, disabled: this.#isLocked || !click };
-    return element("button", { class: "button quiet", ...properties, on: click && { click } }, text);
+    return actionButton("button quiet", text, click || null, { "aria-label": label, disabled: this.#isLocked || !click });
   }
 }

@@ -2,9 +2,8 @@ import { byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { openFormDialog } from "../ui/form-dialog.js";
-import { Form } from "../ui/form.js";
+import { buildForm } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
-import { FormDraft } from "../ui/unsaved.js";
 import { isLocal, localOffer } from "./local-models.js";
 import { readSettings, settingsFields } from "./settings-fields.js";
 import { Trial } from "./trial.js";
@@ -24,19 +23,13 @@ export class ModelActions {
 
   /** The form for a project without a model. */
   connectForm() {
-    const submit = element("button", { class: "button primary" }, t("model.connect"));
     const trial = new Trial(this.#page.api, this.#path);
-    const content = [settingsFields(this.#page, null), trial.element, element("div", { class: "row" }, submit)];
-    const form = element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content);
-    const draft = new FormDraft(form, "connect");
-    new Form(form, {
-      submit: async () => {
-        await this.#page.api.put(this.#path, await trial.settingsOf(form));
-        draft.markSaved();
-        await this.#showConnected();
-      },
-    });
-    return form;
+    const submit = async (form) => {
+      await this.#page.api.put(this.#path, await trial.settingsOf(form));
+      await this.#showConnected();
+    };
+    const options = { action: t("model.connect"), look: "primary", draftName: "connect", submit };
+    return buildForm([settingsFields(this.#page, null), trial.element], options).element;
   }
 
   /** Offers Whisper. The page does not wait for this, because the server has to ask Python. */

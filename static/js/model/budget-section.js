@@ -1,10 +1,10 @@
 // The error budget: asking for an offer, and accepting it.
 
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { formatCount, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { field, labeledBox, select } from "../ui/field.js";
-import { Form } from "../ui/form.js";
+import { buildForm } from "../ui/form.js";
 import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 
@@ -33,22 +33,14 @@ export function budgetForm(models, { offers, looks }, change) {
   showDeclaration();
   const modelField = field(t("quality.model"), choice);
   modelField.hidden = models.length === 1;
-  const form = element(
-    "form",
-    { class: "stack", novalidate: true },
-    element("div", { class: "row budgets", role: "radiogroup", "aria-labelledby": "budget-title" }, budgets),
-    modelField,
-    declaration,
-    element("div", { class: "row" }, element("button", { class: "button" }, t("budget.ask"))),
-    element("p", { class: "hint" }, t("budget.looks", { looks })),
-  );
-  const { budget, independent } = form.elements;
-  new Form(form, {
-    submit: () => change("post", "offers", { model: choice.value, budget: Number(budget.value), independent: independent.checked }),
+  const choices = element("div", { class: "row budgets", role: "radiogroup", "aria-labelledby": "budget-title" }, budgets);
+  return buildForm([choices, modelField, declaration, element("p", { class: "hint" }, t("budget.looks", { looks }))], {
+    action: t("budget.ask"),
+    submit: (/** @type {any} */ { elements: { budget, independent } }) =>
+      change("post", "offers", { model: choice.value, budget: Number(budget.value), independent: independent.checked }),
     // These errors are about the request as a whole.
     fields: { model: "" },
-  });
-  return form;
+  }).element;
 }
 
 /**
@@ -80,7 +72,7 @@ export function offerDetails(offer, accept) {
     element("div", { class: "dense offer" }, table(t("budget.table"), headers, [total, ...rows], [1, 2, 3])),
     worst.length > 0 && element("p", { class: "notice warn" }, t("budget.gathers", { labels: worst.join(", ") })),
     element("p", {}, t("budget.errors", { errors: Math.round(errorRate * offer.tasks), most: offer.max_errors })),
-    element("div", { class: "row" }, button),
+    flexRow(button),
     element("p", { class: "hint" }, t("budget.consequence")),
   ];
 }

@@ -1,7 +1,7 @@
 // The built-in model: the offer to use it, and then its learning curve.
 
 import { learningCurve } from "../charts/learning-curve.js";
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
@@ -33,9 +33,7 @@ export function classifierSection({ classifier, questions }, { sample, proposal 
       " ",
       isTraining ? t("learning.training") : t("learning.next-training", { labels, missing }),
     ),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       failure === "embeddings" && start("learning.use-words", { features: "words" }),
       (classifier.model !== null || failure !== null) && start("learning.train-now", {}),
       change && busyButton("button", t("learning.stop"), () => change("delete", "classifier")),
@@ -52,7 +50,7 @@ function invitation(proposal, change) {
     element("h2", { id: "classifier-title" }, t("learning.title")),
     element("p", {}, t("learning.text")),
     proposal && element("p", { class: "muted" }, t("learning.with-sample", { tasks: proposal.tasks })),
-    element("div", { class: "row" }, busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
+    flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
   ];
 }
 

@@ -1,7 +1,7 @@
 // The sections that state what a model has cost and how it is connected.
 
-import { element } from "../dom.js";
-import { formatCount, formatMoney, formatUnit } from "../i18n/format.js";
+import { element, flexRow } from "../dom.js";
+import { formatCount, formatDuration, formatMoney } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
 import { isLocal } from "./local-models.js";
@@ -20,7 +20,7 @@ export function costSection({ model, usage }) {
     limit > 0 && element("progress", bar),
     facts("figures", [
       [t("model.cost.requests"), formatCount(usage.requests)],
-      usage.audio_seconds > 0 && [t("model.cost.audio"), formatLength(usage.audio_seconds)],
+      usage.audio_seconds > 0 && [t("model.cost.audio"), formatDuration(usage.audio_seconds)],
       usage.input_tokens > 0 && [t("model.cost.input"), formatCount(usage.input_tokens)],
       usage.output_tokens > 0 && [t("model.cost.output"), formatCount(usage.output_tokens)],
     ]),
@@ -47,16 +47,11 @@ export function connectionSection(model, actions) {
       !isLocal(model) &&
         [t("model.form.key"), model.key_variable ? t("model.connection.variable", { name: model.key_variable }) : key],
     ]),
-    buttons && element("div", { class: "row" }, buttons),
+    buttons && flexRow(buttons),
   ].filter(Boolean);
 }
 
 function facts(layout, entries) {
   const entry = ([term, value]) => element("div", {}, element("dt", {}, term), element("dd", {}, value));
   return element("dl", { class: `model-${layout}` }, entries.filter(Boolean).map(entry));
-}
-
-function formatLength(seconds) {
-  if (seconds < 60) return formatUnit(seconds, "second");
-  return seconds < 3600 ? formatUnit(seconds / 60, "minute", 1) : formatUnit(seconds / 3600, "hour", 1);
 }

@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
@@ -58,7 +58,7 @@ export class FailureList {
         element("h2", { id: "failures-title" }, title),
         element("p", { class: "muted readable" }, t("model.failures.text")),
         table(title, headers, failures.map((failure) => this.#row(failure))),
-        buttons.length > 0 && element("div", { class: "row" }, buttons),
+        buttons.length > 0 && flexRow(buttons),
       ].filter(Boolean);
     });
   }

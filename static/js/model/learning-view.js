@@ -4,7 +4,6 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { undoAcceptance } from "../quality/acceptance.js";
 import { showToast } from "../ui/toast.js";
 import { budgetForm, offerDetails } from "./budget-section.js";
 import { classifierSection } from "./classifier-section.js";
@@ -46,22 +45,20 @@ export class LearningView {
     const models = [...(classifier?.model ? [{ model: classifier.model, may_know_sample: false }] : []), ...others];
     const offer = history.offers[0]?.is_current && !history.offers[0].is_accepted ? history.offers[0] : null;
     const change = this.#change;
-    const fill = (/** @type {string} */ id, /** @type {unknown} */ value, /** @type {() => any[]} */ render) =>
-      renderIfChanged(byId(id), value, () => render().filter(Boolean));
-    fill("classifier", [status, sampleStatus.proposal, sample?.is_representative], () => classifierSection(status, sampleStatus, change));
+    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, sample?.is_representative], () => classifierSection(status, sampleStatus, change));
     const usesModel = sample !== null || isConnected || models.length > 0;
-    fill("sample", [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
+    renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
       usesModel ? sampleSection(project, sampleStatus, classifier !== null, change) : [],
     );
     const mayAsk = sample?.is_complete && models.length > 0;
     byId("budget").hidden = sample === null;
-    fill("budget-hint", sample?.project_tasks, () => [sample && t("budget.hint", { tasks: sample.project_tasks })]);
-    fill("budget-form", [mayAsk, mayAsk && models, history.looks], () => [
+    renderIfChanged(byId("budget-hint"), sample?.project_tasks, () => [sample && t("budget.hint", { tasks: sample.project_tasks })]);
+    renderIfChanged(byId("budget-form"), [mayAsk, mayAsk && models, history.looks], () => [
       mayAsk ? change && budgetForm(models, history, change) : element("p", { class: "muted" }, t("budget.not-yet")),
     ]);
     const accept = change && ((/** @type {string[]} */ labels) => this.#accept(offer, labels));
     const link = element("a", { href: `${pageURL(project, "quality")}#accept-section` }, t("budget.see-accepted"));
-    fill("offer", [offer, history.offers[0]?.is_accepted], () =>
+    renderIfChanged(byId("offer"), [offer, history.offers[0]?.is_accepted], () =>
       offer?.tasks > 0 ? offerDetails(offer, accept) : [history.offers[0]?.is_accepted && element("p", {}, link)],
     );
     return headline(sample, classifier, history.offers[0], offer, models);
@@ -75,7 +72,7 @@ export class LearningView {
     const { api, path } = this.#page;
     const accepting = api.post(`${path}/offers/${offer.id}/acceptances`, { without_labels: withoutLabels });
     const { id, accepted } = await accepting.finally(this.#onChange);
-    const undo = () => undoAcceptance(api, `${path}/acceptances`, id, this.#onChange);
+    const undo = () => api.delete(`${path}/acceptances/${id}`).then(this.#onChange);
     showToast(t("budget.accepted", { tasks: accepted }), { undo });
   }
 

@@ -1,12 +1,13 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { isActive } from "../versions/verdict.js";
 import { ModelActions } from "./actions.js";
 import { connectionSection, costSection } from "./facts.js";
 import { FailureList } from "./failure-list.js";
 import { LearningView } from "./learning-view.js";
 import { RunList } from "./run-list.js";
 import { StandingView } from "./standing-view.js";
-import { isActive, standingOf } from "./standing.js";
+import { standingOf } from "./standing.js";
 import { protocolsOf } from "./protocols.js";
 
 const POLL_INTERVAL_MS = 1_000;
@@ -64,7 +65,7 @@ export class ModelView {
       // Counting reads an index of all tasks, which is too much to do every second.
       this.#actions && !isBusy ? api.get(`${path}/counts`) : null,
     ]);
-    if (load !== this.#latestLoad) return false;
+    if (load !== this.#latestLoad) return;
     const { model } = status;
     const [, { classifier }] = learning;
     const outlook = this.#learning.show(learning, this.#candidates, model !== null);
@@ -82,7 +83,6 @@ export class ModelView {
       this.#onNewDrafts();
     }
     if ((isBusy || classifier?.is_training) && !project.archived_at) this.#pollSoon();
-    return false;
   }
 
   #localSection() {

@@ -3,6 +3,7 @@
 import { element } from "../dom.js";
 import { formatDate } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
+import { noticeBox } from "../ui/notice.js";
 
 /** What happened and what to do. */
 export function explainProblem({ code, message }) {
@@ -20,16 +21,10 @@ export function problemEvidence({ status, detail }) {
 export function problemNotice({ state, problem, retry_at: retryAt }) {
   const evidence = problemEvidence(problem);
   const retry = retryAt && t("model.retry-at", { time: formatDate(retryAt, { timeStyle: "medium" }) });
-  return element(
-    "div",
-    { class: state === "failed" ? "notice bad" : "notice warn" },
-    element(
-      "div",
-      { class: "stack tight" },
-      element("p", {}, element("b", {}, explainProblem(problem))),
-      evidence && element("p", {}, evidence),
-      // Each attempt changes the time, which is not worth an announcement.
-      retry && element("p", { "aria-live": "off" }, retry),
-    ),
-  );
+  return noticeBox(state === "failed" ? "bad" : "warn", null, [
+    element("p", {}, element("b", {}, explainProblem(problem))),
+    evidence && element("p", {}, evidence),
+    // Each attempt changes the time, which is not worth an announcement.
+    retry && element("p", { "aria-live": "off" }, retry),
+  ]);
 }

@@ -1,10 +1,9 @@
-import { element, renderIfChanged } from "../dom.js";
+import { element, flexRow, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
-import { FormDraft } from "../ui/unsaved.js";
 
 const MAX_THRESHOLD = 10_000_000;
 
@@ -12,7 +11,7 @@ const MAX_THRESHOLD = 10_000_000;
  * Shows how many labels are new since the latest model, and when a trainer will hear of them. The container stays empty
  * until a model has made a prediction or a webhook listens.
  *
- * @returns {{load: () => Promise<boolean>}} a view for `keepFresh`
+ * @returns {{load: () => Promise<boolean | void>}} a view for `keepFresh`
  */
 export function showRetraining(api, project, container) {
   const path = `/projects/${project.id}/model/retraining`;
@@ -33,7 +32,6 @@ export function showRetraining(api, project, container) {
   return {
     async load() {
       show(await api.get(path));
-      return false;
     },
   };
 }
@@ -48,7 +46,7 @@ function describe({ model, labels, new_labels: pending, threshold, has_webhook: 
   return [
     element("p", {}, count),
     element("p", { class: "muted" }, nextEvent(hasWebhook, threshold - pending)),
-    ...(actions.length > 0 ? [element("div", { class: "row" }, actions)] : []),
+    ...(actions.length > 0 ? [flexRow(actions)] : []),
   ];
 }
 
@@ -67,11 +65,10 @@ function thresholdForm(value, save) {
     field(t("retraining.threshold"), input),
     button,
   );
-  const draft = new FormDraft(form, "retraining");
   new Form(form, {
+    draftName: "retraining",
     async submit() {
       await save(input.valueAsNumber);
-      draft.markSaved();
       showToast(t("retraining.saved"));
     },
   });

@@ -1,7 +1,8 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow } from "../dom.js";
 import { formatCount, formatDateTime, formatMoney } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
+import { showSection } from "../ui/section.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
 import { explainProblem } from "./problem.js";
@@ -52,16 +53,13 @@ export class RunList {
     const runs = this.#runs.slice(0, this.#rows);
     const hasMore = runs.length < this.#runs.length || this.#next !== null;
     const currency = runs.some(({ usage }) => usage.cost > 0) ? this.#currency : null;
-    const { scrollLeft = 0 } = byId("runs").querySelector(".table-frame") ?? {};
-    renderIfChanged(byId("runs"), [runs, hasMore, currency], () => {
-      if (runs.length === 0) return [];
+    showSection("runs", runs.length > 0 ? [runs, hasMore, currency] : null, () => {
       const headers = [...COLUMNS, ...(currency ? ["cost"] : [])].map((column) => t(`model.runs.${column}`));
       const list = table(t("model.runs.title"), headers, runs.map((run) => row(run, currency)), [3, 4, 5, 6]);
       list.classList.add("dense");
-      const more = element("div", { class: "row" }, busyButton("button quiet", t("common.more"), () => this.#showMore()));
-      return [element("h2", { id: "runs-title" }, t("model.runs.title")), list, ...(hasMore ? [more] : [])];
+      const more = flexRow(busyButton("button quiet", t("common.more"), () => this.#showMore()));
+      return [element("h2", { id: "runs-title" }, t("model.runs.title")), list, hasMore && more];
     });
-    if (scrollLeft !== 0) byId("runs").querySelector(".table-frame").scrollLeft = scrollLeft;
   }
 }
 

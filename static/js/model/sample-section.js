@@ -1,7 +1,7 @@
 // The random sample: the proposal to draw one, and then how much of it is labeled.
 
 import { progressBar } from "../charts/progress-bar.js";
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatCount, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -31,7 +31,7 @@ export function sampleSection(project, { sample, proposal }, isNeeded, change) {
     element("p", { class: "note muted" }, t(sample.unit === "task" ? "sample.hint-tasks" : "sample.hint", { tasks: sample.tasks })),
     !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, change)],
     excluded > 0 && element("p", { class: "muted" }, t("sample.excluded", { tasks: excluded })),
-    change && element("div", { class: "row" }, changes(sample, isNeeded, change)),
+    change && flexRow(changes(sample, isNeeded, change)),
   ].flat();
 }
 
@@ -47,9 +47,7 @@ function proposed({ dispatch }, { tasks }, change) {
     element("p", {}, t("sample.proposal", { tasks })),
     isHeldOut && element("p", { class: "muted" }, t("sample.held-out", { share: formatPercent(dispatch.holdout) })),
     change &&
-      element(
-        "div",
-        { class: "row" },
+      flexRow(
         busyButton("button", t("sample.draw"), () => change("put", "sample", {})),
         isHeldOut && busyButton("button", t("sample.show-all"), () => change("patch", "", { dispatch: { holdout: 0 } })),
       ),
@@ -64,10 +62,9 @@ function proposed({ dispatch }, { tasks }, change) {
 function steps(project, { open, contested, undecided, comes_first: comesFirst }, change) {
   const link = (/** @type {string} */ key, /** @type {string} */ state) =>
     element("a", { class: "button small", href: pageURL(project, "tasks", { state, tasks: undecided.join(",") }) }, t(key));
-  const toggle = change && busyButton("button", t(comesFirst ? "sample.mix" : "sample.first"), () =>
+  const toggle = change && busyButton("button small", t(comesFirst ? "sample.mix" : "sample.first"), () =>
     change("put", "sample", { comes_first: !comesFirst }),
   );
-  toggle?.classList.add("small");
   const order = t(comesFirst ? "sample.served-first" : "sample.served-mixed");
   return element(
     "ul",
@@ -91,10 +88,8 @@ function changes({ share }, isNeeded, change) {
   const remove = async () => {
     if (await confirmed(t("sample.remove-title"), [t("sample.remove-text")], t("sample.remove"))) await change("delete", "sample");
   };
-  const buttons = [
-    share < 0.5 && busyButton("button", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
-    !isNeeded && busyButton("button", t("sample.remove"), remove),
+  return [
+    share < 0.5 && busyButton("button quiet small", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
+    !isNeeded && busyButton("button quiet small", t("sample.remove"), remove),
   ];
-  for (const button of buttons) if (button) button.classList.add("quiet", "small");
-  return buttons;
 }

@@ -1,6 +1,6 @@
 // A model's accuracy on held-out and suggested tasks, by language and by speaker.
 
-import { element, focusLabelled } from "../dom.js";
+import { actionButton, element, focusLabelled, stack } from "../dom.js";
 import { formatCount, formatPercent } from "../i18n/format.js";
 import { locale } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -13,7 +13,7 @@ const ROWS_AT_FIRST = 8;
 /** Shows whether people agree with the model because they saw its draft. */
 export function holdoutPart({ holdout }, project) {
   const title = element("h3", {}, t("savings.holdout.title"));
-  if (holdout === null) return element("div", { class: "stack" }, title, withoutHoldout(project));
+  if (holdout === null) return stack(title, withoutHoldout(project));
   const { suggested, held_out: heldOut, difference } = holdout;
   const row = (name, cell, change) => [name, cell(suggested), cell(heldOut), differenceCell(change)];
   const rows = [
@@ -29,9 +29,7 @@ export function holdoutPart({ holdout }, project) {
       row(t("savings.holdout.agreement"), (arm) => errorRateCell(arm.agreement.share), difference.agreement),
   ];
   const headers = ["measure", "suggested", "held-out", "difference"].map((name) => t(`savings.holdout.${name}`));
-  return element(
-    "div",
-    { class: "stack" },
+  return stack(
     title,
     verdict(difference),
     table(t("savings.holdout.table"), headers, rows.filter(Boolean), [1, 2, 3]),
@@ -87,14 +85,11 @@ function groupTable(kind, groups, expanded) {
     part.replaceWith(whole);
     focusLabelled(whole, title);
   };
-  const more = { class: "button quiet small", type: "button", on: { click: expand } };
-  const part = element(
-    "div",
-    { class: "stack" },
+  const part = stack(
     element("h3", {}, title),
     table(title, [t(`savings.${kind}`), t("savings.labels"), measure], shown, [1, 2]),
     shown.length < total && element("p", { class: "hint" }, t("savings.largest", { shown: shown.length, total })),
-    shown.length < rows.length && element("button", more, t("savings.show-more")),
+    shown.length < rows.length && actionButton("button quiet small", t("savings.show-more"), expand),
   );
   return part;
 }

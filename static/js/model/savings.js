@@ -1,37 +1,27 @@
 // What a project's models cost and save, and how far their drafts can be trusted.
 
-import { element, renderIfChanged } from "../dom.js";
+import { element, renderIfChanged, stack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
 import { groupTables, holdoutPart } from "./savings-comparisons.js";
 import { figures, summary } from "./savings-summary.js";
 
-const views = new WeakMap();
-
-/**
- * Fills an empty section, which stays empty while the project has no predictions. Call it again to refresh it.
- *
- * @param {(models: object[]) => void} onModels gets the report of each model
- */
-export async function showSavings(api, project, container, onModels) {
-  if (!views.has(container)) views.set(container, new SavingsView(api, project, container, onModels));
-  await views.get(container).load();
-}
-
-class SavingsView {
+/** Fills an empty section, which stays empty while the project has no predictions. */
+export class SavingsView {
   #api;
   #project;
   #path;
   #container;
   #onModels;
-  #noticeArea = element("div", { class: "notice-area" });
+  #notice = new Notice();
   #report = null;
   #currency;
   #chosenModel = null;
   #expandedTables = new Set();
   #isLarge = false;
 
+  /** @param {(models: object[]) => void} onModels gets the report of each model */
   constructor(api, project, container, onModels) {
     this.#onModels = onModels;
     this.#api = api;
@@ -52,17 +42,7 @@ class SavingsView {
     this.#currency = model?.prices.currency;
     this.#show(report);
     this.#isLarge = report.is_sample;
-    if (this.#isLarge) this.#measureAll();
-  }
-
-  async #measureAll() {
-    const notice = new Notice(this.#noticeArea);
-    notice.clear();
-    try {
-      this.#show(await this.#api.get(`${this.#path}/model/report`));
-    } catch (error) {
-      notice.showError(error, () => this.#measureAll());
-    }
+    if (this.#isLarge) this.#notice.loading(async () => this.#show(await this.#api.get(`${this.#path}/model/report`)));
   }
 
   #show(report) {
@@ -76,13 +56,11 @@ class SavingsView {
 
   #parts(model) {
     const { is_sample: isSample, tasks: count } = this.#report;
-    const opening = element(
-      "div",
-      { class: "stack" },
+    const opening = stack(
       summary(model, this.#currency),
       this.#modelChoice(model),
       isSample && element("p", { class: "muted" }, t("savings.sample", { count })),
-      this.#noticeArea,
+      this.#notice.element,
       figures(model),
     );
     const groups = groupTables(model, this.#expandedTables);

@@ -1,9 +1,9 @@
 // The fields of a model's settings. Each is named by its path in the API, so that the server's errors find it.
 
 import { kindOf } from "../answers/kinds.js";
-import { element } from "../dom.js";
+import { columns, element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { checkbox, columns, field } from "../settings/controls.js";
+import { checkbox, field } from "../settings/controls.js";
 import { sizeField } from "./local-models.js";
 import { protocolsOf } from "./protocols.js";
 
@@ -131,10 +131,6 @@ function showFieldsOfProtocol(fields) {
 function only(apis, part) {
   part.dataset.apis = apis;
   return part;
-}
-
-function folded(summary, content) {
-  return element("details", {}, element("summary", {}, summary), element("div", { class: "stack" }, content));
 }
 
 function mayHaveAudio(project) {

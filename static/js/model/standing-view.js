@@ -1,12 +1,13 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatMoney, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
+import { isActive } from "../versions/verdict.js";
 import { isLocal } from "./local-models.js";
 import { problemNotice } from "./problem.js";
-import { continuation, finishedTasks, isActive } from "./standing.js";
+import { continuation, finishedTasks } from "./standing.js";
 
 const TRIAL_TASKS = 10;
 /** For each problem that a setting can solve: that setting, and the name of the step. */
@@ -62,25 +63,25 @@ export class StandingView {
     const startAll = (kind) => start("model.step.all", {}, kind);
     if (run && isActive(run)) {
       const cancel = busyButton("button", t("model.step.cancel"), () => this.#actions.cancel(run));
-      return [row(this.#remedy(run, {}), cancel)];
+      return [flexRow(this.#remedy(run, {}), cancel)];
     }
     if (name === "failed" || name === "cancelled") {
       const remedy = this.#remedy(run, { thenStart: continuation(run) }, "primary");
       const resume = start("model.step.continue", continuation(run), remedy ? "" : "primary");
-      return [row(remedy, resume), hint(t(run.max_tasks === null ? "model.hint.all" : "model.hint.rest"))];
+      return [flexRow(remedy, resume), hint(t(run.max_tasks === null ? "model.hint.all" : "model.hint.rest"))];
     }
     if (openTasks === 0) {
       const upload = element("a", { class: "button primary", href: pageURL(this.#project, "sources") });
       upload.append(t("model.step.upload"));
-      return [row(upload), hint(t("model.hint.no-tasks"))];
+      return [flexRow(upload), hint(t("model.hint.no-tasks"))];
     }
     if (name === "untried") {
       const trial = () => this.#actions.start({ max_tasks: TRIAL_TASKS });
       const tryIt = busyButton("button primary", t("model.step.try", { number: TRIAL_TASKS }), trial);
-      return [row(tryIt, startAll()), hint(t("model.hint.waiting", { count: openTasks }))];
+      return [flexRow(tryIt, startAll()), hint(t("model.hint.waiting", { count: openTasks }))];
     }
     const isNeeded = name === "partial" || !model.automatic;
-    return [row(startAll(isNeeded ? "primary" : "")), hint(t("model.hint.all"), " ", estimate(model, run, openTasks))];
+    return [flexRow(startAll(isNeeded ? "primary" : "")), hint(t("model.hint.all"), " ", estimate(model, run, openTasks))];
   }
 
   #remedy({ problem }, options, kind) {
@@ -133,5 +134,4 @@ function estimate({ prices }, run, openTasks) {
   return t("model.hint.estimate", { count: openTasks, cost: formatMoney(cost, prices.currency) });
 }
 
-const row = (...buttons) => element("div", { class: "row" }, buttons);
 const hint = (...text) => element("p", { class: "muted" }, text);

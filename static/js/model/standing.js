@@ -1,5 +1,7 @@
 // What a model's runs add up to. Runs are always listed newest first.
 
+import { isActive } from "../versions/verdict.js";
+
 /**
  * @typedef {object} Standing
  * @property {"none" | "untried" | "queued" | "running" | "waiting" | "failed" | "cancelled" | "partial" | "automatic" |
@@ -20,10 +22,6 @@ export function standingOf(model, runs) {
   const decisive = own.find((each) => each.state !== "done" || !(each.automatic || reachedItsMax(each)));
   if (decisive?.state === "done") return { name: "complete", run };
   return { name: own.every((each) => each.automatic && each.state === "done") ? "automatic" : "partial", run };
-}
-
-export function isActive({ state }) {
-  return state === "queued" || state === "running";
 }
 
 /** The number of a run's tasks that have an outcome. */

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { explainProblem, problemEvidence } from "./problem.js";
 import { readSettings } from "./settings-fields.js";
@@ -16,7 +16,7 @@ export class Trial {
   // It has no name, so that it is no part of a draft.
   #override = /** @type {HTMLInputElement} */ (element("input", { type: "checkbox" }));
   #overrideRow = element("label", { class: "check", hidden: true }, this.#override, t("model.trial.skip"));
-  element = element("div", { class: "stack tight" }, this.#status, this.#overrideRow);
+  element = tightStack(this.#status, this.#overrideRow);
 
   /**
    * @param {import("../api.js").API} api

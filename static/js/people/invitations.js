@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { FormDialog } from "../ui/form-dialog.js";
-import { actionsHeader, busyButton, deleteIfPresent, rowAction } from "../ui/row-action.js";
+import { actionsHeader, busyButton, rowAction } from "../ui/row-action.js";
 import { secretNotice } from "../ui/secret-notice.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
@@ -85,7 +85,7 @@ export class InvitationTable {
   }
 
   async #revoke(id) {
-    await deleteIfPresent(this.#api, `${this.#path}/${id}`);
+    await this.#api.deleteIfPresent(`${this.#path}/${id}`);
     showToast(t("people.revoked"));
     await this.#reload();
     byId("invite").focus();

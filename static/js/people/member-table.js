@@ -44,7 +44,6 @@ export class MemberTable {
     this.#answers = new Map(people.map(({ id, answers }) => [id, answers]));
     this.#hasAllCounts = people.length === count;
     this.#showAnswerCounts();
-    return false;
   }
 
   /** Updates the cells in place, because a re-render would reset a role that is being selected. */

@@ -12,7 +12,7 @@ const STEPS_BACK = [0, 0.5, 1, 1.5, 2, 3];
 
 /** The player's buttons, clock and settings. What is rarely needed is in a popover. */
 export class Controls {
-  notice;
+  notice = new Notice();
   #actions;
   #showsKeys;
   #buttons = {};
@@ -41,8 +41,6 @@ export class Controls {
     this.#speed.addEventListener("change", () => actions.speed(Number(this.#speed.value)));
     const menu = this.#menu(compact ? [back, loop, withContext] : [], autoplay);
     const more = { class: "button quiet icon", type: "button", popovertarget: menu.id, "aria-label": t("player.more") };
-    const problem = element("div", { class: "notice-area" });
-    this.notice = new Notice(problem);
     container.replaceChildren(
       element(
         "div",
@@ -55,7 +53,7 @@ export class Controls {
         menu,
       ),
       this.#hint,
-      problem,
+      this.notice.element,
     );
   }
 

@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
@@ -69,7 +69,7 @@ class CutDialog {
       consequences(project),
       this.#warning,
       this.#notice.element,
-      element("div", { class: "row" }, this.#submitButton, cancel),
+      flexRow(this.#submitButton, cancel),
     );
     this.#dialog = openDialog(t("cut.title"), form);
     this.#dialog.classList.add("cut-dialog");

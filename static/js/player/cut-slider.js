@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow, tightStack } from "../dom.js";
 import { formatDecimal } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Scrubber } from "./scrubber.js";
@@ -27,14 +27,10 @@ export class CutSlider {
     this.#onChange = onChange;
     this.#onError = onError;
     const button = (label, click, style = "") => actionButton(`button ${style}`, label, click);
-    this.element = element(
-      "div",
-      { class: "stack tight" },
+    this.element = tightStack(
       element("div", { class: "tape compact cut-tape" }, element("div", { class: "now" }, this.#scrubber.canvas)),
-      element("div", { class: "row" }, this.#readout, element("p", { class: "hint push" }, t("cut.hint"))),
-      element(
-        "div",
-        { class: "row" },
+      flexRow(this.#readout, element("p", { class: "hint push" }, t("cut.hint"))),
+      flexRow(
         button(t("cut.play-before"), () => this.#play(this.#cut - PREVIEW_SECONDS, this.#cut)),
         button(t("cut.play-after"), () => this.#play(this.#cut, this.#cut + PREVIEW_SECONDS)),
         element(

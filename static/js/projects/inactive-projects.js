@@ -3,6 +3,7 @@ import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../settings/controls.js";
+import { confirmByName } from "../settings/lifecycle.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
@@ -96,16 +97,8 @@ export class InactiveProjects {
   }
 
   #purge({ id, name }) {
-    return openFormDialog({
-      title: t("lifecycle.purge-title", { name }),
-      content: [
-        element("p", {}, t("lifecycle.purge-text")),
-        field("name", t("lifecycle.confirm-name"), { autocomplete: "off", dir: "auto", required: true }),
-      ],
-      action: t("lifecycle.purge"),
-      isDestructive: true,
-      submit: ({ elements }) => this.#api.post(`/deleted-projects/${id}/purge`, { name: elements.name.value }),
-    });
+    const send = (typed) => this.#api.post(`/deleted-projects/${id}/purge`, { name: typed });
+    return confirmByName(t("lifecycle.purge-title", { name }), t("lifecycle.purge-text"), t("lifecycle.purge"), send);
   }
 }
 

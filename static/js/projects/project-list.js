@@ -1,6 +1,6 @@
 import { describeQuestions } from "../answers/kinds.js";
 import { progressBar, totalOf } from "../charts/progress-bar.js";
-import { byId, element } from "../dom.js";
+import { byId, element, flexRow, whenVisible } from "../dom.js";
 import { homeURL, mayOpen, pageURL } from "../frame/project-nav.js";
 import { isolate } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -36,15 +36,13 @@ export class ProjectList {
   /** Counting reads an index of all tasks, so it waits until the row is in view. */
   #progress(project) {
     const cell = element("div", { class: "stack tight project-progress" });
-    const observer = new IntersectionObserver(async (entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
+    const load = async () => {
       const { tasks } = await this.#session.api.get(`/projects/${project.id}/counts`).catch(() => ({}));
       if (!tasks) return;
       const text = t("projects.progress", { settled: tasks.settled, total: totalOf(tasks) - tasks.discarded });
       cell.append(element("p", { class: "note number" }, text), progressBar(tasks));
-    });
-    if (mayOpen(project, "progress")) observer.observe(cell);
+    };
+    if (mayOpen(project, "progress")) whenVisible(cell, load);
     return cell;
   }
 
@@ -74,7 +72,7 @@ export class ProjectList {
       ),
       this.#progress(project),
       element("div", {}, describe(work)),
-      element("div", { class: "row" }, actions),
+      flexRow(actions),
     );
   }
 }

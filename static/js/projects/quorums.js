@@ -18,9 +18,7 @@ export const TEAM = "2/3";
  */
 export function quorumButton(api, project, policy, text) {
   return busyButton("button", text, async () => {
-    const path = `/projects/${project.id}`;
-    const { etag } = await api.getWithETag(path);
-    await api.patch(path, { policy }, etag);
+    await api.patch(`/projects/${project.id}`, { policy }, "*");
     location.reload();
   });
 }

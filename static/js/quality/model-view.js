@@ -2,9 +2,9 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { formatCount, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
+import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
-import { acceptPredictions, undoAcceptance } from "./acceptance.js";
 import { dayTable } from "./day-table.js";
 import { errorRateCell, matchRateCell } from "./rate-cells.js";
 
@@ -94,13 +94,7 @@ export class ModelView {
 
   #undoButton({ id, accepted, model }) {
     const label = t("quality.accept.undo", { count: accepted, model });
-    const click = () => this.#undo(id).catch((error) => showToast(error.message));
-    const properties = { class: "button small", type: "button", "aria-label": label, on: { click } };
-    return element("button", properties, t("common.undo"));
-  }
-
-  #undo(id) {
-    return undoAcceptance(this.#api, this.#path, id, () => this.#loadAcceptances());
+    return busyButton("button small", t("common.undo"), () => this.#undo(id), { "aria-label": label });
   }
 
   async #accept() {
@@ -109,6 +103,12 @@ export class ModelView {
       threshold: this.#form.number("threshold"),
       checked_share: this.#form.number("checked_share") / 100,
     };
-    await acceptPredictions(this.#api, this.#path, rule, () => this.#loadAcceptances());
+    const { id, accepted, checked } = await this.#api.post(this.#path, rule);
+    showToast(t("quality.accept.done", { count: accepted, checked }), { undo: () => this.#undo(id) });
+    await this.#loadAcceptances();
+  }
+
+  #undo(id) {
+    return this.#api.delete(`${this.#path}/${id}`).then(() => this.#loadAcceptances());
   }
 }

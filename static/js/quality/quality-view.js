@@ -28,12 +28,11 @@ export class QualityView {
 
   async load() {
     const { api, path } = this.#page;
-    if (this.#isWhole) return false;
+    if (this.#isWhole) return;
     const quality = await api.get(`${path}/quality?extent=sample`);
-    if (this.#isWhole) return false;
+    if (this.#isWhole) return;
     if (Boolean(quality.sample) !== Boolean(this.#quality?.sample)) this.#offerWhole(quality.sample);
     await this.#show(quality);
-    return false;
   }
 
   async #show(quality) {
@@ -74,11 +73,7 @@ export class QualityView {
   }
 
   async #togglePause({ id, name, paused }) {
-    try {
-      await this.#setPaused(id, paused === null);
-    } catch (error) {
-      return showToast(error.message);
-    }
+    await this.#setPaused(id, paused === null);
     if (paused !== null) return showToast(t("quality.resumed", { name }));
     showToast(t("quality.paused-now", { name }), { undo: () => this.#setPaused(id, false) });
   }

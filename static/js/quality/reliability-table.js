@@ -1,7 +1,8 @@
-import { actionButton, element } from "../dom.js";
+import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
 import { errorRateCell, matchRateCell, withTrend } from "./rate-cells.js";
@@ -41,7 +42,7 @@ function nameCell(project, person, onPause) {
     { class: "person nowrap" },
     element("a", { href: pageURL(project, "tasks", { annotator: id }), dir: "auto" }, name),
     paused !== null && verdict("warn", t(`quality.paused.${paused}`)),
-    onPause && actionButton("button small", text, () => onPause(person), { "aria-label": label }),
+    onPause && busyButton("button small", text, () => onPause(person), { "aria-label": label }),
   );
 }
 

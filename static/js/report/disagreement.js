@@ -1,6 +1,6 @@
 // The way on from low agreement. It is measured on people's answers, so no decision on a label removes the finding.
 
-import { element } from "../dom.js";
+import { element, flexRow, stack } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 
@@ -27,14 +27,12 @@ export async function disagreementAdvice({ api, path, project }, version) {
   const isAllDecided = decided.length > 0 && undecided.length === 0 && next === null;
   /** @type {(page: string, text: string) => HTMLElement | false} */
   const link = (page, text) => mayOpen(project, page) && element("a", { href: pageURL(project, page) }, text);
-  const more = element(
-    "div",
-    { class: "stack" },
+  const more = stack(
     element("p", {}, t("disagreement.stays")),
     next !== null && element("p", { class: "muted" }, t("disagreement.first", { number: MAX_TASKS })),
     decided.length > 0 && element("p", {}, t("disagreement.decided", { count: decided.length })),
     element("p", {}, t(isAllDecided ? "disagreement.all-decided" : "disagreement.decide")),
-    element("div", { class: "row" }, link("quality", t("report.see.labels.workers")), link("spot-checks", t("disagreement.spot-check"))),
+    flexRow(link("quality", t("report.see.labels.workers")), link("spot-checks", t("disagreement.spot-check"))),
   );
   const href = `${pageURL(project, "tasks", { tasks: undecided.join(",") })}#review`;
   const text = t("disagreement.review", { count: undecided.length });

@@ -1,11 +1,12 @@
 // What earlier repairs have left: the findings that are gone, and the tasks that are kept in one split.
 
-import { byId, element, renderIfChanged } from "../dom.js";
+import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { rowAction } from "../ui/row-action.js";
+import { showSection } from "../ui/section.js";
 import { verdict } from "../ui/status.js";
 import { describeCheck, isAlarm } from "./checks.js";
 import { releaseTies } from "./repairs.js";
@@ -23,8 +24,7 @@ import { releaseTies } from "./repairs.js";
 export function showResolved({ project }, earlier, verdicts, waiting) {
   const gone = Object.keys(verdicts).filter((id) => isAlarm(earlier?.checks[id]) && verdicts[id] === "pass");
   const name = earlier?.version ?? "";
-  byId("resolved").hidden = gone.length === 0;
-  renderIfChanged(byId("resolved"), [name, gone, waiting], () => [
+  showSection("resolved", gone.length > 0 ? [name, gone, waiting] : null, () => [
     element("h2", { id: "resolved-title" }, t("report.resolved", { name })),
     element("ul", {}, gone.map((id) => element("li", {}, verdict("pass", describeCheck(id, "name"))))),
     element("p", { class: "muted", hidden: waiting === 0 }, t("report.waiting", { count: waiting })),
@@ -52,8 +52,7 @@ export function showTies(page, ties, onChange) {
     const button = page.may("curate") && rowAction(t("report.release"), `${t("report.release")}: ${text}`, release);
     return element("li", { class: "row" }, text, button);
   };
-  byId("ties").hidden = ties.length === 0;
-  renderIfChanged(byId("ties"), ties, () => [
+  showSection("ties", ties.length > 0 ? ties : null, () => [
     element("h2", { id: "ties-title" }, t("report.ties")),
     element("ul", {}, [...new Set(ties.map((tie) => tie.finding))].map(entry)),
   ]);

@@ -1,8 +1,8 @@
-import { element, renderIfChanged } from "../dom.js";
+import { element, flexRow, renderIfChanged, stack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { actOnTasks } from "../tasks/task-actions.js";
-import { busyButton, deleteIfPresent } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { COPY_CHECKS } from "./checks.js";
@@ -26,10 +26,6 @@ const USELESS = new Map([
   ["stats.audio", ["silent", "unreadable"]],
   ["stats.text", ["missing", "empty"]],
 ]);
-/** @type {Record<string, [page: string, query?: object]>} Where the findings without tasks lead. */
-const PLACES = {
-  "labels.workers": ["quality"],
-};
 
 /** What can be done about one finding of a version: see its tasks, and repair it. */
 export class Repairs {
@@ -58,8 +54,9 @@ export class Repairs {
     const tasks = rows?.tasks;
     this.#page = page;
     this.#onChange = onChange;
-    this.more.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : this.#placeLink(check.id));
-    const [place, query] = PLACES[check.id] ?? ["tasks", tasks ? { tasks: tasks.all.slice(0, TASKS_PER_LINK) } : {}];
+    this.more.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : "");
+    const isAboutPeople = check.id === "labels.workers";
+    const [place, query] = isAboutPeople ? ["quality"] : ["tasks", tasks ? { tasks: tasks.all.slice(0, TASKS_PER_LINK) } : {}];
     this.#open = element("a", { class: "button", href: pageURL(page.project, place, query) }, t(`report.open.${place}`));
     if (mergesLabels(check, report) && page.project.labels.length > 0) this.more.prepend(this.#mergeLink());
     if (!rows || !tasks) return;
@@ -170,7 +167,7 @@ export class Repairs {
   #mergeLink() {
     const href = pageURL(this.#page.project, "labels");
     const link = this.#page.may("curate") && element("a", { class: "button", href }, t("repair.merge"));
-    return element("div", { class: "stack" }, element("p", {}, t("repair.merge.text")), element("p", {}, link));
+    return stack(element("p", {}, t("repair.merge.text")), element("p", {}, link));
   }
 
   /** @param {number[]} tasks */
@@ -187,14 +184,7 @@ export class Repairs {
       const last = Math.min(tasks.length, start + TASKS_PER_LINK);
       links.push(link(start, t("report.task-range", { first: start + 1, last })));
     }
-    return element("details", {}, element("summary", {}, all), element("div", { class: "row" }, links));
-  }
-
-  /** @param {string} check */
-  #placeLink(check) {
-    const [page, query] = PLACES[check] ?? ["tasks", { state: "settled" }];
-    const href = pageURL(this.#page.project, page, query);
-    return element("p", {}, element("a", { href }, t(check in PLACES ? `report.see.${check}` : "report.see-settled")));
+    return element("details", {}, element("summary", {}, all), flexRow(links));
   }
 }
 
@@ -216,7 +206,7 @@ function mergesLabels({ id }, { checks, settings }) {
  * @param {Tie[]} ties
  */
 export async function releaseTies({ api, path }, ties) {
-  for (const { id } of ties) await deleteIfPresent(api, `${path}/split-ties/${id}`);
+  for (const { id } of ties) await api.deleteIfPresent(`${path}/split-ties/${id}`);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
-import { element, renderIfChanged } from "../dom.js";
+import { element, folded, renderIfChanged, stack, tightStack } from "../dom.js";
 import { formatCount, formatDuration, formatList, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
@@ -147,9 +147,7 @@ function finding(check, rows, report, subject) {
   const name = describeCheck(check.id, "name");
   const repeats = report.checks.filter((other) => other.cause === check.id && isAlarm(other.verdict));
   const { main, more } = subject.actions(check, rows);
-  const explanation = element(
-    "div",
-    { class: "stack" },
+  const explanation = stack(
     element("p", {}, describeCheck(check.id, "meaning")),
     // Only its own summary can say what a rule or a change is about.
     /^(rules|changes)\./.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
@@ -164,7 +162,7 @@ function finding(check, rows, report, subject) {
     report.settings_file && isAlarm(check.verdict) && linesToAccept(check),
   );
   const examples = rows && exampleList(rows.examples, subject);
-  const figures = element("div", { class: "stack" }, evidence(check, rows, report, subject.titleOf), examples);
+  const figures = stack(evidence(check, rows, report, subject.titleOf), examples);
   const total = report.inputs.reduce((sum, input) => sum + input.rows, 0);
   const size = rows && [element("b", {}, t("report.rows", { count: rows.rows })), " ", formatRate(rows.rows / total)];
   const summary = element(
@@ -185,12 +183,7 @@ function finding(check, rows, report, subject) {
 /** @param {Check} check */
 function linesToAccept({ findings = [] }) {
   const lines = findings.flatMap(({ accept }) => (accept ? [element("code", { dir: "ltr" }, `- ${accept}`)] : []));
-  return element(
-    "details",
-    {},
-    element("summary", {}, t("report.accept")),
-    element("div", { class: "stack tight" }, element("p", {}, t("report.accept-hint")), lines),
-  );
+  return folded(t("report.accept"), element("p", {}, t("report.accept-hint")), tightStack(lines));
 }
 
 /** @param {Report} report */

@@ -51,14 +51,12 @@ export class VersionReport {
     if (job?.state !== "done" || !job.checks) return this.#showUnchecked(version, job);
     const base = this.#query.get("since") ?? version.parent;
     await this.#showReport(version, job, reports.find((each) => each.version === base && each.checks));
-    return false;
   }
 
   /** @param {string | null} name */
   #showMissing(name) {
     showHeadline(byId("headline"), name ? t("report.no-such-version", { name }) : t("versions.none"));
     this.#show([t("report.needs-version")], () => [this.#link(t("report.to-versions"), "versions", {}, true)]);
-    return false;
   }
 
   /** @param {any} version */
@@ -66,7 +64,6 @@ export class VersionReport {
     showHeadline(byId("headline"), t("report.invitation", { name }));
     const read = () => [this.#link(t("versions.read-report", { name }), "report", { version: name }, true)];
     this.#show([t("report.contents"), t("versions.blindness")], read, name);
-    return false;
   }
 
   /**
@@ -106,7 +103,6 @@ export class VersionReport {
     const notes = [job?.failure, !may("curate") && t("report.ask-manager")];
     const check = () => busyButton("button primary", t("versions.check", { name }), () => start().then(this.#reload));
     this.#show(notes.filter(Boolean), () => (may("curate") ? [check()] : []));
-    return false;
   }
 
   /**
@@ -133,14 +129,12 @@ export class VersionReport {
     /** @type {(file: string, text: string) => HTMLElement} */
     const file = (file, text) =>
       element("a", { class: "button quiet", href: api.url(`${folder}/${file}`), download: true }, text);
-    renderIfChanged(byId("steps"), [job.id, isRepaired], () =>
-      [
-        may("curate") && !project.archived_at && !isFlawless && next(isRepaired),
-        fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && isFlawless),
-        file("report.html", t("report.save-page")),
-        file("report.json", t("report.save-json")),
-      ].filter(Boolean),
-    );
+    renderIfChanged(byId("steps"), [job.id, isRepaired], () => [
+      may("curate") && !project.archived_at && !isFlawless && next(isRepaired),
+      fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && isFlawless),
+      file("report.html", t("report.save-page")),
+      file("report.json", t("report.save-json")),
+    ]);
   }
 
   /**

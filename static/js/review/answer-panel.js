@@ -1,7 +1,7 @@
 import { returnAnswer } from "../annotate/return-answer.js";
 import { digitHint } from "../answers/option.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindDigits } from "../keys/keys.js";
 import { answerGroups, groupAnswers } from "./answer-groups.js";
@@ -44,7 +44,7 @@ export class AnswerPanel {
     });
     const toggle = element("label", { class: "check push note" }, this.#showsNames, t("review.show-names"));
     container.classList.add("answer-panel");
-    container.replaceChildren(element("div", { class: "row" }, this.#heading, toggle), this.#list);
+    container.replaceChildren(flexRow(this.#heading, toggle), this.#list);
   }
 
   /** @param {string} reference the answer against which differences are marked, or "" to compare all with each other */

@@ -1,7 +1,7 @@
 import { partsOf, questionAsProject } from "../answers/forms.js";
 import { answerText } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
-import { fieldValues, questionTitle, textOf } from "../fields/values.js";
+import { fieldValues, questionTitle } from "../fields/values.js";
 import { pageURL } from "../frame/project-nav.js";
 import { isolate } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
@@ -73,7 +73,7 @@ export class ContestedList {
     renderIfChanged(byId("filters"), [titled, people], () => [
       titled.length > 1 && filterMenu("question", titled, question),
       filterMenu("annotator", people.map(({ name }) => [name, name]), annotator),
-    ].filter(Boolean));
+    ]);
   }
 
   /** @type {(rows: Row[], hasMore: boolean, total: number) => void} */
@@ -145,17 +145,10 @@ function rowTable(project, rows) {
     const link = { href: pageURL(project, "adjudicate", { task: id }), "aria-label": t("tasks.task", { task: String(id) }) };
     return [
       element("a", link, String(id)),
-      subject(project, chunk),
+      chunk.text === null ? saidInOneLine(chunk.filename) : textExcerpt(project, chunk),
       hasQuestions && element("bdi", {}, questions.join(" · ")),
       element("span", { class: "answers" }, answers),
     ].filter(Boolean);
   });
   return table(t("page.contested"), keys.map((key) => t(key)), cells);
-}
-
-/** @type {(project: any, chunk: any) => HTMLElement} a chat is known by the user's last turn, and a recording by its file */
-function subject(project, chunk) {
-  const turn = [chunk.fields?.[project.form.fields[0].name]].flat().filter((each) => each?.role === "user").at(-1);
-  if (turn) return textExcerpt(project, { ...chunk, text: textOf(turn) });
-  return chunk.text === null ? saidInOneLine(chunk.filename) : textExcerpt(project, chunk);
 }

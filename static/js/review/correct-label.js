@@ -1,5 +1,5 @@
 import { AnswerInput } from "../answers/input.js";
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
 import { Player } from "../player/player.js";
@@ -38,7 +38,7 @@ export function correctLabel(api, project, task, { onUndo } = {}) {
 export function askForLabel({ api, project }, task, { title, hint, action, reasons }, save) {
   const container = element("div");
   const back = actionButton("button", t("common.cancel"), () => cancel());
-  const buttons = element("div", { class: "row" }, element("button", { class: "button primary" }, action), back);
+  const buttons = flexRow(element("button", { class: "button primary" }, action), back);
   const parts = [reasons?.element, element("p", { class: "hint" }, hint), buttons];
   const form = element("form", { class: "stack", novalidate: true }, parts);
   const dialog = openDialog(title, container, form);

@@ -16,13 +16,14 @@ import { errorKindName } from "./reasons.js";
  * @param {string} [details.undone] says that it was undone
  * @param {string[]} [details.errors]
  * @param {string} [details.note]
+ * @param {unknown[]} [details.results] a paragraph each
  * @param {Node | false} [details.action]
  */
-export function historyEntry(sentence, { at, undone, errors = [], note = "", action }) {
+export function historyEntry(sentence, { at, undone, errors = [], note = "", results = [], action }) {
   return element(
     "li",
     { class: undone ? "undone" : null },
-    element("p", {}, sentence),
+    [sentence, ...results].map((content) => element("p", {}, content)),
     note !== "" && said(note, { tag: "p" }),
     element(
       "p",
@@ -48,4 +49,10 @@ export function describeDecision(project, decision, { chunk, replaces } = {}) {
   const label = quote(decision.label);
   if (replaces) return tNodes("review.history.corrected", { name, label, earlier: quote(replaces.label) });
   return tNodes(decision.group_act === null ? "review.history.decided" : "review.history.grouped", { name, label });
+}
+
+/** The entry for an adjudication or an action on a group. Without `undo`, it has no button. */
+export function recordEntry(project, sentence, record, undo) {
+  const action = undo && record.can_undo && !project.archived_at && undoButton(undo);
+  return historyEntry(sentence, { ...record, at: record.created_at, undone: record.undone_at !== null && t("review.undone"), action });
 }

@@ -1,5 +1,5 @@
 import { answerText } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { element, tightStack } from "../dom.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
 import { said } from "../ui/said.js";
@@ -17,25 +17,18 @@ export function labelHistory(api, project, task, { onChange = () => {} } = {}) {
   const content = element("div", { tabindex: -1 });
 
   async function load() {
-    try {
+    await notice.loading(async () => {
       const entries = entriesOf(await api.get(`/tasks/${task.id}/decisions`), project, task, undo);
-      notice.clear();
       content.replaceChildren(
         entries.length === 0
           ? element("p", { class: "muted" }, t("review.history.none"))
           : element("ol", { class: "decisions", "aria-label": t("review.history.title") }, entries),
       );
-    } catch (error) {
-      notice.showError(error, load);
-    }
+    });
   }
 
   async function undo(decision) {
-    try {
-      await api.delete(`/adjudications/${decision.id}`);
-    } catch (error) {
-      return notice.showError(error);
-    }
+    if (!(await notice.attempt(() => api.delete(`/adjudications/${decision.id}`)))) return;
     showToast(t("review.history.undo-done"));
     await load();
     content.focus();
@@ -43,7 +36,7 @@ export function labelHistory(api, project, task, { onChange = () => {} } = {}) {
   }
 
   load();
-  return element("div", { class: "stack tight" }, notice.element, content);
+  return tightStack(notice.element, content);
 }
 
 function entriesOf({ label, decisions, spot_check: check }, project, { chunk }, undo) {

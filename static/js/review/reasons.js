@@ -1,7 +1,6 @@
 import { element } from "../dom.js";
 import { hasMessage, t } from "../i18n/messages.js";
-
-let count = 0;
+import { field } from "../ui/field.js";
 
 /** The name of a kind of error. The default kinds are translated, and a project's own are shown as they are. */
 export function errorKindName(kind) {
@@ -13,26 +12,17 @@ export function errorKindName(kind) {
 export class Reasons {
   element;
   #boxes;
-  #note;
+  #note = element("input", { name: "note", maxlength: 2000, dir: "auto", autocomplete: "off" });
 
   constructor(project) {
-    count += 1;
     const kinds = project.adjudication.error_kinds;
     this.#boxes = kinds.map((kind) => element("input", { type: "checkbox", name: "error", value: kind }));
-    this.#note = element("input", {
-      class: "input",
-      id: `reason-note-${count}`,
-      name: "note",
-      maxlength: 2000,
-      dir: "auto",
-      autocomplete: "off",
-    });
     const checks = this.#boxes.map((box) => element("label", { class: "check" }, box, errorKindName(box.value)));
     this.element = element(
       "div",
       { class: "reasons" },
       checks.length > 0 && element("fieldset", {}, element("legend", {}, t("review.what-went-wrong")), checks),
-      element("div", { class: "field" }, element("label", { for: this.#note.id }, t("review.note")), this.#note),
+      field(t("review.note"), this.#note),
     );
   }
 

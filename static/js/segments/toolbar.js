@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { isTypingKey, keyOf } from "../keys/key-names.js";
 import { keysOf } from "../keys/keymap.js";
@@ -24,7 +24,7 @@ export class Toolbar {
   constructor(editor, commands) {
     this.#editor = editor;
     const row = (/** @type {string[]} */ actions) =>
-      element("div", { class: "row" }, actions.map((action) => this.#bind(action, commands[action])));
+      flexRow(actions.map((action) => this.#bind(action, commands[action])));
     const others = Object.keys(commands).filter((action) => !ALWAYS_SHOWN.includes(action));
     this.element = element(
       "div",

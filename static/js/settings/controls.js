@@ -1,6 +1,6 @@
 // Builds the fields of forms in the markup that `Form` expects.
 
-import { element } from "../dom.js";
+import { element, stack } from "../dom.js";
 import { field as labeled, labeledBox } from "../ui/field.js";
 
 /**
@@ -32,21 +32,13 @@ export function radio(name, value, title, description, checked) {
   );
 }
 
-export function columns(...fields) {
-  return element("div", { class: "columns" }, fields);
-}
-
-export function folded(summary, ...content) {
-  return element("details", {}, element("summary", {}, summary), element("div", { class: "stack" }, content));
-}
-
 /** One topic of a page of settings. */
 export function section(title, explanation, ...content) {
   return element(
     "section",
     { class: "setting" },
     element("header", {}, element("h2", {}, title), element("p", { class: "muted" }, explanation)),
-    element("div", { class: "stack" }, content),
+    stack(content),
   );
 }
 

@@ -1,6 +1,6 @@
 // The sections that copy, archive and delete a project.
 
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -13,9 +13,9 @@ import { checkbox, field, section } from "./controls.js";
 export function lifecycleSections(page, mayLeave) {
   const row = (text, action, className = "button") => {
     const click = async () => {
-      if (await mayLeave()) await action(page).catch((error) => showError(page, error));
+      if ((await mayLeave()) && !(await page.notice.attempt(() => action(page)))) scrollTo(0, 0);
     };
-    return element("div", { class: "row" }, actionButton(className, text, click));
+    return flexRow(actionButton(className, text, click));
   };
   const onlyFor = (text) => element("p", { class: "muted" }, text);
   return [
@@ -39,20 +39,13 @@ export function lifecycleSections(page, mayLeave) {
   ];
 }
 
-function showError({ notice }, error) {
-  notice.showError(error);
-  scrollTo(0, 0);
-}
-
 async function copyProject({ api, path, project }) {
   const value = t("lifecycle.copy-name", { name: project.name }).replaceAll(/[\u2068\u2069]/g, "");
   const copy = await openFormDialog({
     title: t("lifecycle.copy-title", { name: project.name }),
     content: [
       field("name", t("lifecycle.name-of-copy"), { value, maxlength: 100, dir: "auto", required: true }),
-      element(
-        "div",
-        { class: "stack tight" },
+      tightStack(
         checkbox("members", t("lifecycle.copy-members")),
         checkbox("data", t("lifecycle.copy-data")),
       ),
@@ -73,15 +66,13 @@ async function toggleArchived({ api, path, project }) {
 }
 
 async function deleteProject({ api, path, project }) {
-  const deleted = await openFormDialog({
-    title: t("lifecycle.delete-title", { name: project.name }),
-    content: [
-      element("p", {}, t("lifecycle.delete-text")),
-      field("name", t("lifecycle.confirm-name"), { autocomplete: "off", dir: "auto", required: true }),
-    ],
-    action: t("lifecycle.delete-button"),
-    isDestructive: true,
-    submit: ({ elements }) => api.post(`${path}/deletion`, { name: elements.name.value }),
-  });
+  const texts = [t("lifecycle.delete-title", { name: project.name }), t("lifecycle.delete-text"), t("lifecycle.delete-button")];
+  const deleted = await confirmByName(...texts, (name) => api.post(`${path}/deletion`, { name }));
   if (deleted) location.assign(`/?deleted=${deleted.id}`);
+}
+
+/** Asks for the project's name before a destructive action, and passes it to `send`. */
+export function confirmByName(title, text, action, send) {
+  const content = [element("p", {}, text), field("name", t("lifecycle.confirm-name"), { dir: "auto", required: true })];
+  return openFormDialog({ title, content, action, isDestructive: true, submit: ({ elements }) => send(elements.name.value) });
 }

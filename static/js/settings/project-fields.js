@@ -1,8 +1,8 @@
 // The inputs for a project's settings.
 
-import { element } from "../dom.js";
+import { columns, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { checkbox, columns, field, numberField } from "./controls.js";
+import { checkbox, field, numberField } from "./controls.js";
 
 const ORDERS = ["sequential", "random", "entropy", "margin"];
 const PERCENTAGE = { min: 0, max: 100, step: "any" };
@@ -48,9 +48,7 @@ export function dispatchFields() {
   const options = ORDERS.map((order) => [order, t(`settings.order.${order}`)]);
   return [
     field("order", t("settings.order"), { options, hint: t("settings.order-hint") }),
-    element(
-      "div",
-      { class: "stack tight" },
+    tightStack(
       checkbox("own", t("settings.own-uploads"), true),
       checkbox("experts", t("settings.two-experts")),
       checkbox("prefill", t("settings.prefill")),

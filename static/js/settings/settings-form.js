@@ -1,19 +1,18 @@
 import { kindOf } from "../answers/kinds.js";
-import { byId, element } from "../dom.js";
+import { byId, element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ALONE } from "../projects/quorums.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
-import { field, folded, lines, section } from "./controls.js";
+import { field, lines, section } from "./controls.js";
 import { FormSection } from "./form-section.js";
 import * as fields from "./project-fields.js";
 
 /** The form for a project's settings, which can be changed while annotators are working. */
 export class SettingsForm {
-  #api;
-  #path;
+  #page;
   #onChange;
   #element = byId("settings-form");
   #inputs = this.#element.elements;
@@ -30,12 +29,12 @@ export class SettingsForm {
    * @param {ProjectPage} page
    * @param {(project: object) => void} onChange receives the project whenever it is loaded or saved
    */
-  constructor({ api, path, project }, onChange) {
-    this.#api = api;
-    this.#path = path;
+  constructor(page, onChange) {
+    const { project } = page;
+    this.#page = page;
     this.#onChange = onChange;
     const editsForm = project.answer_shape === "form" || new URLSearchParams(location.search).has("form");
-    this.#formSection = editsForm ? new FormSection({ api, path, project }) : null;
+    this.#formSection = editsForm ? new FormSection(page) : null;
     byId("settings-fields").append(...sections(project, this.#formSection));
     byId("settings-fields").disabled = byId("settings-save").disabled = Boolean(project.archived_at);
     this.#form = new Form(this.#element, {
@@ -49,7 +48,7 @@ export class SettingsForm {
   /** Shows the saved settings. The first time, it also restores a draft. */
   async load() {
     await this.#formSection?.loadLocks();
-    this.#show(await this.#api.getWithETag(this.#path));
+    this.#show(await this.#page.api.getWithETag(this.#page.path));
   }
 
   /** Asks whether to discard unsaved changes, if there are any. Returns whether the page may be left. */
@@ -97,31 +96,22 @@ export class SettingsForm {
     const patch = difference(this.#saved, this.#settings);
     if (Object.keys(patch).length === 0) return showToast(t("settings.unchanged"));
     try {
-      this.#show(await this.#api.patch(this.#path, patch, this.#etag));
+      this.#show(await this.#page.api.patch(this.#page.path, patch, this.#etag));
       showToast(t("settings.saved"));
     } catch (error) {
       if (this.#formSection) error.field = this.#formSection.editor.inputFor(error.field);
       if (error.status !== 412) throw error;
       this.#notice.show("warn", t("settings.conflict"), [
-        { label: t("settings.show-theirs"), onClick: () => this.#resolveConflict(() => this.load()) },
-        { label: t("settings.save-mine"), onClick: () => this.#resolveConflict(() => this.#saveOverTheirs()) },
+        { label: t("settings.show-theirs"), onClick: () => this.#notice.loading(() => this.load()) },
+        { label: t("settings.save-mine"), onClick: () => this.#notice.attempt(() => this.#saveOverTheirs()) },
       ]);
     }
   }
 
   /** The patch has only the edited fields, so the other person's changes to the rest are kept. */
   async #saveOverTheirs() {
-    this.#etag = (await this.#api.getWithETag(this.#path)).etag;
+    this.#etag = (await this.#page.api.getWithETag(this.#page.path)).etag;
     this.#element.requestSubmit();
-  }
-
-  async #resolveConflict(resolve) {
-    this.#notice.clear();
-    try {
-      await resolve();
-    } catch (error) {
-      this.#notice.showError(error);
-    }
   }
 }
 

@@ -151,11 +151,7 @@ export class Checker {
     if (!this.#checked.includes(id)) return;
     if (this.#task !== null && this.#isCorrected && !(await confirmedDiscard())) return;
     return this.#exclusively(async () => {
-      try {
-        await this.#page.api.delete(`/tasks/${id}/spot-check`);
-      } catch (error) {
-        return this.#page.notice.showError(error);
-      }
+      if (!(await this.#page.notice.attempt(() => this.#page.api.delete(`/tasks/${id}/spot-check`)))) return;
       this.#checked = this.#checked.filter((each) => each !== id);
       await this.next(id);
       showToast(t("spot-checks.undone", { task: String(id) }));

@@ -5,6 +5,7 @@ import { t } from "../i18n/messages.js";
 import { taskLink } from "../review/task-facts.js";
 import { questionTitle } from "../tasks/questions.js";
 import { Form } from "../ui/form.js";
+import { showSection } from "../ui/section.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
@@ -27,11 +28,8 @@ export class Overview {
 
   /** @param {{isExhausted?: boolean}} [options] whether the server has just said that none is left for this reviewer */
   async show({ isExhausted = false } = {}) {
-    try {
-      this.#render(await this.#page.api.get(`${this.#page.path}/spot-checks`), isExhausted);
-    } catch (error) {
-      this.#page.notice.showError(error, () => this.show({ isExhausted }));
-    }
+    const { api, path, notice } = this.#page;
+    await notice.attempt(async () => this.#render(await api.get(`${path}/spot-checks`), isExhausted), () => this.show({ isExhausted }));
   }
 
   async #saveShare() {
@@ -53,8 +51,9 @@ export class Overview {
       byId("share").value = Number((share * 100).toPrecision(12));
       this.#draft = new FormDraft(byId("share-form"), "share");
     }
-    this.#showSection("origins", t("spot-checks.by-origin"), total && originTable(byOrigin));
-    this.#showSection("errors", t("spot-checks.recent-errors"), errors.length > 0 && this.#errorTable(errors));
+    showSection("origins", total ? byOrigin : null, () => [element("h2", {}, t("spot-checks.by-origin")), originTable(byOrigin)]);
+    const recent = () => [element("h2", {}, t("spot-checks.recent-errors")), this.#errorTable(errors)];
+    showSection("errors", errors.length > 0 ? errors : null, recent);
     byId("overview").hidden = false;
   }
 
@@ -68,11 +67,6 @@ export class Overview {
       element("a", { class: "button primary", href }, t("spot-checks.start")),
       text(waiting < MAX_WAITING ? "spot-checks.waiting" : "spot-checks.waiting-many", { count: waiting }),
     ];
-  }
-
-  #showSection(id, title, content) {
-    byId(id).hidden = !content;
-    if (content) byId(id).replaceChildren(element("h2", {}, title), content);
   }
 
   #errorTable(errors) {

@@ -1,7 +1,7 @@
-import { actionButton, byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged, stack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
-import { table } from "../ui/table.js";
+import { tableOr } from "../ui/table.js";
 
 /** The files that the retention rules will erase next, and those that they spare until a manager confirms. */
 export class DueList {
@@ -19,7 +19,7 @@ export class DueList {
   async load() {
     const [{ expired }, fields] = await Promise.all([this.#api.get(this.#path), this.#api.get(`${this.#path}/fields`)]);
     renderIfChanged(byId("due"), [expired, fields], () =>
-      element("div", { class: "stack" }, list(t("storage.due"), expired), fields.spared && this.#spared(fields.due)),
+      stack(list(t("storage.due"), expired), fields.spared && this.#spared(fields.due)),
     );
   }
 
@@ -36,11 +36,7 @@ export class DueList {
   /** @param {object[]} due */
   async #confirm(due) {
     if (!(await confirmed(t("storage.spared.confirm"), [t("erasure.final")], t("erasure.erase")))) return;
-    try {
-      await this.#api.post(`${this.#path}/fields`, { due: due.length });
-    } catch (error) {
-      this.#options.notice.show("bad", error.message);
-    }
+    await this.#options.notice.attempt(() => this.#api.post(`${this.#path}/fields`, { due: due.length }));
     await this.load();
   }
 }
@@ -50,7 +46,6 @@ export class DueList {
  * @param {any[]} sources
  */
 function list(title, sources) {
-  if (sources.length === 0) return element("p", { class: "muted" }, t("storage.nothing-due"));
   const row = ({ filename, erases }) => [element("bdi", { class: "nowrap" }, filename), t(`storage.erases.${erases}`)];
-  return table(title, [t("storage.file"), t("storage.to-be-erased")], sources.map(row));
+  return tableOr(t("storage.nothing-due"), title, [t("storage.file"), t("storage.to-be-erased")], sources.map(row));
 }

@@ -1,18 +1,16 @@
 import { byId } from "../dom.js";
 import { Form } from "../ui/form.js";
-import { Notice } from "../ui/notice.js";
 
 /** Lets an admin set the project's storage quota. */
 export class QuotaForm {
   element = byId("quota-form");
   #form;
-  #notice = new Notice(byId("quota-notice"));
 
   /** @param {StorageSettings} settings */
   constructor(settings) {
     settings.add(this);
     this.#form = new Form(this.element, {
-      submit: () => settings.save(this, "quota", { bytes: this.#bytes }, this.#notice),
+      submit: () => settings.save(this, "quota", { bytes: this.#bytes }),
     });
   }
 

@@ -1,20 +1,18 @@
 import { byId } from "../dom.js";
 import { Form } from "../ui/form.js";
-import { Notice } from "../ui/notice.js";
 
 /** The form for a project's upload and retention rules. */
 export class RulesForm {
   element = byId("rules-form");
   #inputs = this.element.elements;
   #form;
-  #notice = new Notice(byId("rules-notice"));
 
   /** @param {StorageSettings} settings */
   constructor(settings) {
     settings.add(this);
     this.#form = new Form(this.element, {
       fields: { retention: "media_days" },
-      submit: () => settings.save(this, "rules", this.#rules, this.#notice),
+      submit: () => settings.save(this, "rules", this.#rules),
     });
   }
 

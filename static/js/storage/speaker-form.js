@@ -1,4 +1,5 @@
-import { byId, element } from "../dom.js";
+import { byId } from "../dom.js";
+import { suggest } from "../ui/field.js";
 import { Form } from "../ui/form.js";
 import { Notice } from "../ui/notice.js";
 import { erase } from "./eraser.js";
@@ -24,6 +25,5 @@ export async function showSpeakerForm({ api, path }, onErase) {
 /** Suggests the groups of the uploaded files. Imported rows may have other groups. */
 async function suggestGroups(api, path) {
   const { sources } = await api.get(`${path}/sources`);
-  const groups = new Set(sources.map((source) => source.group).filter((group) => group !== null));
-  byId("speakers").replaceChildren(...[...groups].sort().map((value) => element("option", { value })));
+  suggest("speakers", sources.map((source) => source.group));
 }

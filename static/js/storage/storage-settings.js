@@ -1,4 +1,6 @@
+import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
 
@@ -41,9 +43,9 @@ export class StorageSettings {
    * Saves one form's settings, keeping unsaved edits in the other form.
    *
    * @param {"quota" | "rules"} part
-   * @param {Notice} notice shows a conflict
    */
-  async save(form, part, value, notice) {
+  async save(form, part, value) {
+    const notice = new Notice(byId(`${part}-notice`));
     notice.clear();
     try {
       const { body, etag } = await this.#api.putWithETag(`${this.#path}/${part}`, value, this.#etag);
@@ -52,19 +54,10 @@ export class StorageSettings {
     } catch (error) {
       if (error.status !== 412) throw error;
       return notice.show("warn", t("storage.conflict"), [
-        { label: t("settings.show-theirs"), onClick: () => this.#showTheirs(notice) },
+        { label: t("settings.show-theirs"), onClick: () => notice.loading(() => this.load()) },
       ]);
     }
     await this.#onChange();
     showToast(t("settings.saved"));
-  }
-
-  async #showTheirs(notice) {
-    notice.clear();
-    try {
-      await this.load();
-    } catch (error) {
-      notice.show("bad", error.message);
-    }
   }
 }

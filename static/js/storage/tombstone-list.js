@@ -1,23 +1,21 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { table } from "../ui/table.js";
+import { tableOr } from "../ui/table.js";
 import { describeErasure } from "./eraser.js";
 
 /** The log of erasures. It does not say whose data was erased. */
 export class TombstoneList {
   #api;
   #path;
-  #notice;
   #shown = [];
   #next = null;
 
   /** @param {Notice} notice shows errors from loading more entries */
   constructor(api, path, notice) {
     this.#api = api;
-    this.#notice = notice;
     this.#path = `${path}/erasures`;
-    byId("more-tombstones").addEventListener("click", () => this.#loadMore());
+    byId("more-tombstones").addEventListener("click", () => notice.loading(() => this.#loadMore()));
   }
 
   /** Shows the newest page. */
@@ -26,11 +24,7 @@ export class TombstoneList {
   }
 
   async #loadMore() {
-    try {
-      this.#show(this.#shown, await this.#api.get(`${this.#path}?before=${this.#next}`));
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    }
+    this.#show(this.#shown, await this.#api.get(`${this.#path}?before=${this.#next}`));
   }
 
   #show(before, { erasures, next }) {
@@ -39,9 +33,7 @@ export class TombstoneList {
     byId("more-tombstones").hidden = next === null;
     const headers = [t("storage.time"), t("storage.subject"), t("storage.amount"), t("storage.by")];
     renderIfChanged(byId("tombstones"), this.#shown, (all) =>
-      all.length === 0
-        ? element("p", { class: "muted" }, t("storage.nothing-erased"))
-        : table(t("storage.erased"), headers, all.map(row)),
+      tableOr(t("storage.nothing-erased"), t("storage.erased"), headers, all.map(row)),
     );
   }
 }

@@ -1,8 +1,7 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { undoButton } from "../review/history-entry.js";
+import { historyEntry, undoButton } from "../review/history-entry.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
 import { canUndo, describeResult, describeUnchanged, undoAction } from "./task-actions.js";
 
@@ -27,20 +26,12 @@ export async function openActionsDialog(page, onChange) {
     undoAction(page, action, onChange).catch((error) => page.notice.showError(error));
   };
   const entries = actions.map((action) =>
-    element(
-      "li",
-      { class: action.state === "undone" ? "undone" : null },
-      element("p", {}, element("b", {}, t(TITLES[action.action]))),
-      describeResult(action).map((sentence) => element("p", {}, sentence)),
-      action.unchanged.map((unchanged) => element("p", {}, describeUnchanged(unchanged), " ", link(page, unchanged))),
-      element(
-        "p",
-        { class: "row note muted" },
-        element("bdi", {}, action.expert),
-        element("time", { datetime: action.created_at }, formatDateTime(action.created_at)),
-      ),
-      canUndo(action) && undoButton(() => undo(action)),
-    ),
+    historyEntry([element("b", {}, t(TITLES[action.action])), " · ", element("bdi", {}, action.expert)], {
+      at: action.created_at,
+      undone: action.state === "undone" ? t("review.undone") : undefined,
+      results: [...describeResult(action), ...action.unchanged.map((each) => [describeUnchanged(each), " ", link(page, each)])],
+      action: canUndo(action) && undoButton(() => undo(action)),
+    }),
   );
   const dialog = openDialog(
     t("tasks.action.recent"),

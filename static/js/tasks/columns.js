@@ -3,10 +3,12 @@
 import { partsOf, questionAsProject, readValues, valueAt } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
+import { gistOf, textOf } from "../fields/values.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState, voteDots } from "../ui/status.js";
+import { personName } from "./conditions.js";
 import { ownName } from "./own-names.js";
 import { questionTitle, votedQuestions } from "./questions.js";
 
@@ -71,10 +73,6 @@ export function comparedColumns(project, { show_model: model, show_annotator: pe
   ].filter(Boolean);
 }
 
-export function personName(annotators, id) {
-  return annotators.find((each) => String(each.id) === String(id))?.name ?? t("tasks.somebody");
-}
-
 /** Whether the address sorts by this column. */
 export function isSortedBy(address, { order }) {
   return order !== null && Object.entries(order).every(([key, value]) => address.get(key) === value);
@@ -100,10 +98,8 @@ export function votes(project, { answers, consensus, leading, hidden, max_answer
   });
 }
 
-/** A chat starts at the user's first turn, because many share their system prompt. */
-export function textExcerpt({ form }, { text, a }) {
-  const isChat = form?.fields.some(({ type }) => type === "chat") && /^(system|developer): /.test(text);
-  return excerpt(isChat ? text.slice(text.indexOf("\nuser: ") + 1) : text || (a ?? ""));
+export function textExcerpt({ form }, chunk) {
+  return excerpt(gistOf(form, chunk) || (chunk.a ?? ""));
 }
 
 function questionColumn(project, question) {
@@ -156,8 +152,7 @@ function state(row) {
 }
 
 function valueText(metadata, column) {
-  const value = Object.hasOwn(metadata ?? {}, column) ? metadata[column] : null;
-  return value === null ? "" : (typeof value === "string" ? value : JSON.stringify(value)).slice(0, MAX_LENGTH);
+  return Object.hasOwn(metadata, column) ? textOf(metadata[column]).slice(0, MAX_LENGTH) : "";
 }
 
 function complete({ id, title, sort = id, ...column }) {

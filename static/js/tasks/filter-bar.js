@@ -2,11 +2,11 @@ import { questionAsProject } from "../answers/forms.js";
 import { kindOf, labelChoices } from "../answers/kinds.js";
 import { shapeOf } from "../answers/shapes.js";
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
-import { formatCount, formatDate, formatPercent } from "../i18n/format.js";
+import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
-import { personName } from "./columns.js";
-import { COMPARISONS, openFilterDialog } from "./filter-dialog.js";
+import { furtherConditions } from "./conditions.js";
+import { openFilterDialog } from "./filter-dialog.js";
 import { splitLabel, questionTitle, votedQuestions } from "./questions.js";
 import { openViewDialog } from "./view-dialog.js";
 
@@ -60,7 +60,7 @@ export class FilterBar {
   }
 
   #showChips() {
-    const chips = this.#chips();
+    const chips = furtherConditions(this.#address.filter, this.choices.annotators);
     renderIfChanged(byId("chips"), chips, () => chips.map((chip) => this.#chip(chip)));
   }
 
@@ -126,41 +126,6 @@ export class FilterBar {
       element("option", { value: "" }, t(`tasks.any.${name}`)),
       options.map(({ id, name }) => element("option", { value: id, selected: String(id) === value }, name)),
     );
-  }
-
-  /** The conditions that only the dialog sets, each with the change that removes it. */
-  #chips() {
-    const percent = (value) => formatPercent(value / 100);
-    const day = (value) => formatDate(`${value}T00:00`);
-    const formats = {
-      group: String, min_agreement: percent, max_agreement: percent, since: day, until: day, differs_from_model: String,
-      differs_from_annotator: (id) => personName(this.choices.annotators, id),
-    };
-    const chips = Object.entries(formats)
-      .filter(([name]) => this.#address.get(name) !== "")
-      .map(([name, format]) => ({
-        text: t(`tasks.chip.${name.replaceAll("_", "-")}`, { value: format(this.#address.get(name)) }),
-        removal: { [name]: "" },
-      }));
-    const { flagged, skipped, tasks } = this.#address.filter;
-    if (flagged !== undefined) {
-      chips.push({ text: t(flagged ? "tasks.flagged" : "tasks.not-flagged"), removal: { flagged: "" } });
-    }
-    if (skipped !== undefined) {
-      chips.push({ text: t(skipped ? "tasks.skipped" : "tasks.not-skipped"), removal: { skipped: "" } });
-    }
-    if (tasks) chips.push({ text: t("tasks.chip.tasks", { count: tasks.length }), removal: { tasks: "" } });
-    const conditions = this.#address.columnConditions;
-    for (const condition of conditions) {
-      const others = conditions.filter((other) => other !== condition);
-      for (const comparison of COMPARISONS.filter((each) => condition[each])) {
-        chips.push({
-          text: t(`tasks.chip.${comparison}`, { name: condition.name, value: String(condition[comparison]) }),
-          removal: { columns: others.length > 0 ? JSON.stringify(others) : "" },
-        });
-      }
-    }
-    return chips;
   }
 
   #chip({ text, removal }) {

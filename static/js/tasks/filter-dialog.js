@@ -1,9 +1,9 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, columns, element, stack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
+import { COMPARISONS } from "./conditions.js";
 
-export const COMPARISONS = ["equals", "contains", "min", "max"];
 const SIMPLE_FIELDS = [
   "group", "flagged", "skipped", "differs_from_model", "differs_from_annotator", "min_agreement", "max_agreement",
   "since", "until",
@@ -16,21 +16,20 @@ export function openFilterDialog(address, choices) {
     const control = element("input", { name, value: address.get(name), ...properties });
     return field(t(`tasks.filter.${name.replace("_", "-")}`), control);
   };
-  const pair = (...fields) => element("div", { class: "columns" }, fields);
   const percent = { type: "number", min: 0, max: 100 };
   const date = { type: "date", max: "9999-12-31" };
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
   const content = [
     input("group", { dir: "auto", maxlength: 1000 }),
-    pair(
+    columns(
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
       field(t("tasks.filter.skips"), select("skipped", skips, address.get("skipped"))),
     ),
     comparedFields("differs_from", address, choices),
-    pair(input("min_agreement", percent), input("max_agreement", percent)),
+    columns(input("min_agreement", percent), input("max_agreement", percent)),
     element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
-    pair(input("since", date), input("until", date)),
+    columns(input("since", date), input("until", date)),
     element("p", { class: "hint" }, t("tasks.filter.date-hint")),
     choices.columns.length > 0 && columnConditions(choices.columns, address.columnConditions),
   ];
@@ -41,12 +40,12 @@ export function openFilterDialog(address, choices) {
     submit(form) {
       const data = new FormData(form);
       const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
-      const columns = values.flatMap((value, index) =>
+      const conditions = values.flatMap((value, index) =>
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },
       );
       address.change({
         ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name)?.trim() ?? ""])),
-        columns: columns.length > 0 ? JSON.stringify(columns) : "",
+        columns: conditions.length > 0 ? JSON.stringify(conditions) : "",
       });
     },
   });
@@ -67,7 +66,7 @@ export function comparedFields(purpose, address, { models, annotators }) {
     const control = select(name, [["", t("tasks.compare.nothing")], ...options], address.get(name));
     return options.length > 0 ? field(t(`tasks.compare.${name.replaceAll("_", "-")}`), control) : [];
   });
-  return fields.length > 0 && element("div", { class: "columns" }, fields);
+  return fields.length > 0 && columns(fields);
 }
 
 /** A line for each condition on an imported column. One without a value is dropped. */
@@ -86,7 +85,7 @@ function columnConditions(names, conditions) {
   const existing = conditions.flatMap((condition) =>
     COMPARISONS.filter((each) => condition[each]).map((each) => line(condition.name, each, condition[each])),
   );
-  const lines = element("div", { class: "stack" }, existing.length > 0 ? existing : line());
+  const lines = stack(existing.length > 0 ? existing : line());
   const add = actionButton("button", t("tasks.filter.add"), () => {
     lines.appendChild(line()).querySelector("select").focus();
     add.disabled = lines.children.length >= MAX_CONDITIONS;

@@ -1,5 +1,5 @@
 import { kindOf } from "../answers/kinds.js";
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatList, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -30,9 +30,7 @@ export function openLookupDialog({ api, path, project }, address, droppedFile) {
     { class: "stack", novalidate: true, "data-query": true, on: { submit: findText } },
     field(t("tasks.lookup.text"), text),
     address.isFiltered && element("label", { class: "check" }, onlyMatches, t("tasks.lookup.only-matches")),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       element("button", { class: "button primary" }, t("tasks.lookup.submit")),
       takesAudio && [actionButton("button", t("tasks.lookup.choose"), () => file.click()), file],
       actionButton("button", t("common.close"), () => dialog.close()),
@@ -103,9 +101,7 @@ function matchItem(project, { task, similarity, containment, versions }) {
   return element(
     "li",
     {},
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       element("a", { href }, t("tasks.task", { task: String(task.id) })),
       taskState(task.state),
       element("span", { class: "push muted" }, likeness(similarity, containment)),

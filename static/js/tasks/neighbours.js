@@ -2,6 +2,7 @@ import { answerText } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
+import { section } from "./task-details.js";
 
 /**
  * The settled labels of the chunks before and after a recording's. They come from the task search, which shows no
@@ -25,10 +26,5 @@ export function saidAround([before, after]) {
   if (before === null && after === null) return null;
   const entry = (name, label) => label !== null && [element("dt", {}, name), element("dd", {}, said(label))];
   const entries = [entry(t("tasks.panel.before"), before), entry(t("tasks.panel.after"), after)];
-  return element(
-    "div",
-    { class: "stack tight" },
-    element("h3", {}, t("tasks.panel.around")),
-    element("dl", { class: "task-facts around" }, entries),
-  );
+  return section(t("tasks.panel.around"), element("dl", { class: "task-facts around" }, entries));
 }

@@ -1,4 +1,4 @@
-import { svgElement } from "../dom.js";
+import { svgElement, whenVisible } from "../dom.js";
 
 const BARS = 26;
 const HEIGHT = 60;
@@ -8,13 +8,10 @@ export function rowWaveform(api, task) {
   const path = svgElement("path");
   const box = { class: "row-wave", viewBox: `-0.5 0 ${BARS} ${HEIGHT}`, preserveAspectRatio: "none" };
   const drawing = svgElement("svg", { ...box, "aria-hidden": "true" }, path);
-  const observer = new IntersectionObserver((entries) => {
-    if (!entries.some((entry) => entry.isIntersecting)) return;
-    observer.disconnect();
+  whenVisible(drawing, () => {
     // The row is complete without it, and the player reports a recording that is missing.
     api.get(`/tasks/${task}/peaks`).then(({ data }) => path.setAttribute("d", bars(data)), () => {});
   });
-  observer.observe(drawing);
   return drawing;
 }
 

@@ -1,4 +1,4 @@
-import { byId, element } from "../dom.js";
+import { actionButton, byId, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { actionButtons } from "./action-buttons.js";
 
@@ -14,7 +14,7 @@ export class Selection {
   #matches = null;
   #buttons;
   #count = element("b", { role: "status" });
-  #extend = element("button", { class: "button quiet", type: "button", on: { click: () => this.#toggleWhole() } });
+  #extend = actionButton("button quiet", null, () => this.#toggleWhole());
   #all = checkbox(t("tasks.select.all"), (isChecked) => this.#choose(this.#ids, isChecked));
 
   /** @param {() => void} onChange follows a change to the tasks */

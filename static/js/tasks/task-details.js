@@ -3,7 +3,7 @@
 import { returnAnswer } from "../annotate/return-answer.js";
 import { uncountedAnswers } from "../annotate/uncounted-answers.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow, stack, tightStack } from "../dom.js";
 import { FieldsView } from "../fields/fields-view.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
@@ -19,7 +19,7 @@ import { explanation } from "./explanation.js";
 import { isSkipped } from "./selection.js";
 import { ownName } from "./own-names.js";
 
-const section = (title, ...content) => element("div", { class: "stack tight" }, element("h3", {}, title), content);
+export const section = (title, ...content) => tightStack(element("h3", {}, title), content);
 
 /** A text task's text, the two texts of a comparison, or the fields of a form. */
 export function contentOf({ api, project }, row) {
@@ -45,15 +45,11 @@ export function ownAnswer(project, { own_answer: answer, chunk }) {
 export function hiddenAnswers(page, row, onOpen, onChange) {
   // Among settled tasks, only gold ones are hidden.
   const isGold = row.state === "settled";
-  return element(
-    "div",
-    { class: "stack" },
+  return stack(
     element("p", {}, isGold ? t("tasks.panel.gold") : t("tasks.panel.has-answers", { count: row.annotators.length })),
     ownAnswer(page.project, row),
     element("p", { class: "notice" }, t("tasks.panel.warning")),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       actionButton("button", t("tasks.panel.open-answers"), onOpen),
       decisions(page, row, onChange),
     ),
@@ -80,14 +76,12 @@ export function answerSections(page, row, task, onChange) {
   const correctButton = mayCorrect && action(t("tasks.panel.correct"), { class: "button" }, correct);
   const label = consensus ? [answerText(project, consensus.label, chunk)] : contestedWords(words ?? []);
   return [
-    element(
-      "div",
-      { class: "stack" },
+    stack(
       shapeOf(project).hasQuestions
         ? new FormVotes(project, task).overview()
         : label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
       element("p", {}, votes(project, row), " ", explanation(project, task, row)),
-      element("div", { class: "row" }, correctButton, decisions(page, row, onChange)),
+      flexRow(correctButton, decisions(page, row, onChange)),
     ),
     task.annotations.length > 0 &&
       section(

@@ -1,5 +1,5 @@
 import { uncountedAnswersOnRequest } from "../annotate/uncounted-answers.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { taskState } from "../ui/status.js";
@@ -98,30 +98,24 @@ export class TaskPanel extends EventTarget {
 
   #showBody(row, task, isLoading, neighbours = [null, null]) {
     const hadFocus = byId("panel-body").contains(document.activeElement);
-    renderIfChanged(byId("panel-body"), [row, task, neighbours], () =>
-      [
-        withheldNotice(this.#page, row),
-        contentOf(this.#page, row),
-        task && answerSections(this.#page, row, task, this.#onChange),
-        row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row), this.#onChange),
-        !task && !row.hidden && !isLoading && [
-          ownAnswer(this.#page.project, row) ?? element("p", {}, t("tasks.why.unanswered")),
-          element("div", { class: "row" }, decisions(this.#page, row, this.#onChange)),
-          uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
-        ],
-        saidAround(neighbours),
-        !isLoading && factsOf(this.#page, row),
-      ].flat(Infinity).filter(Boolean),
-    );
+    renderIfChanged(byId("panel-body"), [row, task, neighbours], () => [
+      withheldNotice(this.#page, row),
+      contentOf(this.#page, row),
+      task && answerSections(this.#page, row, task, this.#onChange),
+      row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row), this.#onChange),
+      !task && !row.hidden && !isLoading && [
+        ownAnswer(this.#page.project, row) ?? element("p", {}, t("tasks.why.unanswered")),
+        flexRow(decisions(this.#page, row, this.#onChange)),
+        uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
+      ],
+      saidAround(neighbours),
+      !isLoading && factsOf(this.#page, row),
+    ]);
     if (hadFocus && document.activeElement === document.body) this.#panel.focus();
   }
 
   async #reveal({ id }) {
-    try {
-      await this.#page.api.get(`/tasks/${id}`);
-    } catch (error) {
-      return this.#page.notice.showError(error);
-    }
+    if (!(await this.#page.notice.attempt(() => this.#page.api.get(`/tasks/${id}`)))) return;
     this.#onChange();
   }
 }

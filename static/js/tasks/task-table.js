@@ -9,8 +9,7 @@ const TIGHT_EXCEPT = new Set(["text", "label", "suggestion", "answer"]);
 
 /** One page of tasks as a table with sortable headers. */
 export class TaskTable {
-  #api;
-  #project;
+  #page;
   #address;
   #onPlay;
   #selection;
@@ -19,9 +18,8 @@ export class TaskTable {
   #current = null;
 
   /** @param {{onPlay: (task: number) => void, selection: Selection}} options */
-  constructor({ api, project }, address, { onPlay, selection }) {
-    this.#api = api;
-    this.#project = project;
+  constructor(page, address, { onPlay, selection }) {
+    this.#page = page;
     this.#address = address;
     this.#onPlay = onPlay;
     this.#selection = selection;
@@ -82,8 +80,8 @@ export class TaskTable {
       return shown === null && hasRoom && column.room ? column : [];
     });
     const hasAudio = tasks.some(({ chunk }) => chunk.text === null);
-    const fixed = fixedColumns(this.#project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) });
-    const compared = comparedColumns(this.#project, this.#address.compared, choices);
+    const fixed = fixedColumns(this.#page.project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) });
+    const compared = comparedColumns(this.#page.project, this.#address.compared, choices);
     return [
       this.#selection.column,
       { id: "id", title: t("tasks.column.id"), order: BY_NUMBER, cell: (task) => this.#link(task) },
@@ -116,7 +114,7 @@ export class TaskTable {
       "span",
       { class: "clip" },
       element("button", play, icon("play")),
-      rowWaveform(this.#api, id),
+      rowWaveform(this.#page.api, id),
       element("span", { class: "muted" }, formatUnit(chunk.duration, "second", 1)),
     );
   }

@@ -52,11 +52,10 @@ export class TasksView {
     addEventListener("keydown", (event) => this.#press(event));
   }
 
-  /** Loads everything again. Returns false, which tells `Refresher` that no work is in progress. */
+  /** Loads everything again. */
   async load() {
     await Promise.all([this.#filters.loadChoices(), this.#update({ reloads: true })]);
     this.#table.show(this.#rows, this.#filters.choices);
-    return false;
   }
 
   get #rowsQuery() {
@@ -217,10 +216,6 @@ export class TasksView {
 
   async #report(work) {
     this.#page.notice.clear();
-    try {
-      await work;
-    } catch (error) {
-      this.#page.notice.showError(error, () => this.#report(this.load()));
-    }
+    await this.#page.notice.attempt(() => work, () => this.#report(this.load()));
   }
 }

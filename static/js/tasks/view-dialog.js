@@ -1,5 +1,5 @@
 import { shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
+import { columns, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, labeledBox, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -17,9 +17,7 @@ export function openViewDialog(project, address, choices) {
   const checkbox = ({ id, title }) =>
     labeledBox({ name: "show", value: id, checked: address.shownColumns?.includes(id) }, element("bdi", {}, title));
   const content = [
-    element(
-      "div",
-      { class: "columns" },
+    columns(
       field(t("tasks.view.sort"), select("sort", sortable.map(({ id, title }) => [id, title]), sorted?.id)),
       field(t("tasks.view.order"), select("order", directions, address.get("order"))),
     ),

@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { element, stack, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** Opens a modal dialog with a heading. It removes itself from the page when it closes. */
@@ -7,7 +7,7 @@ export function openDialog(title, ...content) {
   const dialog = element(
     "dialog",
     { "aria-labelledby": id, on: { close: () => dialog.remove() } },
-    element("div", { class: "stack" }, element("h2", { id }, title), content),
+    stack(element("h2", { id }, title), content),
   );
   document.body.append(dialog);
   dialog.showModal();

@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { chosenFolder, droppedFiles } from "./folders.js";
 
 /**
@@ -19,9 +19,7 @@ export function dropZone({ title, hint, button, folderButton, onFiles }) {
     { class: "drop" },
     element("h2", {}, title),
     element("p", { class: "muted" }, hint),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       actionButton("button primary", button, () => input.click()),
       folderButton && actionButton("button", folderButton, chooseFolder),
     ),

@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { byId, element, uniqueID } from "../dom.js";
 
 /** A control with its label, in the markup that `Form` expects. `below` is usually a hint. */
 export function field(label, control, below = null) {
@@ -16,4 +16,10 @@ export function select(name, options, chosen) {
 /** A checkbox or, with `type`, a radio button inside its label. */
 export function labeledBox(attributes, ...label) {
   return element("label", { class: "check" }, element("input", { type: "checkbox", ...attributes }), label);
+}
+
+/** Fills a `datalist` with the distinct values. */
+export function suggest(listId, values) {
+  const distinct = [...new Set(values)].filter(Boolean).sort();
+  byId(listId).replaceChildren(...distinct.map((value) => element("option", { value })));
 }

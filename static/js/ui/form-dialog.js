@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { openDialog } from "./dialog.js";
 import { Form } from "./form.js";
@@ -15,23 +15,21 @@ export class FormDialog {
    * @param {object} options as for `Form`; the dialog closes when `submit` succeeds
    */
   constructor(dialog, { submit, ...options }) {
-    const formElement = dialog.querySelector("form");
-    const draft = new FormDraft(formElement, dialog.id);
     this.#dialog = dialog;
-    this.form = new Form(formElement, {
+    this.form = new Form(dialog.querySelector("form"), {
       ...options,
+      draftName: dialog.id,
       submit: async () => {
         await submit(this.form);
         this.form.clear();
-        draft.markSaved();
         dialog.close();
       },
     });
     dialog.querySelector("[data-cancel]").addEventListener("click", async () => {
-      if (await draft.confirmDiscard()) dialog.close();
+      if (await this.form.draft.confirmDiscard()) dialog.close();
     });
     dialog.addEventListener("close", () => this.form.clear());
-    if (draft.isChanged) this.open();
+    if (this.form.draft.isChanged) this.open();
   }
 
   open() {
@@ -57,7 +55,7 @@ export function openFormDialog({ title, content, action, isDestructive, draftNam
     if (draft === null || (await draft.confirmDiscard())) dialog.close();
   });
   const confirm = element("button", { class: isDestructive ? "button danger" : "button primary" }, action);
-  const buttons = element("div", { class: "row" }, confirm, cancel);
+  const buttons = flexRow(confirm, cancel);
   const form = element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content, buttons);
   const dialog = openDialog(title, form);
   const draft = draftName === undefined ? null : new FormDraft(form, draftName);

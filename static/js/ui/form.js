@@ -1,9 +1,12 @@
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { FormDraft } from "./unsaved.js";
 
 /** A form that shows client-side and server-side validation errors next to their fields. */
 export class Form {
-  #form;
+  /** @type {FormDraft | null} */
+  draft = null;
+  element;
   #fields;
   #check;
 
@@ -13,9 +16,11 @@ export class Form {
    * @param {(form: HTMLFormElement) => Promise<void>} options.submit
    * @param {() => [string, string] | null} [options.check] cross-field validation; returns an input name and a message
    * @param {Record<string, string>} [options.fields] maps API field names to input names, where they differ
+   * @param {string} [options.draftName] keeps what was entered under this name, until it has been submitted
    */
-  constructor(form, { submit, check = () => null, fields = {} }) {
-    this.#form = form;
+  constructor(form, { submit, check = () => null, fields = {}, draftName }) {
+    if (draftName) this.draft = new FormDraft(form, draftName);
+    this.element = form;
     this.#fields = fields;
     this.#check = check;
     form.addEventListener("submit", (event) => {
@@ -30,32 +35,33 @@ export class Form {
 
   /** The trimmed text of an input. */
   text(name) {
-    return this.#form.elements[name].value.trim();
+    return this.element.elements[name].value.trim();
   }
 
   number(name) {
-    return Number(this.#form.elements[name].value);
+    return Number(this.element.elements[name].value);
   }
 
   clear() {
-    this.#form.reset();
+    this.element.reset();
     for (const input of this.#inputs()) this.#setError(input, "");
-    this.#form.querySelector(".form-error")?.remove();
+    this.element.querySelector(".form-error")?.remove();
   }
 
   async #submit(submit) {
-    this.#form.querySelector(".form-error")?.remove();
+    this.element.querySelector(".form-error")?.remove();
     const invalid = this.#inputs().filter((input) => !this.#validate(input));
     if (invalid.length > 0) return invalid[0].focus();
     const crossFieldError = this.#check();
     if (crossFieldError) return this.reject(...crossFieldError);
-    const button = this.#form.querySelector("button:not([type='button'])");
+    const button = this.element.querySelector("button:not([type='button'])");
     button.disabled = true;
     try {
-      await submit(this.#form);
+      await submit(this.element);
+      this.draft?.markSaved();
     } catch (error) {
       const path = error.field ?? "";
-      const field = this.#form.elements.namedItem(path) ? path : path.split(".")[0];
+      const field = this.element.elements.namedItem(path) ? path : path.split(".")[0];
       this.reject(this.#fields[field] ?? field, error.message);
     } finally {
       button.disabled = false;
@@ -64,14 +70,14 @@ export class Form {
 
   /** Shows an error next to the named input, or above the buttons if there is no such input. */
   reject(name, message) {
-    this.#form.querySelector(".form-error")?.remove();
+    this.element.querySelector(".form-error")?.remove();
     const input = this.#inputs().find((input) => input.name === name);
     if (input) {
       this.#setError(input, message);
       unfold(input);
       input.focus();
     } else {
-      const button = this.#form.querySelector("button:not([type='button'])");
+      const button = this.element.querySelector("button:not([type='button'])");
       const notice = element("p", { class: "notice bad form-error", role: "alert" }, message);
       (button.closest(".row") ?? button).before(notice);
       // Centred, because a long dialog's buttons cover its lower edge.
@@ -80,7 +86,7 @@ export class Form {
   }
 
   #inputs() {
-    return [...this.#form.elements].filter((input) => input.matches(".field .input") && !input.closest("[hidden]"));
+    return [...this.element.elements].filter((input) => input.matches(".field .input") && !input.closest("[hidden]"));
   }
 
   #validate(input) {
@@ -114,4 +120,16 @@ function validationMessage(input) {
   if (validity.tooShort) return t("form.too-short", { min: input.minLength });
   if (validity.stepMismatch && ["", "1"].includes(input.step)) return t("form.not-whole");
   return validity.valid || validity.customError ? input.validationMessage : t("form.invalid");
+}
+
+/**
+ * Builds a `Form` with a submit button below its content.
+ *
+ * @param {unknown[]} content
+ * @param {{action: string, look?: string, buttons?: unknown} & ConstructorParameters<typeof Form>[1]} options `action`
+ *   and `look` are the button's text and class, and other `buttons` follow it
+ */
+export function buildForm(content, { action, look = "", buttons, ...options }) {
+  const actions = flexRow(element("button", { class: `button ${look}` }, action), buttons);
+  return new Form(element("form", { class: "stack", novalidate: true, autocomplete: "off" }, content, actions), options);
 }

@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 
 /** An area of the page that shows one message at a time. Screen readers announce each message. */
@@ -30,6 +30,28 @@ export class Notice {
     this.show("bad", error.message, mayRetry ? [{ label: t("common.try-again"), onClick: retry }] : []);
   }
 
+  /**
+   * Runs an action and shows its error. Resolves to whether it succeeded.
+   *
+   * @param {() => unknown} action
+   * @param {(() => void) | null} [retry]
+   */
+  async attempt(action, retry = null) {
+    try {
+      await action();
+      return true;
+    } catch (error) {
+      this.showError(error, retry);
+      return false;
+    }
+  }
+
+  /** @type {(load: () => unknown) => Promise<boolean>} like `attempt`, but replaces any message and offers a retry */
+  loading(load) {
+    this.clear();
+    return this.attempt(load, () => this.loading(load));
+  }
+
   clear() {
     this.element.replaceChildren();
   }
@@ -37,5 +59,5 @@ export class Notice {
 
 /** A notice of several paragraphs, with buttons beside them. */
 export function noticeBox(tone, role, paragraphs, ...buttons) {
-  return element("div", { class: `notice ${tone}`, role }, element("div", { class: "stack tight" }, paragraphs), buttons);
+  return element("div", { class: `notice ${tone}`, role }, tightStack(paragraphs), buttons);
 }

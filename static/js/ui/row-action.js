@@ -38,12 +38,3 @@ export function withAction(button, action, onError = (/** @type {any} */ error) 
 export function actionsHeader() {
   return element("span", { class: "visually-hidden" }, t("common.actions"));
 }
-
-/** Deletes a resource, unless it is gone already. */
-export async function deleteIfPresent(api, path) {
-  try {
-    await api.delete(path);
-  } catch (error) {
-    if (error.status !== 404) throw error;
-  }
-}

@@ -8,7 +8,7 @@ export function showSection(id, value, render) {
   // A live update must not fold up or scroll back the table that somebody is reading.
   const isOpen = section.querySelector("details")?.open;
   const { scrollLeft, scrollTop } = section.querySelector(".table-frame") ?? {};
-  renderIfChanged(section, value, () => render(value).filter(Boolean));
+  renderIfChanged(section, value, render);
   if (isOpen) section.querySelector("details").open = true;
   if (scrollLeft || scrollTop) section.querySelector(".table-frame").scrollTo(scrollLeft, scrollTop);
 }

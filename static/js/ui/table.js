@@ -20,3 +20,8 @@ export function table(label, headers, rows, numericColumns = []) {
     element("table", { class: "table" }, element("thead", {}, element("tr", {}, head)), element("tbody", {}, body)),
   );
 }
+
+/** Like `table`, with a sentence in its place while there are no rows. */
+export function tableOr(emptyText, label, headers, rows, numericColumns) {
+  return rows.length > 0 ? table(label, headers, rows, numericColumns) : element("p", { class: "muted" }, emptyText);
+}

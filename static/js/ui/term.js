@@ -6,7 +6,7 @@
 
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { openDialog } from "./dialog.js";
+import { closeButton, openDialog } from "./dialog.js";
 
 const NAMES = [
   "task", "quorum", "settled", "contested", "annotator", "expert", "suggestion", "gold", "flag", "spot-check", "chunk",
@@ -38,9 +38,8 @@ export function openTerms() {
   scan();
   const names = firstUses.size > 0 ? [...firstUses.keys()] : NAMES;
   const entries = names.map((name) => [element("dt", {}, t(`term.${name}`)), element("dd", {}, meaningOf(name))]);
-  const close = element("button", { class: "button" }, t("common.close"));
   const list = element("dl", { class: "terms", tabindex: 0 }, entries);
-  openDialog(t("terms.title"), list, element("form", { class: "row", method: "dialog" }, close));
+  openDialog(t("terms.title"), list, closeButton());
 }
 
 /** @param {string} name */

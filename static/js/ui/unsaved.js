@@ -17,16 +17,16 @@ export function confirmedDiscard() {
 }
 
 /**
- * Asks before a dialog or the page is closed while `hasUnsavedWork` returns true. It is for work that `FormDraft`
- * cannot keep. Returns the listener for the dialog's Cancel button.
+ * Asks before a dialog or the page is closed while `hasUnsavedWork` returns true.
+ * Returns the listener for the dialog's Cancel button.
  */
-export function askBeforeClosing(dialog, hasUnsavedWork) {
+export function askBeforeClosing(dialog, hasUnsavedWork, confirm = confirmedDiscard) {
   const cancel = async () => {
-    if (!hasUnsavedWork() || (await confirmedDiscard())) dialog.close();
+    if (!hasUnsavedWork() || (await confirm())) dialog.close();
   };
   warnBeforeLeaving(() => dialog.open && hasUnsavedWork());
   dialog.addEventListener("cancel", (event) => {
-    if (!hasUnsavedWork()) return;
+    if (!hasUnsavedWork() || event.target !== dialog) return;
     event.preventDefault();
     cancel();
   });
@@ -52,13 +52,9 @@ export class FormDraft {
     this.#saved = this.#values();
     this.#restore();
     for (const event of ["input", "change"]) form.addEventListener(event, () => this.#store());
-    warnBeforeLeaving(() => this.isChanged);
     const dialog = form.closest("dialog");
-    dialog?.addEventListener("cancel", async (event) => {
-      if (!this.isChanged || event.target !== dialog) return;
-      event.preventDefault();
-      if (await this.confirmDiscard()) dialog.close();
-    });
+    if (dialog) askBeforeClosing(dialog, () => this.isChanged, () => this.confirmDiscard());
+    else warnBeforeLeaving(() => this.isChanged);
   }
 
   get isChanged() {

@@ -1,4 +1,4 @@
-import { element, renderIfChanged } from "../dom.js";
+import { element, flexRow, renderIfChanged } from "../dom.js";
 import { formatBytes } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { describeOptions, reasonForm } from "./export-form.js";
@@ -8,8 +8,7 @@ import { failureMessage, gateFindings, gateVerdict, isActive, jobState } from ".
 /** One export of a version: its verdict, its findings and its files. */
 export class ExportEntry {
   element;
-  #api;
-  #project;
+  #page;
   #path;
   #reportURL;
   #onExport;
@@ -21,16 +20,15 @@ export class ExportEntry {
    * @param {{api: any, project: any}} page
    * @param {((request: object) => Promise<void>) | null} onExport null if the user may not start exports
    */
-  constructor({ api, project }, path, title, reportURL, onExport) {
-    this.#api = api;
-    this.#project = project;
+  constructor(page, path, title, reportURL, onExport) {
+    this.#page = page;
     this.#path = path;
     this.#reportURL = reportURL;
     this.#onExport = onExport;
     this.element = element(
       "li",
       { class: "stack tight", tabindex: -1, "aria-label": t("export.named", { format: title }) },
-      element("div", { class: "row" }, element("strong", {}, title), this.#status, this.#options),
+      flexRow(element("strong", {}, title), this.#status, this.#options),
       this.#result,
     );
   }
@@ -44,7 +42,7 @@ export class ExportEntry {
     const [latest] = jobs;
     const done = jobs.find((job) => job.state === "done");
     const hasVerdict = latest === done || isStopped(latest);
-    this.#options.textContent = describeOptions(latest.options ?? {}, this.#project);
+    this.#options.textContent = describeOptions(latest.options ?? {}, this.#page.project);
     renderIfChanged(this.#status, [latest.state, latest.gate, versionVerdict], () =>
       hasVerdict ? gateVerdict(latest.gate, versionVerdict) : jobState(latest),
     );
@@ -67,7 +65,7 @@ export class ExportEntry {
 
   /** Returns an element that fills with download links once the export's manifest has loaded. */
   #download(job, isEarlier) {
-    const href = this.#api.url(`${this.#path}/archives/${job.export_name}`);
+    const href = this.#page.api.url(`${this.#path}/archives/${job.export_name}`);
     const archive = { class: "button", href, download: true, "aria-describedby": "blindness" };
     const content = (manifest) => [
       isEarlier && element("p", { class: "muted" }, t("export.earlier")),
@@ -77,7 +75,7 @@ export class ExportEntry {
       fileList(manifest, job.result),
     ];
     const container = element("div", { class: "stack tight" });
-    this.#api.get(`${this.#path}/exports/${job.export_name}`).then(
+    this.#page.api.get(`${this.#path}/exports/${job.export_name}`).then(
       (manifest) => container.append(...content(manifest).filter(Boolean)),
       (error) => container.append(failureMessage(error.status === 404 ? t("export.deleted") : error.message)),
     );

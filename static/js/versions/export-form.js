@@ -1,10 +1,9 @@
-import { element } from "../dom.js";
+import { element, flexRow, stack } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { field, labeledBox, select } from "../ui/field.js";
-import { Form } from "../ui/form.js";
-import { FormDraft } from "../ui/unsaved.js";
+import { buildForm, Form } from "../ui/form.js";
 
 /** What makes the quality gate stop an export, as `[fail_on value, text]`. "" leaves it to the server's default. */
 const GATES = [
@@ -39,12 +38,11 @@ export class ExportForm {
       field(t("export.format"), select("format", formats), this.#summary),
       field(t("export.question"), select("question", questionChoices(choices, project))),
       element("details", {}, element("summary", {}, t("export.options")), optionFields(choices)),
-      element("div", { class: "row" }, this.#button),
+      flexRow(this.#button),
     );
     if (new URLSearchParams(location.search).get("export") === "corrections") this.#chooseCorrections();
     this.#update();
-    const draft = new FormDraft(this.element, name);
-    this.#form = new Form(this.element, { submit: () => onSubmit(this.#request()).then(() => draft.markSaved()) });
+    this.#form = new Form(this.element, { draftName: name, submit: () => onSubmit(this.#request()) });
   }
 
   /** Selects what people corrected since the latest model, which the Model page links to. */
@@ -129,15 +127,8 @@ export function describeOptions(options, project) {
 export function reasonForm(name, onSubmit) {
   const hint = element("p", { class: "hint" }, t("export.reason-hint"));
   const reason = element("input", { name: "reason", required: true, maxlength: 1000, dir: "auto" });
-  const form = element(
-    "form",
-    { class: "stack tight", novalidate: true },
-    field(t("export.reason"), reason, hint),
-    element("div", { class: "row" }, element("button", { class: "button" }, t("export.anyway"))),
-  );
-  const draft = new FormDraft(form, name);
-  new Form(form, { submit: () => onSubmit(reason.value).then(() => draft.markSaved()) });
-  return form;
+  const options = { action: t("export.anyway"), draftName: name, submit: () => onSubmit(reason.value) };
+  return buildForm([field(t("export.reason"), reason, hint)], options).element;
 }
 
 function questionChoices({ formats }, project) {
@@ -148,9 +139,7 @@ function questionChoices({ formats }, project) {
 function optionFields({ formats, features, dtypes, columns, models }) {
   const verbatim = (values) => values.map((value) => [value, value]);
   const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: t("export.one-per-line") });
-  return element(
-    "div",
-    { class: "stack" },
+  return stack(
     element(
       "div",
       { class: "columns" },

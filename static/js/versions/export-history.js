@@ -21,17 +21,14 @@ export class ExportHistory {
 
   async load() {
     if (!this.element.open) return;
-    try {
+    await this.#notice.loading(async () => {
       const { exports } = await this.#api.get(this.#path);
-      this.#notice.clear();
       renderIfChanged(this.#list, exports, () =>
         exports.length === 0
           ? element("p", { class: "muted" }, t("export.never"))
           : element("ul", { class: "entries" }, exports.toReversed().map((record) => exportEntry(record))),
       );
-    } catch (error) {
-      this.#notice.showError(error, () => this.load());
-    }
+    });
   }
 }
 

@@ -1,4 +1,4 @@
-import { byId, element } from "../dom.js";
+import { byId, element, tightStack } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
@@ -36,9 +36,7 @@ function versionEntry({ name, matches: count, splits, exports }) {
   const counts = SPLITS.filter((split) => split in splits).map((split) =>
     t("lineage.split", { split: t(`split.${split}`), number: splits[split] }),
   );
-  return element(
-    "div",
-    { class: "stack tight" },
+  return tightStack(
     element("h3", {}, t("lineage.found", { count, name, splits: formatList(counts, "unit") })),
     exports.length === 0
       ? element("p", { class: "muted" }, t("lineage.no-export"))

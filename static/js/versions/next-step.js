@@ -3,7 +3,7 @@ import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { MIN_EXAMPLES } from "../report/checks.js";
 import { showHeadline } from "../ui/headline.js";
-import { showToast } from "../ui/toast.js";
+import { busyButton } from "../ui/row-action.js";
 import { isActive, verdictOfVersion } from "./verdict.js";
 
 /**
@@ -54,8 +54,7 @@ function showSteps(candidates, { hasPrimary = true } = {}) {
     steps.map(({ text, run, ...link }, index) => {
       const look = { class: index === 0 && hasPrimary ? "button primary" : "button", "aria-label": text };
       if (!run) return element("a", { ...look, ...link, "aria-describedby": "blindness" }, text);
-      const click = () => Promise.resolve(run()).catch((error) => showToast(error.message));
-      return element("button", { ...look, type: "button", on: { click } }, text);
+      return busyButton(look.class, text, run, look);
     }),
   );
 }

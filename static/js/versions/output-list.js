@@ -1,4 +1,4 @@
-import { element, renderIfChanged } from "../dom.js";
+import { element, flexRow, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { rowAction } from "../ui/row-action.js";
@@ -9,11 +9,9 @@ import { checkVerdict, failureMessage, isActive, jobState, verdictOfReport, verd
 /** A version's report and exports, and the form that starts an export. */
 export class OutputList {
   element;
-  #api;
-  #project;
+  #page;
   #path;
   #reportURL;
-  #mayGenerate;
   #onChange;
   #list = element("ul", { class: "outputs" });
   #form = element("div");
@@ -24,17 +22,16 @@ export class OutputList {
   #reportButton = rowAction("", null, () => this.measure());
 
   /** @param {() => Promise<unknown>} onChange called after a job is queued, to refresh the list */
-  constructor({ api, path, project, may }, name, onChange) {
-    this.#api = api;
-    this.#project = project;
+  constructor(page, name, onChange) {
+    const { path, project } = page;
+    this.#page = page;
     this.#path = `${path}/versions/${name}`;
     this.#reportURL = pageURL(project, "report", { version: name });
-    this.#mayGenerate = may("curate");
     this.#onChange = onChange;
     this.#reportButton.className = "button small push";
     const title = element("strong", {}, t("report.name"));
-    const heading = element("div", { class: "row" }, title, this.#reportStatus);
-    if (this.#mayGenerate) heading.append(this.#reportButton);
+    const heading = flexRow(title, this.#reportStatus);
+    if (this.#page.may("curate")) heading.append(this.#reportButton);
     this.#list.append(element("li", { class: "stack tight" }, heading, this.#reportResult));
     this.element = element("div", {}, this.#list, this.#form);
   }
@@ -45,9 +42,9 @@ export class OutputList {
    * @param {object} choices the project's export options
    */
   show(version, jobs, choices) {
-    if (this.#mayGenerate) {
+    if (this.#page.may("curate")) {
       const onSubmit = (request) => this.#export(request);
-      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit, this.#project).element);
+      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit, this.#page.project).element);
     }
     this.#showReport(jobs.find((job) => job.kind === "measure"), version);
     for (const job of jobs.toReversed()) {
@@ -61,7 +58,7 @@ export class OutputList {
   }
 
   async measure() {
-    await this.#api.post(`${this.#path}/report`);
+    await this.#page.api.post(`${this.#path}/report`);
     await this.#onChange();
   }
 
@@ -71,14 +68,14 @@ export class OutputList {
 
   #addExport(job, { formats }) {
     const title = formats.find((format) => format.name === job.format)?.title ?? job.format;
-    const onExport = this.#mayGenerate ? (request) => this.#export(request) : null;
-    const entry = new ExportEntry({ api: this.#api, project: this.#project }, this.#path, title, this.#reportURL, onExport);
+    const onExport = this.#page.may("curate") ? (request) => this.#export(request) : null;
+    const entry = new ExportEntry(this.#page, this.#path, title, this.#reportURL, onExport);
     this.#exports.set(job.export_name, entry);
     this.#list.append(entry.element);
   }
 
   async #export(request) {
-    const job = await this.#api.post(`${this.#path}/exports`, request);
+    const job = await this.#page.api.post(`${this.#path}/exports`, request);
     await this.#onChange();
     this.#exports.get(job.export_name)?.element.focus();
   }

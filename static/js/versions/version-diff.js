@@ -1,6 +1,7 @@
 import { answerText } from "../answers/shapes.js";
-import { element, renderIfChanged } from "../dom.js";
+import { element, folded, renderIfChanged, tightStack } from "../dom.js";
 import { t, tNodes } from "../i18n/messages.js";
+import { field } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
 import { said } from "../ui/said.js";
 
@@ -13,26 +14,23 @@ const MAX_EXAMPLES = 20;
  */
 export class VersionDiff {
   element;
-  #api;
+  #page;
   #path;
-  #project;
   #base;
   #latestRequest;
   #result = element("div", { class: "stack tight", "aria-live": "polite" });
 
-  constructor({ api, path, project, may }, name) {
-    this.#api = api;
+  constructor(page, name) {
+    const { path, may } = page;
+    this.#page = page;
     this.#path = `${path}/versions/${name}/diff`;
-    this.#project = project;
-    const id = `base-${name}`;
-    this.#base = element("select", { class: "input", id, on: { change: () => this.#load() } });
-    const field = element("div", { class: "field" }, element("label", { for: id }, t("diff.base")), this.#base);
+    this.#base = element("select", { on: { change: () => this.#load() } });
     const warning = element("span", { class: "hint" }, t("diff.shows-labels"));
     this.element = element(
       "details",
       { on: { toggle: () => this.#load() } },
       element("summary", {}, t("diff.title"), " ", may("label") && warning),
-      element("div", { class: "stack tight" }, field, this.#result),
+      tightStack(field(t("diff.base"), this.#base), this.#result),
     );
   }
 
@@ -47,7 +45,7 @@ export class VersionDiff {
   async #load() {
     if (!this.element.open) return;
     this.#result.replaceChildren(element("p", { class: "muted" }, t("diff.comparing")));
-    const request = this.#api.get(`${this.#path}?base=${this.#base.value}&limit=${MAX_EXAMPLES}`);
+    const request = this.#page.api.get(`${this.#path}?base=${this.#base.value}&limit=${MAX_EXAMPLES}`);
     this.#latestRequest = request;
     try {
       const diff = await request;
@@ -72,22 +70,16 @@ export class VersionDiff {
     const moves = diff.moves.map(({ count, before, after }) =>
       element("p", {}, t("diff.move", { before: t(`split.${before}`), after: t(`split.${after}`), number: count })),
     );
-    return element(
-      "details",
-      {},
-      element("summary", {}, t(`diff-kind.${kind}`, { number })),
-      element(
-        "div",
-        { class: "stack tight" },
-        kind === "moved" && moves,
-        element("ul", { class: "entries" }, examples.map((example) => this.#example(example))),
-        examples.length < number && element("p", { class: "hint" }, t("diff.first", { number: examples.length })),
-      ),
+    return folded(
+      t(`diff-kind.${kind}`, { number }),
+      kind === "moved" && moves,
+      element("ul", { class: "entries" }, examples.map((example) => this.#example(example))),
+      examples.length < number && element("p", { class: "hint" }, t("diff.first", { number: examples.length })),
     );
   }
 
   #example(example) {
-    const label = change(example, (state) => answerText(this.#project, state.label, example));
+    const label = change(example, (state) => answerText(this.#page.project, state.label, example));
     const split = change(example, (state) => t(`split.${state.split}`));
     return element(
       "li",

@@ -1,43 +1,34 @@
 import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
-import { Form } from "../ui/form.js";
+import { field } from "../ui/field.js";
+import { buildForm } from "../ui/form.js";
 import { rowAction } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
-import { FormDraft } from "../ui/unsaved.js";
 
 /** The controls that add, move and remove a version's tags. Hidden from users who may not. */
 export class VersionTags {
   element;
-  #api;
-  #path;
+  #page;
   #name;
   #reload;
   #form;
-  #draft;
   #input;
   #others = [];
   #list = element("ul", { "aria-label": t("tags.title") });
 
-  constructor({ api, path, may }, name, reload) {
-    this.#api = api;
-    this.#path = path;
+  constructor(page, name, reload) {
+    const { may } = page;
+    this.#page = page;
     this.#name = name;
     this.#reload = reload;
     const id = `tag-${name}`;
     const attributes = { id, name: "tag", required: true, maxlength: 64, autocapitalize: "off", dir: "ltr" };
-    this.#input = element("input", { class: "input", ...attributes });
-    const label = element("label", { for: id }, t("tags.tag"));
-    const form = element(
-      "form",
-      { class: "stack tight", novalidate: true, autocomplete: "off" },
-      element("div", { class: "field" }, label, this.#input, element("p", { class: "hint" }, t("tags.hint", { name }))),
-      element("div", { class: "row" }, element("button", { class: "button" }, t("tags.add"))),
-    );
-    this.#form = new Form(form, { submit: () => this.#submit() });
-    this.#draft = new FormDraft(form, id);
+    this.#input = element("input", attributes);
+    const content = [field(t("tags.tag"), this.#input, element("p", { class: "hint" }, t("tags.hint", { name })))];
+    this.#form = buildForm(content, { action: t("tags.add"), draftName: id, submit: () => this.#submit() });
     const summary = element("summary", {}, t("tags.title"));
-    this.element = element("details", { hidden: !may("curate") }, summary, form, this.#list);
+    this.element = element("details", { hidden: !may("curate") }, summary, this.#form.element, this.#list);
   }
 
   show(version, others) {
@@ -62,16 +53,15 @@ export class VersionTags {
     }
     await this.#add(tag, tagged !== undefined);
     this.#form.clear();
-    this.#draft.markSaved();
   }
 
   async #add(tag, move) {
-    await this.#api.post(`${this.#path}/versions/${this.#name}/tags`, { tag, move });
+    await this.#page.api.post(`${this.#page.path}/versions/${this.#name}/tags`, { tag, move });
     await this.#reload();
   }
 
   async #remove(tag) {
-    await this.#api.delete(`${this.#path}/tags/${encodeURIComponent(tag)}`);
+    await this.#page.api.delete(`${this.#page.path}/tags/${encodeURIComponent(tag)}`);
     showToast(t("tags.removed", { tag, name: this.#name }), { undo: () => this.#add(tag, false) });
     await this.#reload();
     this.#input.focus();

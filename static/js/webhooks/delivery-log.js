@@ -3,7 +3,7 @@ import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
 import { verdict } from "../ui/status.js";
-import { table } from "../ui/table.js";
+import { tableOr } from "../ui/table.js";
 import { eventName } from "./events.js";
 
 /** A delivery raises no live event, so the log polls while one is under way. */
@@ -69,9 +69,7 @@ export class DeliveryLog {
     byId("log-pages").hidden = this.#before === null && next === null;
     const headers = ["event", "state", "response", "time", "action"].map((name) => t(`webhooks.column.${name}`));
     renderIfChanged(byId("deliveries"), [webhook.id, deliveries], () =>
-      deliveries.length === 0
-        ? element("p", {}, t("webhooks.no-messages"))
-        : table(t("webhooks.messages"), headers, deliveries.map((delivery) => this.#row(delivery))),
+      tableOr(t("webhooks.no-messages"), t("webhooks.messages"), headers, deliveries.map((each) => this.#row(each))),
     );
     const isPending = deliveries.some((delivery) => delivery.state === "pending");
     clearTimeout(this.#timer);
@@ -126,12 +124,10 @@ export class DeliveryLog {
   }
 
   async #resend(id) {
-    try {
+    await this.#notice.attempt(async () => {
       await this.#api.post(`${this.#path}/${this.#webhook.id}/deliveries/${id}/redelivery`);
       this.#notice.show("good", t("webhooks.resending", { id: String(id) }));
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    }
+    });
     await this.#onChange();
   }
 }

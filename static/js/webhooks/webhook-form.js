@@ -98,18 +98,11 @@ export class WebhookForm {
       showToast(t("webhooks.saved", { url: body.url }));
     } catch (error) {
       if (error.status !== 412) throw error;
+      const showTheirs = async () => this.#open(await this.#api.get(`${this.#path}/${id}`));
       this.#notice.show("warn", t("webhooks.conflict"), [
-        { label: t("settings.show-theirs"), onClick: () => this.#showTheirs(id) },
+        { label: t("settings.show-theirs"), onClick: () => this.#notice.loading(showTheirs) },
       ]);
     }
     this.#onChange();
-  }
-
-  async #showTheirs(id) {
-    try {
-      this.#open(await this.#api.get(`${this.#path}/${id}`));
-    } catch (error) {
-      this.#notice.show("bad", error.message);
-    }
   }
 }

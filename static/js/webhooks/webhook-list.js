@@ -1,7 +1,8 @@
-import { actionButton, byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, flexRow, renderIfChanged, tightStack } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
+import { showHeadline } from "../ui/headline.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { eventName } from "./events.js";
@@ -28,13 +29,12 @@ export class WebhookList {
     this.#onChange = onChange;
   }
 
-  /** Reloads the list. Returns false, which tells `Refresher` that no work is in progress. */
+  /** Reloads the list. */
   async load() {
     const { webhooks } = await this.#api.get(this.#path);
-    renderIfChanged(byId("headline"), webhooks, headline);
+    showHeadline(byId("headline"), ...headline(webhooks));
     byId("webhooks").hidden = webhooks.length === 0;
     renderIfChanged(byId("webhooks"), webhooks, () => webhooks.map((webhook) => this.#item(webhook)));
-    return false;
   }
 
   #item(webhook) {
@@ -47,17 +47,13 @@ export class WebhookList {
     return element(
       "li",
       {},
-      element(
-        "div",
-        { class: "stack tight" },
+      tightStack(
         element("p", { class: "row" }, address, state(webhook)),
         element("p", { class: "muted note" }, webhook.events.map(eventName).join(" · ")),
         element("p", { class: "muted note" }, t("webhooks.added", { time: formatDateTime(webhook.created_at) })),
         disabledAt !== null && element("p", { class: "error" }, describeStop(webhook)),
       ),
-      element(
-        "div",
-        { class: "row" },
+      flexRow(
         button("messages", () => this.#log.open(webhook)),
         !isPaused && button("test", () => this.#test(webhook)),
         button("change", () => this.#form.edit(webhook)),
@@ -89,23 +85,21 @@ export class WebhookList {
   }
 
   async #attempt(action, successMessage) {
-    try {
+    await this.#notice.attempt(async () => {
       await action();
       this.#notice.clear();
       showToast(successMessage);
-    } catch (error) {
-      this.#notice.showError(error);
-    }
+    });
     await this.#onChange();
   }
 }
 
 function headline(webhooks) {
-  if (webhooks.length === 0) return [t("webhooks.none"), element("span", {}, t("webhooks.none-text"))];
+  if (webhooks.length === 0) return [t("webhooks.none"), t("webhooks.none-text")];
   const active = webhooks.filter((webhook) => !webhook.paused).length;
   const stopped = webhooks.filter((webhook) => webhook.disabled_at !== null).length;
   const sentence = active === 0 ? t("webhooks.none-active") : t("webhooks.active", { count: active });
-  return stopped === 0 ? [sentence] : [sentence, element("span", {}, t("webhooks.stopped", { count: stopped }))];
+  return [sentence, stopped > 0 && t("webhooks.stopped", { count: stopped })];
 }
 
 function state({ paused, disabled_at: disabledAt }) {
