@@ -143,14 +143,16 @@ struct DataCheckService: Sendable {
 
     func correct(_ id: DataCheck.ID, of owner: User) async throws -> DataCheck {
         try await change(id, of: owner) { check in
-            guard let linked = check.project else {
+            guard let linked = check.project, let settings = check.settings else {
                 throw DomainError.conflict("The doubted rows have no project yet; create it first.")
             }
             let project = try await store.projects.project(linked)
             (check.state, check.failure, check.corrected) = (.correcting, nil, nil)
             start(
                 "correct", on: check, of: owner, writing: folders.path(of: check) + "/results/corrected",
-                request: { try await settledLabels(in: project, for: owner) }
+                request: {
+                    DataCheck.Correction(settings: settings, labels: try await settledLabels(in: project, for: owner))
+                }
             ) { $0.corrected = $1 }
         }
     }

@@ -73,23 +73,14 @@ struct DataCheckCommand: ParsableCommand {
 
         private func measure(_ chosen: DataCheck.Settings, into output: String) throws -> DataCheck.Outcome {
             let status = StatusLine(isShown: false, printsLines: true)
-            let threads = ProcessInfo.processInfo.activeProcessorCount
-            let file = try chosen.settingsFile.map { try SettingsFile(uploaded: $0) }
-            let input: Dataset
-            do {
-                input = try load(chosen, file, cleaningInto: output + "/clean", threads: threads)
-            } catch {
-                throw file?.locating(error) ?? error
-            }
-            var settings = try CheckOptions.parse([]).settings(memory: nil, file: file)
-            // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
-            if input.hasRecordingPaths { settings.audio = nil }
+            let data = try UploadedDataset(chosen, cleaningInto: output + "/clean")
+            let (input, settings) = (data.input, data.settings)
             let rows = try FlaggedRowFolder(output + "/rows")
             var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
                 status.show(check, fraction: Double(done + 1) / Double(count + 3))
             }
             try rows.publish()
-            report.comparison = try file?.compare.map { try ReportComparison(report, with: $0) }
+            report.comparison = try data.file?.compare.map { try ReportComparison(report, with: $0) }
             try AtomicFile.write(report.json(), to: output + "/report.json")
             try AtomicFile.write(report.html(), to: output + "/report.html")
             try Findings(of: report, rowsIn: output + "/rows", about: input, tasks: nil)
@@ -99,76 +90,20 @@ struct DataCheckCommand: ParsableCommand {
                 try doubted.write(to: output + "/doubted")
                 (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
             }
-            do {
-                outcome.cleaned = try clean(input, settings, chosen, into: output + "/clean")
-            } catch let error as DatasetError where error.code != "unwritable" {
-                outcome.notCleaned = error.code
-            }
+            (outcome.cleaned, outcome.notCleaned) = try data.clean(rowsIn: output + "/rows", listedAs: "clean")
             return outcome
-        }
-
-        private func load(
-            _ chosen: DataCheck.Settings, _ file: SettingsFile?, cleaningInto folder: String, threads: Int
-        )
-            throws -> Dataset
-        {
-            let tables = chosen.files.filter { file?.auxiliaryFiles.contains($0.name) != true }
-            var splits = file?.splits ?? []
-            if splits.isEmpty, tables.count > 1 {
-                splits = Split.allCases.map { split in (split.rawValue, tables.filter { $0.split == split }.map(\.name))
-                }
-                .filter { !$0.1.isEmpty }
-            }
-            func role(_ column: String?) -> ColumnRoles.Role? { column.map { ColumnRoles.Role($0) } }
-            let named = ColumnRoles(
-                label: role(chosen.label), text: role(chosen.text), id: role(chosen.id),
-                groups: [role(chosen.group)].compactMap { $0 })
-            let roles = file?.roles.overridden(by: named, hasSplits: !splits.isEmpty) ?? named
-            var options = file?.reading ?? ReadingOptions()
-            // Cleaning makes the paths of media relative to its folder. From there, they stay as they are.
-            options.audioRoot = folder
-            options.opensPictureFiles = false
-            let references = file?.references ?? []
-            guard splits.isEmpty else {
-                return try DatasetFiles.load(
-                    splits, roles: roles, references: references, options: options, threads: threads)
-            }
-            guard let table = tables.first else {
-                throw CommandFailure("empty", explanation: "there is no table to check; upload the data too")
-            }
-            return try DatasetFiles.load(
-                table.name, roles: roles, references: references, options: options, threads: threads)
-        }
-
-        private func clean(
-            _ input: Dataset, _ settings: MeasureSettings, _ chosen: DataCheck.Settings, into folder: String
-        ) throws -> DataCheck.Outcome.Cleaned {
-            guard !input.hasRecordingPaths else { throw DatasetError("recordings", folder, "they were not uploaded") }
-            let names = input.splits.map(\.name)
-            var options = CleanOptions(
-                keptSplits: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [],
-                divides: chosen.divide == true)
-            if chosen.dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
-            if chosen.acceptLoss == true { options.maxLoss = 1 }
-            let plan = try CleanPlan(
-                input, settings: settings, options: options, joiningSimilar: chosen.joinSimilar == true)
-            _ = try plan.write(input, to: folder, inInputFormat: true)
-            let dropped = plan.changes.count { $0.to == nil }
-            return DataCheck.Outcome.Cleaned(
-                files: try FileManager.default.contentsOfDirectory(atPath: folder).sorted().map { "clean/" + $0 },
-                rows: Dictionary(uniqueKeysWithValues: zip(plan.splits, plan.rows.map(\.count))), dropped: dropped,
-                moved: plan.changes.count - dropped)
         }
     }
 
     struct Correct: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "correct", abstract: "Write the files with the settled labels.")
+            commandName: "correct", abstract: "Write the files with the settled labels, and clean them.")
 
         @OptionGroup var step: Step
 
         func run() async throws {
-            try await step.run { (labels: [String: String], folder, output) in
+            try await step.run { (request: DataCheck.Correction, folder, output) in
+                let labels = request.labels
                 let doubted = try DoubtedRows(readFrom: folder + "/results/doubted")
                 let status = StatusLine(isShown: false, printsLines: true)
                 let changes = doubted.changes(given: labels)
@@ -176,11 +111,14 @@ struct DataCheckCommand: ParsableCommand {
                 result.settled = doubted.cells.indices.count { labels[DoubtedRows.item($0)] != nil }
                 result.changed = changes.count
                 for (done, file) in doubted.files.enumerated() {
-                    status.show("Correcting", fraction: Double(done) / Double(doubted.files.count))
+                    status.show("Correcting", fraction: Double(done) / Double(doubted.files.count + 1))
                     let copy = try CorrectedFile(file, changes: changes.filter { $0.cell.file == file }, in: output)
                     result.files.append("corrected/" + copy.name)
                     if copy.isConverted { result.converted.append("corrected/" + copy.name) }
                 }
+                let data = try UploadedDataset(request.settings, cleaningInto: output + "/clean")
+                (result.cleaned, result.notCleaned) = try data.clean(
+                    with: changes, rowsIn: folder + "/results/rows", listedAs: "corrected/clean")
                 return result
             }
         }

@@ -41,13 +41,28 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.get_by_role("link", name="Get the corrected dataset").click()
     page.get_by_role("button", name="Get the corrected files").click()
     corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
+    page.get_by_text("Corrected files without cleaning").click()
     assert download(page, "reviews_train-corrected.csv") == as_csv(corrected)
     assert download(page, "reviews_test-corrected.csv") == as_csv(TEST)
-
-    page.get_by_role("button", name="Check and clean the corrected files").click()
     assert download(page, "train-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TRAIN[:30])
     assert download(page, "test-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
-    expect(page.get_by_role("article", name="Conflicting labels")).to_have_count(0)
+
+    page.goto("/")
+    expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train on this yet.")
+
+
+def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
+    rows = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(30)]
+    faulty = [["0", sentence(0), "No", ""], *rows[1:], ["30", "", "yes", ""]]
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(faulty), "test.csv": as_csv([[*row[:3], ""] for row in TEST[2:]])})
+    assert download(page, "train-cleaned.csv").replace(b'"', b"") == as_csv(rows)
+    page.get_by_text("Splits and columns").click()
+    page.get_by_label("Remove the rows whose text is empty").uncheck()
+    page.get_by_label("Give each label its most common spelling").uncheck()
+    page.get_by_role("button", name="Check with these choices").click()
+    expect(page.get_by_text("Cleaning found no row")).to_be_visible()
 
 
 def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):

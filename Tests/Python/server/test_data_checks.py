@@ -9,6 +9,7 @@ import zipfile
 from datetime import timedelta
 from urllib.parse import quote
 
+import pandas
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
@@ -83,7 +84,10 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
     project = check.ask()
     assert check.correct()["corrected"]["changed"] == 0
     answer_all(site.lead, project, answer)
-    assert check.correct()["corrected"] == {"files": [f"corrected/{name}"], "converted": [], "settled": 1, "changed": 1}
+    corrected = check.correct()["corrected"]
+    # With its new label, the conflicting row is a second duplicate.
+    assert corrected.pop("cleaned")["dropped"] == 2
+    assert corrected == {"files": [f"corrected/{name}"], "converted": [], "settled": 1, "changed": 1}
     assert result(check, f"corrected/{name}") == write([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
 
 
@@ -209,3 +213,32 @@ def test_a_misspelt_label_is_shown_as_the_file_has_it(site):
     examples = json.loads(result(check, "findings.json"))["checks"]["integrity.values"]["examples"]
     assert [row["label"] for (row,) in examples] == ["Yes"]
     site.lead.call("DELETE", check.root)
+
+
+@pytest.mark.parametrize("extension", ["csv", "jsonl", "parquet"])
+def test_cleaning_unifies_labels_and_drops_empty_texts_but_not_in_a_kept_split(site, extension):
+    def encode(rows) -> bytes:
+        frame = pandas.DataFrame(rows, columns=["text", "label"])
+        if extension == "parquet":
+            return frame.to_parquet()
+        return (frame.to_csv(index=False) if extension == "csv" else frame.to_json(orient="records", lines=True)).encode()
+
+    def cleaned(split: str) -> list:
+        read = {"csv": pandas.read_csv, "parquet": pandas.read_parquet}.get(
+            extension, lambda file: pandas.read_json(file, lines=True))
+        return read(io.BytesIO(result(check, f"clean/{split}.{extension}"))).values.tolist()
+
+    train = [row[1:3] for row in TRAIN[:30]] + [[":)", "yes"], ["👍", "yes"]]
+    test = [[TEST[2][1], "NO"]] + [row[1:3] for row in TEST[3:]]
+    faulty = [[train[0][0], "No"], *train[1:], ["", "yes"], ["  ", "no"]]
+    check = DataCheck(site.lead, {f"train.{extension}": encode(faulty), f"test.{extension}": encode(test)})
+    check.run(drop_empty=True, unify_labels=True, keep_test=True)
+    assert (cleaned("train"), cleaned("test")) == (train, test)
+    assert result(check, "clean/changed-labels.csv").replace(b'"', b"").decode().split()[1:] == [
+        f"train.{extension},0,No,no"]
+
+
+def test_a_row_with_other_inputs_is_kept_without_its_text(site):
+    rows = [f"{20 + n},{n * 37 % 101},{row[1] if n else ''},{row[2]}\n" for n, row in enumerate(TRAIN[:30])]
+    check = DataCheck(site.lead, {"train.csv": "".join(["age,income,comment,label\n", *rows]).encode()})
+    assert check.run(drop_empty=True)["outcome"]["cleaned"]["dropped"] == 0

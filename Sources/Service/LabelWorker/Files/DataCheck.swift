@@ -44,6 +44,19 @@ package struct DataCheck: Codable, Sendable {
         package let joinSimilar: Bool?
         /// Whether cleaning may take more than half of a split's distinct rows.
         package let acceptLoss: Bool?
+        /// Whether cleaning drops the rows whose only input is an empty text.
+        package let dropEmpty: Bool?
+        /// Whether cleaning gives each label its most common spelling, such as `billing` for `Billing`.
+        package let unifyLabels: Bool?
+    }
+
+    /// What the step that corrects the files reads.
+    package struct Correction: Codable, Sendable {
+        package let settings: Settings
+        /// The settled labels by item ID.
+        package let labels: [String: String]
+
+        package init(settings: Settings, labels: [String: String]) { (self.settings, self.labels) = (settings, labels) }
     }
 
     /// What a finished check has produced.
@@ -57,6 +70,10 @@ package struct DataCheck: Codable, Sendable {
             package let dropped: Int
             /// The number of rows that changed their split.
             package let moved: Int
+            /// The number of rows whose label was corrected or respelled first. `changed-labels.csv` lists them.
+            package var relabeled: Int?
+            /// Whether a table had to be written anew for that, so that its types may differ.
+            package var converted: Bool?
 
             package init(files: [String], rows: [String: Int], dropped: Int, moved: Int) {
                 (self.files, self.rows, self.dropped, self.moved) = (files, rows, dropped, moved)
@@ -85,6 +102,10 @@ package struct DataCheck: Codable, Sendable {
         package var settled = 0
         /// The number of rows whose label changed.
         package var changed = 0
+        /// The splits with these labels, and without duplicates and leaks.
+        package var cleaned: Outcome.Cleaned?
+        /// Why there is no cleaned copy, as in the outcome.
+        package var notCleaned: String?
 
         package init() {}
     }

@@ -36,6 +36,7 @@ class RunDataCheckRequest(_RunDataCheckRequestRequired, total=False):
     id: str | None
     accept_loss: bool | None
     divide: bool | None
+    drop_empty: bool | None
     drop_violations: bool | None
     group: str | None
     join_similar: bool | None
@@ -43,6 +44,7 @@ class RunDataCheckRequest(_RunDataCheckRequestRequired, total=False):
     label: str | None
     settings_file: str | None
     text: str | None
+    unify_labels: bool | None
 
 
 class ListAcceptancesResponse(TypedDict):

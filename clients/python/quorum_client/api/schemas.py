@@ -375,11 +375,28 @@ class Counts(TypedDict):
     withheld: int
 
 
-class DataCheckCorrected(TypedDict):
+class _DataCheckCorrectedCleanedRequired(TypedDict):
+    dropped: int
+    files: list[str]
+    moved: int
+    rows: dict[str, int]
+
+
+class DataCheckCorrectedCleaned(_DataCheckCorrectedCleanedRequired, total=False):
+    converted: bool | None
+    relabeled: int | None
+
+
+class _DataCheckCorrectedRequired(TypedDict):
     changed: int
     converted: list[str]
     files: list[str]
     settled: int
+
+
+class DataCheckCorrected(_DataCheckCorrectedRequired, total=False):
+    cleaned: DataCheckCorrectedCleaned | None
+    not_cleaned: str | None
 
 
 class DataCheckFilesItem(TypedDict):
@@ -387,11 +404,16 @@ class DataCheckFilesItem(TypedDict):
     name: str
 
 
-class DataCheckOutcomeCleaned(TypedDict):
+class _DataCheckOutcomeCleanedRequired(TypedDict):
     dropped: int
     files: list[str]
     moved: int
     rows: dict[str, int]
+
+
+class DataCheckOutcomeCleaned(_DataCheckOutcomeCleanedRequired, total=False):
+    converted: bool | None
+    relabeled: int | None
 
 
 class _DataCheckOutcomeRequired(TypedDict):
@@ -417,6 +439,7 @@ class DataCheckSettings(_DataCheckSettingsRequired, total=False):
     id: str | None
     accept_loss: bool | None
     divide: bool | None
+    drop_empty: bool | None
     drop_violations: bool | None
     group: str | None
     join_similar: bool | None
@@ -424,6 +447,7 @@ class DataCheckSettings(_DataCheckSettingsRequired, total=False):
     label: str | None
     settings_file: str | None
     text: str | None
+    unify_labels: bool | None
 
 
 class DataCheck(TypedDict):

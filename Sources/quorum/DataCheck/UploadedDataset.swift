@@ -1,0 +1,64 @@
+import ArgumentParser
+import DataMeasures
+import DatasetReader
+import Foundation
+import LabelWorker
+import QuorumCore
+import TableIO
+
+/// The tables of a data check, read from the current folder as its user chose.
+struct UploadedDataset {
+    let chosen: DataCheck.Settings
+    let file: SettingsFile?
+    let input: Dataset
+    let settings: MeasureSettings
+    /// Where the cleaned splits go.
+    let cleanFolder: String
+
+    init(_ chosen: DataCheck.Settings, cleaningInto folder: String) throws {
+        let file = try chosen.settingsFile.map { try SettingsFile(uploaded: $0) }
+        do {
+            input = try Self.load(chosen, file, cleaningInto: folder, renamed: [:])
+        } catch {
+            throw file?.locating(error) ?? error
+        }
+        var settings = try CheckOptions.parse([]).settings(memory: nil, file: file)
+        // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
+        if input.hasRecordingPaths { settings.audio = nil }
+        (self.chosen, self.file, self.settings, cleanFolder) = (chosen, file, settings, folder)
+    }
+
+    /// - Parameter renamed: The tables that have another name here than they were uploaded with.
+    static func load(
+        _ chosen: DataCheck.Settings, _ file: SettingsFile?, cleaningInto folder: String, renamed: [String: String]
+    ) throws -> Dataset {
+        let threads = ProcessInfo.processInfo.activeProcessorCount
+        let tables = chosen.files.filter { file?.auxiliaryFiles.contains($0.name) != true }
+        var splits = file?.splits ?? []
+        if splits.isEmpty, tables.count > 1 {
+            splits = Split.allCases.map { split in (split.rawValue, tables.filter { $0.split == split }.map(\.name))
+            }
+            .filter { !$0.1.isEmpty }
+        }
+        splits = splits.map { ($0.0, $0.1.map { renamed[$0] ?? $0 }) }
+        func role(_ column: String?) -> ColumnRoles.Role? { column.map { ColumnRoles.Role($0) } }
+        let named = ColumnRoles(
+            label: role(chosen.label), text: role(chosen.text), id: role(chosen.id),
+            groups: [role(chosen.group)].compactMap { $0 })
+        let roles = file?.roles.overridden(by: named, hasSplits: !splits.isEmpty) ?? named
+        var options = file?.reading ?? ReadingOptions()
+        // Cleaning makes the paths of media relative to its folder. From there, they stay as they are.
+        options.audioRoot = folder
+        options.opensPictureFiles = false
+        let references = file?.references ?? []
+        guard splits.isEmpty else {
+            return try DatasetFiles.load(
+                splits, roles: roles, references: references, options: options, threads: threads)
+        }
+        guard let table = tables.first else {
+            throw CommandFailure("empty", explanation: "there is no table to check; upload the data too")
+        }
+        return try DatasetFiles.load(
+            renamed[table.name] ?? table.name, roles: roles, references: references, options: options, threads: threads)
+    }
+}
