@@ -1454,6 +1454,17 @@ CREATE TABLE version_tag (
     PRIMARY KEY (project, name)
 );
 
+-- Copies of the votes on tasks that were not settled when a version was frozen. They count only towards its agreement.
+CREATE TABLE version_unsettled_vote (
+    version INTEGER NOT NULL REFERENCES version (id),
+    task INTEGER NOT NULL REFERENCES task (id) ON DELETE CASCADE,
+    annotation INTEGER NOT NULL,
+    annotator INTEGER NOT NULL REFERENCES account (id),
+    answer_key TEXT NOT NULL,
+    PRIMARY KEY (version, annotation)
+);
+CREATE INDEX version_unsettled_vote_task ON version_unsettled_vote (task);
+
 -- The answers behind a version's labels.
 CREATE TABLE version_vote (
     version INTEGER NOT NULL REFERENCES version (id),

@@ -54,10 +54,12 @@ struct ExportRun {
         return_free_memory()
 
         let (shards, dataFiles) = try shardSet.writeIndex()
+        let unsettled = try await UnsettledVotes(
+            of: version, in: store, view: view, examples: selection.count { $0 != nil })
         let description = ExportDescription(
             project: project, version: version, options: options, layout: dataset.layout, survey: survey,
             shards: shards, files: try folder.finish() + dataFiles, answers: measures.answers,
-            measures: measures.values(), gate: gateResult, view: view,
+            measures: measures.values(with: unsettled), gate: gateResult, view: view,
             accepted: survey.content.hasModelLabels ? try await acceptedLabels() : [])
         for (name, bytes) in description.metadataFiles { try folder.write(bytes, to: name) }
         let manifest = Manifest(

@@ -11,8 +11,11 @@ struct EncodedVoteColumns {
     let labels: ValueCodes
 
     /// Fails if a column is missing.
-    init?(_ votes: Dataset.Votes) {
-        let votes = votes.normalised
+    ///
+    /// - Parameter includingUnsettled: Whether to keep a version's votes on the tasks that it leaves out. A report must
+    ///   not quote those, because its reader may still be asked them.
+    init?(_ votes: Dataset.Votes, includingUnsettled: Bool = false) {
+        let votes = (includingUnsettled ? votes : votes.onSettledTasks ?? votes).normalised
         guard let task = votes.table[votes.task], let worker = votes.table[votes.worker],
             let label = votes.table[votes.label]
         else { return nil }
@@ -32,6 +35,17 @@ struct EncodedVoteColumns {
 }
 
 extension Dataset.Votes {
+    /// A version's votes on its own examples, or nil if there are no others.
+    var onSettledTasks: Dataset.Votes? {
+        guard question != nil, case .bool(let isUnsettled)? = table["on_unsettled_task"]?.storage,
+            isUnsettled.contains(true)
+        else { return nil }
+        let rows = isUnsettled.indices.filter { !isUnsettled[$0] }
+        return Dataset.Votes(
+            table: Table(columns: table.columns.map { $0.rows(rows) }), task: task, worker: worker, label: label,
+            origin: origin, areTranscripts: areTranscripts)
+    }
+
     /// The votes with transcripts replaced by their normalised form, so that matching answers are equal.
     fileprivate var normalised: Dataset.Votes {
         guard areTranscripts, let column = table[label], case .utf8(let texts) = column.storage else { return self }

@@ -13,8 +13,10 @@ package struct VersionTable: Sendable {
     package let mediaKeys: [Split: [String?]]
     /// For each split, the task of each row.
     package let tasks: [Split: [TaskID]]
-    /// One row per answer: `task`, `worker` (a pseudonym) and `label` (the normalised answer).
+    /// One row per answer: `task`, `worker` (a pseudonym), `label` (the normalised answer) and `on_unsettled_task`.
     package let votes: Table
+    /// Whether the votes include those on the tasks that were not settled.
+    package let hasUnsettledVotes: Bool
     /// The name of the column that holds the consensus answer.
     package let answerColumn: String
     /// The column of the labeled text; nil if all examples are recordings. It is derived from `inputSources` if those
@@ -79,6 +81,17 @@ package struct VersionTable: Sendable {
                 }
             }
         }
+        var votes = try await votes(on: tasks, of: version, in: store)
+        var hasUnsettledVotes = false
+        if withVotes {
+            let count = batches.values.reduce(0) { $0 + $1.tasks.count }
+            let unsettled = try await UnsettledVotes(of: frozen, in: store, view: view, examples: count)
+            hasUnsettledVotes = !unsettled.isEmpty
+            if let question = view.question { votes.append(unsettled: unsettled.items(of: question)) }
+            for question in form.questions {
+                votesByQuestion[question.name]?.append(unsettled: unsettled.items(of: question))
+            }
+        }
         let joinsInput = hasPassages && (kind.hasTextPair || hasRecordings)
         let hasModelLabels = batches.values.contains(where: \.hasModelLabels)
         return VersionTable(
@@ -93,7 +106,7 @@ package struct VersionTable: Sendable {
                 }
             },
             mediaKeys: batches.mapValues(\.mediaKeys), tasks: batches.mapValues(\.tasks),
-            votes: try await votes(on: tasks, of: version, in: store),
+            votes: votes.table, hasUnsettledVotes: hasUnsettledVotes,
             answerColumn: kind.answerColumn,
             inputColumn: joinsInput ? ExampleBatch.joinedInputColumn : hasPassages ? kind.passageColumn : nil,
             inputSources: joinsInput ? Set([kind.passageColumn] + kind.pairColumns) : [], hasRecordings: hasRecordings,
@@ -102,7 +115,7 @@ package struct VersionTable: Sendable {
 
     private static func votes(
         on tasks: Set<TaskID>, of version: VersionID, in store: LabelStore
-    ) async throws(ExportError) -> Table {
+    ) async throws(ExportError) -> VoteBatch {
         var batch = VoteBatch()
         var last: AnnotationID?
         while !tasks.isEmpty {
@@ -118,6 +131,6 @@ package struct VersionTable: Sendable {
             guard let lastVote = page.last, page.count == pageLength else { break }
             last = lastVote.annotation
         }
-        return batch.table
+        return batch
     }
 }

@@ -17,11 +17,14 @@ struct ExportMeasures {
     private var votes: VoteCodes
     /// The question of each row's label; nil for a whole form.
     private let sole: QuestionSettings?
+    /// The same, as the project's form has it.
+    private let asked: QuestionSettings?
     /// The questions of a whole form, with the votes on each.
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
 
     init(_ view: FormView) {
         let project = view.project
+        asked = view.question
         sole = view.question == nil ? nil : project.questions[0]
         questions = (sole == nil ? project.questions : []).filter(\.isIndependent).map {
             ($0, VoteCodes(storesSingleVotes: false))
@@ -69,11 +72,12 @@ struct ExportMeasures {
     /// Adds the content of a recording. The order of these calls does not matter.
     mutating func addRecording(hash: UInt64, in split: Split) { contents.add(hash, in: split) }
 
-    func values() -> MeasuredValues {
+    func values(with unsettled: UnsettledVotes) -> MeasuredValues {
         let labelCounts = labels.map { (label: $0.key, counts: $0.value) }
         let mostFrequentFirst = labelCounts.sorted { ($1.counts.total, $0.label) < ($0.counts.total, $1.label) }
         return MeasuredValues(
-            values: agreement + repeats + audioStatistics, labels: mostFrequentFirst)
+            values: agreement(with: unsettled) + repeats + audioStatistics, labels: mostFrequentFirst,
+            countsUnsettledTasks: !unsettled.isEmpty)
     }
 
     private static func hash(_ texts: [String]) -> UInt64 {
@@ -85,10 +89,12 @@ struct ExportMeasures {
         return hash.finalize().withUnsafeBytes { $0.loadUnaligned(as: UInt64.self) }
     }
 
-    private var agreement: [MeasuredValue] {
-        if let sole { return sole.isIndependent ? Self.agreement(of: votes, on: sole) : [] }
+    private func agreement(with unsettled: UnsettledVotes) -> [MeasuredValue] {
+        if let sole, let asked {
+            return sole.isIndependent ? Self.agreement(of: votes, and: unsettled.items(of: asked), on: sole) : []
+        }
         return questions.flatMap { question, votes in
-            Self.agreement(of: votes, on: question).map {
+            Self.agreement(of: votes, and: unsettled.items(of: question), on: question).map {
                 MeasuredValue(
                     name: "\($0.name).\(question.name)", title: "\(question.name): \($0.title)", value: $0.value,
                     kind: $0.kind, interval: $0.interval, method: $0.method)
@@ -96,7 +102,11 @@ struct ExportMeasures {
         }
     }
 
-    private static func agreement(of votes: VoteCodes, on question: QuestionSettings) -> [MeasuredValue] {
+    private static func agreement(of votes: VoteCodes, and unsettled: [[VersionVote]], on question: QuestionSettings)
+        -> [MeasuredValue]
+    {
+        var votes = votes
+        for item in unsettled { votes.add(item[...]) }
         let found = QuestionAgreement(votes.coded, keys: votes.keys, to: question)
         func measured(_ name: String, _ title: String, _ value: Double?, _ interval: AgreementIntervals.Interval?)
             -> MeasuredValue?

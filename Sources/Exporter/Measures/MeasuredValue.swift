@@ -29,4 +29,6 @@ struct MeasuredValues: Sendable {
     var values: [MeasuredValue] = []
     /// Example counts per label and split, most frequent first. Empty unless each answer is one label or number.
     var labels: [(label: String, counts: SplitCounts)] = []
+    /// Whether agreement includes the votes on the tasks that the version leaves out.
+    var countsUnsettledTasks = false
 }

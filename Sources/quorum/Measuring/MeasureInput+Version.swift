@@ -26,7 +26,7 @@ extension MeasureInput {
         let note =
             media == nil && version.hasRecordings
             ? "recordings are in another storage; set its credentials as for quorum serve" : nil
-        let contested = Double(version.version.contestedCount)
+        let contested = version.hasUnsettledVotes ? 0 : Double(version.version.contestedCount)
         let share = contested / (contested + Double(version.version.exampleCount))
         if version.form.encoding == .object {
             self.init(

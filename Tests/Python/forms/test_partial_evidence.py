@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from support.desk import Team
 from support.form_imports import lines
 from support.forms import FormTeam, choice
 from support.lifecycle import quorum
@@ -48,6 +49,37 @@ def test_agreement_does_not_pass_by_leaving_out_contested_tasks(site, contested,
         for n in range(20) for person in range(2)], "&as=annotations")
     check = agreement(*frozen(team))
     assert check["verdict"] == verdict and "still contested" in check["summary"]
+
+
+@pytest.mark.parametrize("question, fields", [
+    ({"name": "stars", "kind": "rating"}, TEXT),
+    ({"name": "stars", "kind": "rating", "each": "text"}, [{"name": "text", "list": True}]),
+    (None, None),
+], ids=["form", "each item", "one kind"])
+def test_quality_report_and_card_give_one_alpha_while_tasks_are_contested(
+    site_on_each_database, tmp_path, question, fields,
+):
+    site, wrap = site_on_each_database, lambda value: [value] if question and "each" in question else value
+    if question:
+        team = FormTeam(site, [question], [], fields)
+    else:
+        team = Team(site, [], 0, "2/3", kind="rating", labels=[], scale={"lowest": 1, "highest": 5})
+    team.import_table(lines(*({"id": n, "text": wrap(f"Text {n}")} for n in range(20))), "filename=rows.jsonl")
+    # Three tasks are contested, and two wait for a third answer.
+    ratings = [[1, 3, 5]] * 3 + [[2, 4]] * 2 + [[1 + n % 5] * 2 for n in range(15)]
+    team.import_table(lines(*(
+        {"id": n, "annotator": f"old {person}", "stars" if question else "label": wrap(rating)}
+        for n, own in enumerate(ratings) for person, rating in enumerate(own))), "filename=votes.jsonl&as=annotations")
+    alpha = team.call("lead", "GET", f"{team.path}/quality")["agreement"]["overall"]["value"]
+    version = [*frozen(team), *site.options]
+    team.call("lead", "POST", f"{team.path}/task-actions", {"action": "discard", "filter": {"state": "contested"}})
+
+    check = agreement(*version)
+    assert alpha < 0.667 and f"alpha {alpha:.3f}" in check["summary"]
+    # The version's own labels are unanimous, and the answers to other tasks stay unseen.
+    assert (check["verdict"], check["examples"]) == ("warn", [])
+    quorum("export", *version, "--format", "jsonl", "--fail-on", "none", "--out", tmp_path / "out")
+    assert f"| {alpha:.3f} |" in (tmp_path / "out/README.md").read_text()
 
 
 def test_a_sole_question_about_each_item_has_one_figure(site):

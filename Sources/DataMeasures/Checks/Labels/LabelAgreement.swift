@@ -24,7 +24,22 @@ struct LabelAgreement: InMemoryCheck {
         guard let votes = data.input.votes else {
             return .missingInput(.votes)
         }
-        guard let columns = EncodedVoteColumns(votes) else {
+        let limit = data.settings.exampleLimit
+        let own = measure(votes, includingUnsettled: false, exampleLimit: limit)
+        guard votes.onSettledTasks != nil,
+            case .measured(var all) = measure(votes, includingUnsettled: true, exampleLimit: 0)
+        else { return own }
+        // The figure is that of all tasks, but those that are not in the data cannot make it fail.
+        var worst = Verdict.warn
+        if case .measured(let own) = own { (all.examples, worst) = (own.examples, max(own.verdict, .warn)) }
+        all.verdict = min(all.verdict, worst)
+        for index in all.findings.indices { all.findings[index].verdict = all.verdict }
+        all.summary += "; this includes the tasks that were still contested or open"
+        return .measured(all)
+    }
+
+    private func measure(_ votes: Dataset.Votes, includingUnsettled: Bool, exampleLimit: Int) -> CheckOutcome {
+        guard let columns = EncodedVoteColumns(votes, includingUnsettled: includingUnsettled) else {
             return .skipped("the votes lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
         }
         let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
@@ -32,7 +47,7 @@ struct LabelAgreement: InMemoryCheck {
         let answers = (0..<Int32(labels.count)).map { labels.value($0) }
         let figure = Self.agreement(of: votes, coded, answers: answers)
         if figure.metric.givesPartialCredit {
-            return .measured(measurement(figure, of: votes, coded, tasks, data.settings.exampleLimit))
+            return .measured(measurement(figure, of: votes, coded, tasks, exampleLimit))
         }
         let scale = answers.compactMap { Double($0) }.filter(\.isFinite)
         let isNumeric = !votes.areTranscripts && (votes.question?.options ?? []).isEmpty && scale.count == answers.count
@@ -51,7 +66,7 @@ struct LabelAgreement: InMemoryCheck {
             Measurement(
                 verdict: verdict, summary: summary,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
-                examples: examples(coded, tasks, labels, data.settings.exampleLimit),
+                examples: examples(coded, tasks, labels, exampleLimit),
                 figures: figures(findings, coded),
                 findings: [Finding(verdict: verdict, size: .init(1 - (figure.value ?? 1), unit: "1 - alpha"))]))
     }

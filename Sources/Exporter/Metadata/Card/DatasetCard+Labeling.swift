@@ -19,7 +19,11 @@ extension DatasetCard {
         }
         if export.view.namesQuestions { paragraphs += questions(of: export.view) + parts(of: export.view) }
         if export.answers.count > 0, survey.answered > 0 { paragraphs += [annotators, agreement] }
-        if export.version.contestedCount > 0 {
+        if export.measures.countsUnsettledTasks {
+            paragraphs.append(
+                "The version leaves out the tasks that were not settled. The agreement coefficients include their answers."
+            )
+        } else if export.version.contestedCount > 0 {
             paragraphs.append(
                 "The version leaves out \(counted(export.version.contestedCount, "contested task")), so agreement "
                     + "among all tasks is lower than this card says.")

@@ -117,6 +117,7 @@ extension DeclaredTable {
             .dropComments(
                 in: "frozen_answer", id: "annotation",
                 of: "version_vote x JOIN annotation a ON a.id = x.annotation JOIN task t ON t.id = a.task")),
+        DeclaredTable("version_unsettled_vote", [.item: "answer_key"], deleteWithTasks),
         DeclaredTable("version_adjudication", [.item: "frozen_answer"], deleteWithTasks(through: "adjudication")),
         DeclaredTable("version_prediction", [.item: "frozen_answer"], deleteWithTasks(through: "prediction")),
         DeclaredTable(

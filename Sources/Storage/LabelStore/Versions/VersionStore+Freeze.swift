@@ -79,6 +79,7 @@ extension VersionStore {
                     return .existing(existing)
                 }
                 try content.write(to: id, from: db, over: self)
+                if request.filter == nil { try copyUnsettledVotes(in: request.project, to: id, from: db) }
                 return .complete(content.summary)
             }
         } catch {

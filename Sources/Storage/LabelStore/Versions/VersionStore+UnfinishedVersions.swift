@@ -19,7 +19,7 @@ extension VersionStore {
         for (table, key) in [
             ("vote", "annotation"), ("adjudication", "adjudication"), ("prediction", "prediction"),
             ("example", "ordinal"), ("group", "group_name"), ("erasure", "erasure"), ("label", "ordinal"),
-            ("project", "version"),
+            ("unsettled_vote", "annotation"), ("project", "version"),
         ] {
             var removed = batchSize
             while removed == batchSize {
