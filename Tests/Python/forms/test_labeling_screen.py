@@ -108,3 +108,13 @@ def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):
     press(page, "1 Alt+c")
     submit(page)
     assert answers(team) == [{"names": [{"start": start, "end": start + 5, "label": "person"} for start in (0, 23)]}]
+
+
+def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_question(site, new_page):
+    questions = [choice("safe", title="Safe?"), choice("kind", title="Kind?")]
+    team = FormTeam(site, questions, [{"text": f"Text {n}"} for n in range(4)], policy="1/1")
+    page = open_form(new_page(site.base), "ann", team.id)
+    press(page, "1 2")
+    submit(page)
+    expect(page.get_by_role("progressbar", name="Your progress today")).to_have_js_property("position", 0.25)
+    assert "Safe? yes\nKind? no" in page.locator("#own-answers").inner_text()

@@ -19,10 +19,10 @@ def open_model_page(new_page, desk: Desk, **options):
 def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and_undone(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(800), model=None)
     page = open_model_page(new_page, desk, viewport=WIDE)
-    page.get_by_role("button", name="Learn from the labels").click()
+    page.get_by_role("button", name="Learn from the labels").press("Enter")
     expect(page.locator("h1")).to_contain_text("more of the sample")
     expect(page.locator("h1")).to_contain_text(f"Label {desk.sample['tasks']} more")
-    page.get_by_role("button", name="Serve them first").click()
+    page.get_by_role("button", name="Serve them first").press("Enter")
     expect(page.locator("#sample")).to_contain_text("They come before all others")
     expect(page.get_by_role("button", name="Ask for an offer")).to_have_count(0)
     assert faults_of(page) == []
@@ -34,14 +34,14 @@ def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and
     page.reload()
     expect(page.get_by_role("img", name="Accuracy on the sample")).to_be_visible()
     page.get_by_role("radio", name="10%").check()
-    page.get_by_role("button", name="Ask for an offer").click()
+    page.get_by_role("button", name="Ask for an offer").press("Enter")
     expect(page.locator("h1")).to_contain_text("The model may label")
     [offer] = desk.call("GET", "offers")["offers"]
     assert offer["budget"] == 0.1 and faults_of(page) == []
 
     page.get_by_role("checkbox", name="billing").uncheck()
     wanted = sum(entry["tasks"] for entry in offer["labels"] if entry["label"] != "billing")
-    page.get_by_role("button", name=f"Accept the suggestions ({wanted})").click()
+    page.get_by_role("button", name=f"Accept the suggestions ({wanted})").press("Enter")
     expect(page.locator("h1")).to_contain_text("are accepted")
     assert desk.call("GET", "acceptances")["acceptances"][0]["accepted"] == wanted
     page.get_by_role("button", name="Undo").click()
@@ -64,3 +64,15 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     ask.click()
     expect(page.locator("#offer table")).to_be_visible()
     assert desk.call("GET", "offers")["offers"][0]["is_declared"] and faults_of(page) == []
+
+
+@pytest.mark.slow
+def test_an_empty_project_is_told_to_add_tasks(site, new_page):
+    project = site.create_project("Empty", kind="classification", labels=["a", "b"])
+    page = new_page(site.base, viewport=NARROW)
+    log_in(page, "lead", f"/projects/{project['id']}/model")
+    expect(page.locator("#classifier")).to_contain_text("needs more tasks")
+    site.lead.call("PUT", f"/api/v1/projects/{project['id']}/sample", {})
+    page.reload()
+    expect(page.locator("h1")).to_contain_text("The sample is empty.")
+    assert faults_of(page) == []

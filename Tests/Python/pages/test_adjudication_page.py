@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import NARROW, WIDE, faults_of, log_in
+from support.forms import FormTeam, choice
 from support.review import Project
 from support.server import PASSWORD, wait_for
 
@@ -237,3 +238,21 @@ def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
     assert page.locator("#header").bounding_box()["height"] < 120
     assert page.locator("#discard").bounding_box()["y"] == page.locator("#submit").bounding_box()["y"]
     assert faults_of(page) == []
+
+
+def test_the_filters_of_review_reach_beyond_its_first_hundred_tasks(site, new_page):
+    rows = [{"id": n, "text": f"Text {n}"} for n in range(102)]
+    team = FormTeam(site, [choice("safe"), choice("kind", title="Kind?")], rows, [{"name": "text"}], "2/2")
+    second = [{"annotator": "early", "safe": "no"}] * 100 + [
+        {"annotator": "late", "safe": "no"}, {"annotator": "early", "kind": "no"}]
+    team.import_rows([
+        {"id": n, "safe": "yes", "kind": "yes"} | own for n in range(102) for own in ({"annotator": "first"}, second[n])
+    ], "&as=annotations")
+    page = open_page(site, new_page, f"{team.path}/review")
+    page.locator("[name=annotator]").select_option("late")
+    expect(page.locator("tbody .said")).to_have_text(["Text 100"])
+    page.locator("[name=annotator]").select_option("")
+    page.get_by_role("button", name="Show answers").click()
+    page.get_by_label("Contested question").select_option(label="Kind?")
+    page.get_by_role("link", name="Review 1 task").click()
+    expect(page.locator("#task")).to_contain_text("Text 101")

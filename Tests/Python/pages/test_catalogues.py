@@ -123,3 +123,10 @@ def test_the_pages_use_the_words_of_the_field():
     texts = {key: " ".join(forms.values()) for key, forms in catalogue("en").items()}
     avoided = r"\b(expert|picture|data set|rewording|reworded t|recogniser|flaw|final label|ask again|settle the g)"
     assert [key for key, text in texts.items() if re.search(avoided, PLACEHOLDER.sub("", text), re.IGNORECASE)] == []
+
+
+def test_every_default_kind_of_error_has_a_message(site):
+    for kind, labels in [("transcription", []), ("classification", ["a", "b"]), ("multilabel", ["a"]), ("rating", []),
+                         ("span", ["a"]), ("pairwise", [])]:
+        kinds = site.create_project(kind, kind=kind, labels=labels)["adjudication"]["error_kinds"]
+        assert {"review.error." + name.replace(" ", "-") for name in kinds} <= set(catalogue("en"))

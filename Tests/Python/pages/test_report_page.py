@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in, open_finding
+from support.forms import FormTeam
 from support.gate import Project, items, sentence
 from support.measure import measure
 from support.program import REPOSITORY
@@ -149,3 +150,17 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     with page.expect_response(re.compile("/audio$")) as played:
         finding.get_by_role("button", name=re.compile("abspielen")).first.click()
     assert played.value.ok
+
+
+def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page):
+    rows = [{"id": n, "text": sentence(n)} for n in range(20)]
+    team = FormTeam(site, [{"name": "stars", "kind": "rating"}], rows, [{"name": "text"}], "2/2")
+    team.import_rows([
+        {"id": n, "annotator": f"old {person}", "stars": 1 + n % 3 + person * (n % 2)}
+        for n in range(20) for person in range(2)], "&as=annotations")
+    team.call("lead", "POST", f"{team.path}/versions", {})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/quality")
+    alpha = page.locator("#agreement b.number").inner_text()
+    page.goto(f"{team.path}/report?version=v1")
+    expect(open_finding(page, "Inter-annotator agreement")).to_contain_text(alpha)

@@ -171,7 +171,7 @@ export class CheckView {
   }
 
   /** @param {any} check */
-  async #showReport({ id: check, outcome }) {
+  async #showReport({ id: check, outcome, settings }) {
     const results = `${this.#path}/results`;
     const [report, findings] = await Promise.all([loadReport(this.#api, check), this.#api.get(`${results}/findings.json`)]);
     /** @type {(name: string, text: string) => HTMLElement} */
@@ -183,8 +183,10 @@ export class CheckView {
       numbering: t("check.numbering"),
       actions: ({ id, verdict }, rows) => {
         const list = rows && link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }));
+        const isMended = (id === "stats.text" && settings.drop_empty && rows && outcome.cleaned?.dropped > 0) ||
+          (id === "integrity.values" && outcome.cleaned?.relabeled > 0);
         const step = LABEL_CHECKS.includes(id) ? outcome.doubted_tasks > 0 && "doubted"
-          : COPY_CHECKS.test(id) && isAlarm(verdict) && outcome.cleaned && "cleaned";
+          : (isMended || COPY_CHECKS.test(id)) && isAlarm(verdict) && outcome.cleaned && "cleaned";
         if (!step) return { main: list };
         return { main: element("a", { class: "button", href: `#${step}` }, t(`check.step.${step}`)), more: list };
       },

@@ -46,11 +46,12 @@ export function classifierSection({ classifier, questions }, { sample, proposal 
  * @param {import("./learning-view.js").Change} change
  */
 function invitation(proposal, change) {
+  const isEmpty = proposal?.tasks === 0;
   return [
     element("h2", { id: "classifier-title" }, t("learning.title")),
     element("p", {}, t("learning.text")),
-    proposal && element("p", { class: "muted" }, t("learning.with-sample", { tasks: proposal.tasks })),
-    flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
+    proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", proposal)),
+    !isEmpty && flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
   ];
 }
 

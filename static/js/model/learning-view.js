@@ -99,6 +99,7 @@ export class LearningView {
  */
 function headline(sample, classifier, latest, open, models) {
   if (sample === null) return null;
+  if (sample.tasks === 0) return [t("sample.empty"), t("sample.needs-tasks")];
   if (open?.tasks === 0) return [t("budget.standing.nothing"), t("budget.standing.nothing-next")];
   if (open || latest?.is_accepted) {
     const promise = t("budget.standing.promise", { budget: formatPercent(latest.budget) });

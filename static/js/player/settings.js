@@ -9,11 +9,6 @@ export const settings = { ...DEFAULTS, ...stored(), ...preference("player", {}) 
 // The browser's copy serves pages that do not load the person's preferences.
 onPreferencesChange(() => Object.assign(settings, preference("player", {})));
 
-/** Sets what holds on this page unless the person has chosen otherwise. */
-export function changeDefault(name, value) {
-  settings[name] = preference("player", {})[name] ?? stored()[name] ?? value;
-}
-
 export function changeSetting(name, value) {
   settings[name] = value;
   localStorage.setItem(STORAGE_KEY, JSON.stringify(settings));

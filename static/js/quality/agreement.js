@@ -29,7 +29,10 @@ export function agreementSummary(project, questions) {
   const worst = judged[0].verdict;
   const titles = judged.filter(({ verdict }) => verdict === worst).map(({ title }) => title);
   const scope = titles.length < questions.length && t("quality.questions.scope", { names: formatList(titles) });
-  const link = { class: "button small", href: pageURL(project, "tasks", { max_agreement: 99, sort: "agreement" }) };
+  // Where all answers must match, a task whose answers differ does not settle.
+  const [agree, max] = project.policy.split("/");
+  const differing = agree === max ? { state: "contested" } : { max_agreement: 99, sort: "agreement" };
+  const link = { class: "button small", href: pageURL(project, "tasks", differing) };
   const lines = judged.map(({ title, alpha, verdict }) => gaugeLine({
     title: element("b", {}, element("bdi", {}, title)),
     estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",

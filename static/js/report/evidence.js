@@ -112,8 +112,9 @@ const CHARTS = {
     ],
   ],
   "labels.agreement": (values) => {
+    // A report of an older release does not name its metric.
     const { word_error, nominal, similarity } = values.krippendorff_alpha;
-    const alpha = word_error ?? nominal ?? similarity;
+    const alpha = values.krippendorff_alpha[values.metric] ?? word_error ?? nominal ?? similarity;
     const bars = typeof alpha === "number" ? [[t("report.alpha"), alpha, formatDecimal(alpha, 2)]] : [];
     if ("similarity" in values) {
       bars.push([t("report.answer-similarity"), values.similarity, formatDecimal(values.similarity, 2)]);

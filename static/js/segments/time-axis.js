@@ -2,7 +2,7 @@ import { element } from "../dom.js";
 import { formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { onPreferencesChange } from "../keys/preferences.js";
-import { changeDefault, settings } from "../player/settings.js";
+import { settings } from "../player/settings.js";
 import { Tape } from "../player/tape.js";
 import { Track } from "../player/track.js";
 
@@ -48,7 +48,6 @@ export class TimeAxis extends EventTarget {
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#showView());
     this.sound.hidden = !player;
     if (!player) return;
-    changeDefault("spectrogram", true);
     this.#tape.showsSpectrogram = settings.spectrogram;
     onPreferencesChange(() => (this.#tape.showsSpectrogram = settings.spectrogram));
     player.addEventListener("change", () => this.#follow());

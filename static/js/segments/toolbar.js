@@ -6,8 +6,7 @@ import { bindKey, keyHint } from "../keys/keys.js";
 
 /** The other commands are folded away. */
 const ALWAYS_SHOWN = [
-  "segment-take", "segment-difference", "segment-next-speech", "segment-all-speech", "segment-split", "segment-join",
-  "segment-delete", "segment-play", "undo-span",
+  "segment-take", "segment-difference", "segment-all-speech", "segment-split", "segment-join", "segment-delete", "undo-span",
 ];
 
 /** Gives each of the editor's commands its key, and a button that shows the key. */
