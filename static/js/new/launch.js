@@ -85,6 +85,7 @@ export class Launch {
     const confirmation = { name: this.#project?.name };
     await this.#api.post(`${this.#path}/deletion`, confirmation);
     await this.#api.post(`/deleted-projects/${this.#project?.id}/purge`, confirmation);
+    byId("uploads").hidden = true;
     const again = element("a", { class: "button primary", href: "/new" }, t("start.other-files"));
     byId("outcome").replaceChildren(...notices, element("p", {}, t("start.not-created")), element("p", {}, again));
     again.focus();
