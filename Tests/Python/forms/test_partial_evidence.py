@@ -81,6 +81,10 @@ def test_quality_report_and_card_give_one_alpha_while_tasks_are_contested(
     quorum("export", *version, "--format", "jsonl", "--fail-on", "none", "--out", tmp_path / "out")
     assert f"| {alpha:.3f} |" in (tmp_path / "out/README.md").read_text()
 
+    # The copied votes do not stand in the way of erasing their project.
+    team.call("lead", "POST", f"{team.path}/deletion", {"name": team.project["name"]})
+    team.call("lead", "POST", f"/deleted-projects/{team.id}/purge", {"name": team.project["name"]})
+
 
 def test_a_sole_question_about_each_item_has_one_figure(site):
     question = {"name": "stars", "kind": "rating", "each": "replies"}

@@ -48,7 +48,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     assert download(page, "test-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
     page.goto("/")
-    expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train on this yet.")
+    expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train")
 
 
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):

@@ -221,7 +221,8 @@ def test_cleaning_unifies_labels_and_drops_empty_texts_but_not_in_a_kept_split(s
         frame = pandas.DataFrame(rows, columns=["text", "label"])
         if extension == "parquet":
             return frame.to_parquet()
-        return (frame.to_csv(index=False) if extension == "csv" else frame.to_json(orient="records", lines=True)).encode()
+        text = frame.to_csv(index=False) if extension == "csv" else frame.to_json(orient="records", lines=True)
+        return text.encode()
 
     def cleaned(split: str) -> list:
         read = {"csv": pandas.read_csv, "parquet": pandas.read_parquet}.get(
