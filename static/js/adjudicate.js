@@ -19,8 +19,8 @@ await openProjectPage("adjudicate", async (page) => {
   showBar(project);
   const query = new URLSearchParams(location.search);
   const filter = Object.fromEntries(query);
-  const list = filter.question || filter.annotator ? () => contestedTasks(page, filter, { withAnswers: query.has("question") }) : null;
-  const adjudication = new Adjudication(page, list);
+  const list = () => contestedTasks(page, filter, { withAnswers: query.has("question") });
+  const adjudication = new Adjudication(page, filter.question || filter.annotator ? list : null);
   bindCommands({
     submit: () => adjudication.decide(),
     "ask-more": () => adjudication.askMore(),

@@ -45,5 +45,6 @@ function show(result) {
 
 /** @param {import("./tasks/questions.js").Project} project */
 function questionField(project) {
-  return field(t("export.question"), select("question", votedQuestions(project).map(({ name }) => [name, questionTitle(project, name)]), null));
+  const choice = select("question", votedQuestions(project).map(({ name }) => [name, questionTitle(project, name)]), null);
+  return field(t("export.question"), choice);
 }

@@ -21,7 +21,8 @@ byId("new-project").hidden = byId("check-data").hidden = !session.isAdmin;
 
 function load() {
   const { api, isAdmin, notice } = session;
-  return notice.loading(() => Promise.all([list.load(), inactive.load(), showOwnJoinRequests(api, load), isAdmin && showChecks(api)]));
+  return notice.loading(() =>
+    Promise.all([list.load(), inactive.load(), showOwnJoinRequests(api, load), isAdmin && showChecks(api)]));
 }
 
 /** Sends the answers that an earlier visit to a desk could not. */

@@ -82,7 +82,8 @@ export class TaskView {
     const subject = count > 0 ? "words" : task.annotations.length > 1 ? "answers" : "second-opinion";
     byId("question").textContent = t(`adjudicate.question.${subject}`, { count });
     byId("second-opinion").hidden = opinions === 0;
-    const historyEntry = (decision) => recordEntry(this.#page.project, describeDecision(this.#page.project, decision, task), decision);
+    const { project } = this.#page;
+    const historyEntry = (decision) => recordEntry(project, describeDecision(project, decision, task), decision);
     byId("history").replaceChildren(...history.toReversed().map(historyEntry));
     this.#reasons.value = draft;
     this.#take("");

@@ -35,7 +35,8 @@ export class AllocationForm {
     const { api, path } = this.#page;
     const [{ members }, { sources }] = await Promise.all([api.get(`${path}/skills`), api.get(`${path}/sources`)]);
     byId("source").replaceChildren(...sources.map(({ id, filename }) => element("option", { value: id }, filename)));
-    byId("people").replaceChildren(...members.map(({ id, name }) => labeledBox({ name: "people", value: id }, element("bdi", {}, name))));
+    const boxes = members.map(({ id, name }) => labeledBox({ name: "people", value: id }, element("bdi", {}, name)));
+    byId("people").replaceChildren(...boxes);
     suggest("languages", sources.map(({ language }) => language));
     suggest("groups", sources.map(({ group }) => group));
     suggest("known-skills", members.flatMap(({ skills }) => skills));

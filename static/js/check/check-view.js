@@ -152,7 +152,8 @@ export class CheckView {
       this.#showState(check);
     }
     byId("report").hidden = byId("outcomes").hidden = !report;
-    byId("setup").hidden = state === "checking" || project !== null || !check.files.some((/** @type {File} */ { name }) => isTable(name));
+    const hasTable = check.files.some((/** @type {File} */ { name }) => isTable(name));
+    byId("setup").hidden = state === "checking" || project !== null || !hasTable;
     renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
       setupForm(check, report, (settings) => this.#run(settings)),
     );

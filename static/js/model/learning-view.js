@@ -45,7 +45,8 @@ export class LearningView {
     const models = [...(classifier?.model ? [{ model: classifier.model, may_know_sample: false }] : []), ...others];
     const offer = history.offers[0]?.is_current && !history.offers[0].is_accepted ? history.offers[0] : null;
     const change = this.#change;
-    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, sample?.is_representative], () => classifierSection(status, sampleStatus, change));
+    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, sample?.is_representative], () =>
+      classifierSection(status, sampleStatus, change));
     const usesModel = sample !== null || isConnected || models.length > 0;
     renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
       usesModel ? sampleSection(project, sampleStatus, classifier !== null, change) : [],

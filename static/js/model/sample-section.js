@@ -89,7 +89,8 @@ function changes({ share }, isNeeded, change) {
     if (await confirmed(t("sample.remove-title"), [t("sample.remove-text")], t("sample.remove"))) await change("delete", "sample");
   };
   return [
-    share < 0.5 && busyButton("button quiet small", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
+    share < 0.5 &&
+      busyButton("button quiet small", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
     !isNeeded && busyButton("button quiet small", t("sample.remove"), remove),
   ];
 }

@@ -54,5 +54,6 @@ export function describeDecision(project, decision, { chunk, replaces } = {}) {
 /** The entry for an adjudication or an action on a group. Without `undo`, it has no button. */
 export function recordEntry(project, sentence, record, undo) {
   const action = undo && record.can_undo && !project.archived_at && undoButton(undo);
-  return historyEntry(sentence, { ...record, at: record.created_at, undone: record.undone_at !== null && t("review.undone"), action });
+  const undone = record.undone_at !== null && t("review.undone");
+  return historyEntry(sentence, { ...record, at: record.created_at, undone, action });
 }

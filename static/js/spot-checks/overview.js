@@ -29,7 +29,8 @@ export class Overview {
   /** @param {{isExhausted?: boolean}} [options] whether the server has just said that none is left for this reviewer */
   async show({ isExhausted = false } = {}) {
     const { api, path, notice } = this.#page;
-    await notice.attempt(async () => this.#render(await api.get(`${path}/spot-checks`), isExhausted), () => this.show({ isExhausted }));
+    const load = async () => this.#render(await api.get(`${path}/spot-checks`), isExhausted);
+    await notice.attempt(load, () => this.show({ isExhausted }));
   }
 
   async #saveShare() {
