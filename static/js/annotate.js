@@ -25,14 +25,12 @@ import { editCut } from "./player/cut-editor.js";
 import { Player } from "./player/player.js";
 import { TextContext } from "./player/text-context.js";
 import { showMarkdown } from "./ui/markdown.js";
-import { Notice } from "./ui/notice.js";
 
 const SILENCE = "[silence]";
 
 const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
 const { session, loading } = await Session.openWith(path);
-const { api, user } = session;
-const notice = new Notice(byId("notice"));
+const { api, user, notice } = session;
 const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
 if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, "progress"));
 else if (project) start();
@@ -57,7 +55,7 @@ function start() {
   const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
-  const tasksLeft = new TasksLeft({ api, path, outbox, queue, element: byId("tasks-left") });
+  const tasksLeft = new TasksLeft({ api, path, outbox, queue, history });
   const desk = new Desk({
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
@@ -92,6 +90,7 @@ function showFrame() {
   setTitle(project.name);
   showHeader(
     element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
+    element("progress", { id: "own-progress", "aria-label": t("desk.progress"), hidden: true }),
     element("p", { class: "note number", id: "tasks-left", hidden: true }),
     element("p", { class: "note muted number", id: "counter" }),
     accountLinks(session, { topic: "annotator", onShortcuts: openShortcuts }),

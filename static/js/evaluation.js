@@ -6,17 +6,12 @@ import { conclusion, resultSections } from "./evaluation/result-view.js";
 import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
+import { questionTitle, votedQuestions } from "./tasks/questions.js";
 import { field, select } from "./ui/field.js";
+import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
 
-/** @typedef {import("./frame/project-page.js").ProjectPage} ProjectPage */
-
-await openProjectPage("evaluation", (page) =>
-  open(page).catch((error) => page.notice.showError(error, () => location.reload())),
-);
-
-/** @param {ProjectPage} page */
-async function open({ api, path, project, may }) {
+await openProjectPage("evaluation", async ({ api, path, project, may }) => {
   const name =
     new URLSearchParams(location.search).get("version") ?? (await api.get(`${path}/versions`)).versions.at(-1)?.name;
   const versions = element("a", { href: pageURL(project, "versions") }, t("report.to-versions"));
@@ -26,27 +21,19 @@ async function open({ api, path, project, may }) {
   const choice = new ModelChoice((await api.get(`${version}/models`)).models);
   const form = /** @type {HTMLFormElement} */ (byId("choice"));
   const status = new Notice(byId("status"));
-  if (project.kind === "form") form.prepend(questionField(project.form.questions));
+  if (project.kind === "form") form.prepend(questionField(project));
   form.hidden = false;
   byId("reveals").hidden = !may("label");
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
+  const submit = async () => {
     const { names, archive } = choice.chosen;
     const options = { missing: "skip", ...Object.fromEntries(new FormData(form)) };
     const query = new URLSearchParams({ ...options, models: JSON.stringify(names), filename: archive?.name ?? "" });
-    byId("compare").toggleAttribute("disabled", true);
     status.show("good", t("evaluation.running"));
-    try {
-      show(await api.upload(`${version}/evaluation?${query}`, archive, () => {}));
-      status.clear();
-    } catch (error) {
-      show(null);
-      status.showError(error);
-    } finally {
-      byId("compare").toggleAttribute("disabled", false);
-    }
-  });
-}
+    if (await status.attempt(() => api.upload(`${version}/evaluation?${query}`, archive, () => {}).then(show))) status.clear();
+    else show(null);
+  };
+  new Form(form, { submit });
+});
 
 /** @param {import("./evaluation/result-view.js").Evaluation | null} result */
 function show(result) {
@@ -56,8 +43,8 @@ function show(result) {
   if (result) byId("headline").focus();
 }
 
-/** @param {{name: string, title?: string, match: string, each?: string}[]} questions */
-function questionField(questions) {
-  const scored = questions.filter(({ match }) => match !== "none");
-  return field(t("export.question"), select("question", scored.map(({ name, title }) => [name, title || name]), null));
+/** @param {import("./tasks/questions.js").Project} project */
+function questionField(project) {
+  const choice = select("question", votedQuestions(project).map(({ name }) => [name, questionTitle(project, name)]), null);
+  return field(t("export.question"), choice);
 }

@@ -1,3 +1,4 @@
+import { nullOn } from "../api.js";
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -6,7 +7,8 @@ import { progressOf, reportBody, reportSummary, showVerdict } from "../report/re
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
-import { busyButton, deleteIfPresent } from "../ui/row-action.js";
+import { busyButton } from "../ui/row-action.js";
+import { fileNames, loadReport, showChecks } from "./check-list.js";
 import { cleanedSection, doubtedSection } from "./outcomes.js";
 import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
 
@@ -57,20 +59,7 @@ export class CheckView {
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
     this.#showDropZone("start");
-    const { checks } = await this.#api.get("/data-checks");
-    /** @param {any} check */
-    const entry = ({ id, files, changed_at: time, project }) =>
-      element(
-        "li",
-        { class: "row" },
-        element("a", { href: `/check?id=${id}` }, fileNames(files)),
-        element("span", { class: "muted" }, project ? t("check.with-people") : formatDate(time)),
-      );
-    byId("earlier").hidden = checks.length === 0;
-    byId("earlier").replaceChildren(
-      element("h2", { id: "earlier-title" }, t("check.earlier")),
-      element("ul", {}, checks.map(entry)),
-    );
+    await showChecks(this.#api);
   }
 
   /** @param {"start" | "more" | null} purpose */
@@ -115,7 +104,7 @@ export class CheckView {
         }
       }
       if (isNew && added.length === 0) {
-        await deleteIfPresent(this.#api, this.#path);
+        await this.#api.deleteIfPresent(this.#path);
         this.#id = null;
       } else if (isNew) {
         history.pushState(null, "", `/check?id=${this.#id}`);
@@ -131,7 +120,7 @@ export class CheckView {
   /** @param {{name: string, split: string}[]} added the new files. The newest settings file is the one that counts. */
   async #runWith(added) {
     const check = await this.#api.get(this.#path);
-    const settings = check.settings ?? { files: [] };
+    const settings = check.settings ?? { files: [], drop_empty: true, unify_labels: true };
     const files = [...settings.files, ...added.filter(({ name }) => isTable(name))];
     const settingsFile = check.files.map((/** @type {any} */ { name }) => name).filter(isSettingsFile).at(-1);
     if (files.length > 0) await this.#run({ ...settings, files, settings_file: settingsFile });
@@ -153,7 +142,7 @@ export class CheckView {
     const unread = check.unread.length > 0 ? ` · ${t("check.unread", { names: formatList(check.unread) })}` : "";
     byId("subject").textContent = fileNames(check.files) + unread;
     if (!outcome) this.#report = null;
-    else this.#report ??= await this.#loadReport(outcome);
+    else this.#report ??= await this.#showReport(check);
     const report = this.#report;
     if (report) {
       showVerdict(byId("headline"), report);
@@ -163,7 +152,8 @@ export class CheckView {
       this.#showState(check);
     }
     byId("report").hidden = byId("outcomes").hidden = !report;
-    byId("setup").hidden = state === "checking" || project !== null || !check.files.some(hasTableName);
+    const hasTable = check.files.some((/** @type {File} */ { name }) => isTable(name));
+    byId("setup").hidden = state === "checking" || project !== null || !hasTable;
     renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
       setupForm(check, report, (settings) => this.#run(settings)),
     );
@@ -181,13 +171,10 @@ export class CheckView {
     });
   }
 
-  /** @param {any} outcome */
-  async #loadReport(outcome) {
+  /** @param {any} check */
+  async #showReport({ id: check, outcome, settings }) {
     const results = `${this.#path}/results`;
-    const [report, findings] = await Promise.all(
-      ["report.json", "findings.json"].map((name) => this.#api.get(`${results}/${name}`)),
-    );
-    report.checks.push(...(report.comparison?.changes ?? []));
+    const [report, findings] = await Promise.all([loadReport(this.#api, check), this.#api.get(`${results}/findings.json`)]);
     /** @type {(name: string, text: string) => HTMLElement} */
     const link = (name, text) => element("a", { href: this.#api.url(`${results}/${name}`), download: true }, text);
     const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
@@ -197,8 +184,10 @@ export class CheckView {
       numbering: t("check.numbering"),
       actions: ({ id, verdict }, rows) => {
         const list = rows && link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }));
+        const isMended = (id === "stats.text" && settings.drop_empty && rows && outcome.cleaned?.dropped > 0) ||
+          (id === "integrity.values" && outcome.cleaned?.relabeled > 0);
         const step = LABEL_CHECKS.includes(id) ? outcome.doubted_tasks > 0 && "doubted"
-          : COPY_CHECKS.test(id) && isAlarm(verdict) && outcome.cleaned && "cleaned";
+          : (isMended || COPY_CHECKS.test(id)) && isAlarm(verdict) && outcome.cleaned && "cleaned";
         if (!step) return { main: list };
         return { main: element("a", { class: "button", href: `#${step}` }, t(`check.step.${step}`)), more: list };
       },
@@ -210,13 +199,12 @@ export class CheckView {
 
   /** @param {any} check */
   async #showOutcomes(check) {
-    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(ignoreMissing));
+    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(nullOn(404)));
     const onChange = () => this.load();
-    const context = { api: this.#api, path: this.#path, onChange, report: this.#report };
+    const context = { api: this.#api, path: this.#path, onChange };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
-      // Once labels are corrected, these files are out of date.
-      element("div", { id: "cleaned", style: { order: check.corrected ? 1 : 0 } }, cleanedSection(context, check)),
+      element("div", { id: "cleaned" }, cleanedSection(context, check)),
       element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel)),
     ]);
   }
@@ -227,7 +215,7 @@ export class CheckView {
     const remove = async () => {
       const consequences = [t("check.delete.text"), ...(project ? [t("check.delete.project")] : [])];
       if (!(await confirmed(t("check.delete.title"), consequences, t("check.delete")))) return;
-      await deleteIfPresent(this.#api, this.#path);
+      await this.#api.deleteIfPresent(this.#path);
       location.assign("/check");
     };
     byId("keeping").hidden = false;
@@ -237,19 +225,4 @@ export class CheckView {
       element("p", { class: "muted" }, text),
     ]);
   }
-}
-
-/** @param {{name: string}} file */
-function hasTableName({ name }) {
-  return isTable(name);
-}
-
-/** @param {{name: string}[]} files */
-function fileNames(files) {
-  return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
-}
-
-/** @param {any} error */
-function ignoreMissing(error) {
-  if (error.status !== 404) throw error;
 }

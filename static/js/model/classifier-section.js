@@ -1,7 +1,7 @@
 // The built-in model: the offer to use it, and then its learning curve.
 
 import { learningCurve } from "../charts/learning-curve.js";
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
@@ -33,9 +33,7 @@ export function classifierSection({ classifier, questions }, { sample, proposal 
       " ",
       isTraining ? t("learning.training") : t("learning.next-training", { labels, missing }),
     ),
-    element(
-      "div",
-      { class: "row" },
+    flexRow(
       failure === "embeddings" && start("learning.use-words", { features: "words" }),
       (classifier.model !== null || failure !== null) && start("learning.train-now", {}),
       change && busyButton("button", t("learning.stop"), () => change("delete", "classifier")),
@@ -48,11 +46,12 @@ export function classifierSection({ classifier, questions }, { sample, proposal 
  * @param {import("./learning-view.js").Change} change
  */
 function invitation(proposal, change) {
+  const isEmpty = proposal?.tasks === 0;
   return [
     element("h2", { id: "classifier-title" }, t("learning.title")),
     element("p", {}, t("learning.text")),
-    proposal && element("p", { class: "muted" }, t("learning.with-sample", { tasks: proposal.tasks })),
-    element("div", { class: "row" }, busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
+    proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", proposal)),
+    !isEmpty && flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
   ];
 }
 

@@ -29,12 +29,15 @@ export function agreementSummary(project, questions) {
   const worst = judged[0].verdict;
   const titles = judged.filter(({ verdict }) => verdict === worst).map(({ title }) => title);
   const scope = titles.length < questions.length && t("quality.questions.scope", { names: formatList(titles) });
-  const link = { class: "button small", href: pageURL(project, "tasks", { state: "contested" }) };
+  // Where all answers must match, a task whose answers differ does not settle.
+  const [agree, max] = project.policy.split("/");
+  const differing = agree === max ? { state: "contested" } : { max_agreement: 99, sort: "agreement" };
+  const link = { class: "button small", href: pageURL(project, "tasks", differing) };
   const lines = judged.map(({ title, alpha, verdict }) => gaugeLine({
     title: element("b", {}, element("bdi", {}, title)),
     estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",
     remark: [t(`quality.word.${verdict}`), " ", alpha.isSimilarity && t("quality.by-similarity")],
-    action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-contested")),
+    action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-differences")),
   }));
   const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"));
   const heading = element("div", { class: "row heading" }, element("h2", {}, t("quality.by-question")), hint);

@@ -1,17 +1,17 @@
-import { actionButton, element } from "../dom.js";
+import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
-import { errorRateCell, formatCoefficient, matchRateCell, withTrend } from "./rate-cells.js";
+import { errorRateCell, matchRateCell, withTrend } from "./rate-cells.js";
 
 /** The columns after the name. One that is empty for everybody is left out. */
 const COLUMNS = {
   answers: (person) => formatCount(person.answers),
   labels: (person) => matchRateCell(person.labels),
   "word-errors": (person) => (person.word_error_rate ? errorRateCell(person.word_error_rate) : "–"),
-  spammer: (person) => formatCoefficient(person.spammer_score),
   recent: recentCell,
   experts: (person) => matchRateCell(person.experts),
   gold: (person) => matchRateCell(person.gold),
@@ -42,7 +42,7 @@ function nameCell(project, person, onPause) {
     { class: "person nowrap" },
     element("a", { href: pageURL(project, "tasks", { annotator: id }), dir: "auto" }, name),
     paused !== null && verdict("warn", t(`quality.paused.${paused}`)),
-    onPause && actionButton("button small", text, () => onPause(person), { "aria-label": label }),
+    onPause && busyButton("button small", text, () => onPause(person), { "aria-label": label }),
   );
 }
 

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { isTypingKey, keyOf } from "../keys/key-names.js";
 import { keysOf } from "../keys/keymap.js";
@@ -6,8 +6,7 @@ import { bindKey, keyHint } from "../keys/keys.js";
 
 /** The other commands are folded away. */
 const ALWAYS_SHOWN = [
-  "segment-take", "segment-difference", "segment-next-speech", "segment-all-speech", "segment-split", "segment-join",
-  "segment-delete", "segment-play", "undo-span",
+  "segment-take", "segment-difference", "segment-all-speech", "segment-split", "segment-join", "segment-delete", "undo-span",
 ];
 
 /** Gives each of the editor's commands its key, and a button that shows the key. */
@@ -24,7 +23,7 @@ export class Toolbar {
   constructor(editor, commands) {
     this.#editor = editor;
     const row = (/** @type {string[]} */ actions) =>
-      element("div", { class: "row" }, actions.map((action) => this.#bind(action, commands[action])));
+      flexRow(actions.map((action) => this.#bind(action, commands[action])));
     const others = Object.keys(commands).filter((action) => !ALWAYS_SHOWN.includes(action));
     this.element = element(
       "div",
