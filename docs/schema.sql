@@ -443,6 +443,14 @@ CREATE TABLE former_label (
     PRIMARY KEY (project, label)
 );
 
+-- The language that a source has in the versions up to last_version, if it was changed after them.
+CREATE TABLE former_language (
+    source INTEGER NOT NULL REFERENCES source (id) ON DELETE CASCADE,
+    last_version INTEGER NOT NULL,
+    language TEXT,
+    PRIMARY KEY (source, last_version)
+);
+
 -- The known answer to a gold task. The latest row counts.
 CREATE TABLE gold (
     id INTEGER PRIMARY KEY AUTOINCREMENT,

@@ -192,6 +192,7 @@ import Testing
         POST /api/v1/projects/:project/model/trials: curate, manage
         POST /api/v1/projects/:project/offers/:offer/acceptances: curate, manage
         POST /api/v1/projects/:project/offers: curate, manage
+        POST /api/v1/projects/:project/source-language: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
         POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate

@@ -44,7 +44,7 @@ struct SourceController: Controller {
             response: .json(SourcePageJSON.self)
         ) { request, context in
             let (state, before, limit) = try (request[state], request[before], request[limit])
-            let text = try FieldRules.text(FieldRules.normalised(request[text] ?? ""), field: "q", maxLength: 255)
+            let text = try Self.searchText(request[text])
             let page = try await store.sources.searchSources(
                 in: context.project, matching: text, state: state, before: before, limit: limit)
             return SourcePageJSON(page, sources: try await store.sources.json(of: page.sources))
@@ -67,6 +67,21 @@ struct SourceController: Controller {
         }
 
         Endpoint(
+            .post, "projects/:project/source-language", name: "set_source_language",
+            summary: "Set the language of many files",
+            access: .member(.curate, scopes: [.manage]),
+            body: .json(LanguageDraft.self),
+            response: .json(LanguageChangeJSON.self)
+        ) { _, context, draft in
+            let language = try FieldRules.name(
+                draft.language, field: "language", maxLength: UploadMetadata.maxDetailLength)
+            let changed = try await store.sources.setLanguage(
+                language, of: draft.sources.map { Set($0) }, matching: Self.searchText(draft.q),
+                onlyIfMissing: draft.onlyMissing ?? false, in: context.project, by: context.user.id, at: .now)
+            return LanguageChangeJSON(changed: changed)
+        }
+
+        Endpoint(
             .delete, "projects/:project/sources/:source", name: "delete_source",
             summary: "Delete a file that failed to process",
             access: .member(.curate, scopes: [.manage]),
@@ -74,5 +89,9 @@ struct SourceController: Controller {
         ) { _, context in
             try await uploads.remove(context.id("source"), from: context.project, by: context.user)
         }
+    }
+
+    private static func searchText(_ text: String?) throws -> String {
+        try FieldRules.text(FieldRules.normalised(text ?? ""), field: "q", maxLength: 255)
     }
 }

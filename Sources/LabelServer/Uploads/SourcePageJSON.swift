@@ -12,6 +12,8 @@ struct SourcePageJSON: Codable, Sendable {
     let bytes: Int64
     /// The total length of the recordings, in seconds.
     let duration: Double
+    /// The number of the project's recordings that have no language.
+    let recordingsWithoutLanguage: Int
 
     init(_ page: SourcePage, sources: [SourceJSON]) {
         self.sources = sources
@@ -19,5 +21,6 @@ struct SourcePageJSON: Codable, Sendable {
         counts = ProgressJSON.counts(page.counts)
         bytes = page.bytes
         duration = page.duration
+        recordingsWithoutLanguage = page.recordingsWithoutLanguage
     }
 }

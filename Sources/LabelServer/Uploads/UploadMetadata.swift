@@ -5,7 +5,7 @@ import QuorumCore
 /// The validated name and details of an uploaded file.
 struct UploadMetadata: Sendable {
     private static let maxFilenameLength = 255
-    private static let maxDetailLength = 200
+    static let maxDetailLength = 200
 
     /// The values of `cut`. `segments` and `speakers` are for a transcript, which cuts its recording.
     enum Cut: String, CaseIterable, Sendable {

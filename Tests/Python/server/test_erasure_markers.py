@@ -188,6 +188,8 @@ def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> l
     service.upload(call, bursts(2), "shared.wav", cut="whole")
     cues = f"WEBVTT\n\n00:00.000 --> 00:01.200\n<v {SPEAKER}>Hello\n\n00:01.800 --> 00:03.000\n<v Other>Good day\n"
     service.upload(call, cues.encode(), "shared.vtt")
+    service.call("POST", f"{talks}/versions", {})
+    service.call("POST", f"{talks}/source-language", {"language": f"y-{SPEAKER}", "q": f"{SPEAKER}.wav"})
     ends = {"lowest": f"not {PROJECT}", "highest": PROJECT}
     ratings = service.project(f"{PROJECT} ratings", kind="rating", labels=[], scale_ends=ends)
     config = f'<View><Text name="text" value="$text"/><Choices name="{PROJECT}" toName="text"/></View>'

@@ -324,6 +324,7 @@ extension DeclaredTable {
         DeclaredTable("companion_speaker", [.fileDetail: "name"], .delete(with: .source, where: "source = $1")),
         DeclaredTable("companion_name", [:], .delete(with: .source, where: "source = $1")),
         DeclaredTable("companion_recording", [:], .delete(with: .source, where: "source = $1 OR recording = $1")),
+        DeclaredTable("former_language", [.fileDetail: "language"], .delete(with: .source, where: "source = $1")),
         DeclaredTable("source_column", [.fileDetail: "name"], .delete(with: .source, where: "source = $1")),
         DeclaredTable(
             "source",

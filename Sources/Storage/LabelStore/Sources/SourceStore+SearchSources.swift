@@ -9,6 +9,15 @@ package struct SourcePage: Sendable {
     package let bytes: Int64
     /// The length of all recordings, in seconds.
     package let duration: Double
+    package let recordingsWithoutLanguage: Int
+}
+
+extension Source {
+    /// SQL condition: the file name or the group of `source s` matches a `containmentPattern`.
+    static func matches(_ pattern: String) -> String {
+        let isLike = "LIKE LOWER(\(pattern)) ESCAPE '\\'"
+        return "(LOWER(s.filename) \(isLike) OR LOWER(s.group_name) \(isLike))"
+    }
 }
 
 extension SourceStore {
@@ -21,18 +30,21 @@ extension SourceStore {
             let sources: [Source] = try db.fetchAll(
                 """
                 SELECT \(Source.columns) FROM source s
-                WHERE s.project = $1 AND s.id < $2 AND s.state = COALESCE($3, s.state)
-                    AND (LOWER(s.filename) LIKE LOWER($4) ESCAPE '\\' OR LOWER(s.group_name) LIKE LOWER($4) ESCAPE '\\')
+                WHERE s.project = $1 AND s.id < $2 AND s.state = COALESCE($3, s.state) AND \(Source.matches("$4"))
                 ORDER BY s.id DESC LIMIT $5
                 """, project, before, state?.rawValue, text.containmentPattern, limit + 1)
             let counts: [SourceState: Int] = try db.fetchDictionary(
                 "SELECT state, COUNT(*) FROM source WHERE project = $1 GROUP BY state", project)
-            let (bytes, duration) = try db.one(
-                "SELECT CAST(SUM(bytes) AS BIGINT), SUM(duration) FROM source WHERE project = $1", project
-            ).decode(Int64?.self, Double?.self)
+            let (bytes, duration, withoutLanguage) = try db.one(
+                """
+                SELECT CAST(SUM(bytes) AS BIGINT), SUM(duration),
+                    COUNT(CASE WHEN kind = 'audio' AND language IS NULL AND import_as IS NULL THEN 1 END)
+                FROM source WHERE project = $1
+                """, project
+            ).decode(Int64?.self, Double?.self, Int.self)
             return SourcePage(
                 sources: Array(sources.prefix(limit)), hasMore: sources.count > limit, counts: counts,
-                bytes: bytes ?? 0, duration: duration ?? 0)
+                bytes: bytes ?? 0, duration: duration ?? 0, recordingsWithoutLanguage: withoutLanguage)
         }
     }
 }

@@ -47,8 +47,12 @@ struct FrozenContent {
         let splits = SplitPlan(tasks, request, previous: previousSplits, ties: try db.tiedGroups(in: project.id))
         var digest = NetstringDigest()
         digest.add(project, request)
+        let languages = try db.changedLanguages(in: project.id)
         try tasks.read(from: db) { (page, _) throws(StoreError) in
-            for task in page { task.add(to: &digest, split: splits.split(of: task)) }
+            for task in page {
+                task.add(to: &digest, split: splits.split(of: task))
+                if let language = languages[task.sourceSHA256] { digest.add("language", language) }
+            }
         }
         summary = Summary(
             digest: digest.hexadecimal, parent: parent, examples: tasks.count, testOrigin: splits.testOrigin(of: tasks),

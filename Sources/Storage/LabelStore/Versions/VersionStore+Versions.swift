@@ -53,7 +53,7 @@ extension VersionStore {
                 ORDER BY d.ordinal
                 """, version, ordinals.lowerBound, ordinals.upperBound)
             let examples = try rows.decodeAll(ExampleRow.self, Split?.self)
-            let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }))
+            let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }), in: version)
             return try examples.map { (example, joinedSplit) throws(StoreError) in
                 guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.ordinal]
                 else {

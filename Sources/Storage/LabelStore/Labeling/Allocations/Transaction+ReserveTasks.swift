@@ -24,6 +24,25 @@ extension TaskReserving {
         }
     }
 
+    /// Takes the tasks of sources out of the allocations for their former language, and allocates them like new ones.
+    func reallocateTasks(
+        of sources: [SourceID], nowIn language: String, in project: ProjectID, at: Timestamp
+    ) throws(StoreError) {
+        let allocations = "SELECT id FROM allocation WHERE project = $1"
+        guard try exists("\(allocations) AND basis = 'language'", project) else { return }
+        for source in sources {
+            try run(
+                """
+                UPDATE task SET allocation = 0 WHERE chunk IN (SELECT id FROM chunk WHERE source = $2)
+                AND +allocation IN (\(allocations) AND basis = 'language' AND LOWER(value) <> LOWER($3))
+                """, project, source, language)
+            try allocateNewTasks(of: source, ordinals: 0...Int.max, in: project, at: at)
+        }
+        // Started tasks keep their turns, so they may have joined a queue behind somebody's cursor.
+        try run("DELETE FROM allocation_cursor WHERE allocation IN (\(allocations))", project)
+        try run("DELETE FROM dispatch_progress WHERE project = $1", project)
+    }
+
     /// Moves the matching tasks that are free into an allocation, up to its limit and in the order of serving.
     ///
     /// - Parameter ids: Limits it to the tasks with these IDs.

@@ -102,6 +102,12 @@ def upload_source(history: History):
 
 
 @step(0.5)
+def set_source_language(history: History):
+    files = history.pick([{}, {"only_missing": True}, {"q": "1"}, {"sources": [history.task().source]}])
+    history.call(history.member(*MANAGERS), "set_source_language", files | {"language": history.pick(["en", "ar"])})
+
+
+@step(0.5)
 def delete_source(history: History):
     """Uploads a file that fails, and may leave it to retention."""
     manager = history.member(*MANAGERS)
