@@ -256,7 +256,8 @@ def test_a_compared_column_cannot_be_hidden_and_labels_outlast_another_kind(page
 def test_a_recording_whose_speakers_are_marked_stays_whole(page):
     page.get_by_role("button", name="Speakers and their words").click()
     page.locator("#proposal .drop input").set_input_files(GALLERY / "speaker-turns-1.mp3")
-    expect(page.locator("[name=cut]")).to_have_value("whole")
+    expect(page.locator("[name=cut] option:checked")).to_contain_text("Whole")
+    expect(page.locator("#first-task")).to_contain_text("Each file is one task.")
 
 
 @pytest.mark.slow

@@ -181,8 +181,15 @@ def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page,
     expect(page.locator("main")).to_contain_text("Bo")
 
 
+def test_marking_speakers_makes_one_task_of_a_recording_by_default(site):
+    for question, chunking, is_whole in (TURNS, {}, True), (TURNS, {"max": 30}, False), (EVENTS, {}, False):
+        form = EmptyForm(site, [question, WORDS], {"chunking": chunking}, audio="audio")
+        form.load(zipped({"talk.wav": sound(35)}), "talk.zip", "items")
+        assert (len(form.tasks()) == 1) == is_whole
+
+
 def test_named_speakers_keep_a_recording_whole_and_their_names_in_tiers(site, tmp_path):
-    form = EmptyForm(site, [TURNS], {"chunking": {}}, audio="audio")
+    form = EmptyForm(site, [TURNS], {"chunking": {"max": 30}}, audio="audio")
     turns = [(1, 5, "Ann"), (20, 50, "Bo"), (60, 65, "Ann")]
     result = form.load(zipped({"talk.wav": sound(70), "talk.txt": audacity(turns)}), "talk.zip", "annotations")
     assert result["items"] == 1 and form.answers() == [answer(turns)] and "another person" not in str(result)

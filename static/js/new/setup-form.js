@@ -75,10 +75,8 @@ export class SetupForm {
     this.#editor.show(outline);
     const form = this.#render(ways);
     this.#inputs = form.elements;
-    // Speakers are told apart within a task, so cutting would give each piece new ones.
-    const cut = dropped?.sort === "recording" && dropped.companions.length === 0 && marksSpeakers(start.form) ? "whole" : "";
     const { name, template, guidelines } = start;
-    for (const [key, value] of Object.entries({ cut, ...start.values, name, template, guidelines })) {
+    for (const [key, value] of Object.entries({ ...start.values, name, template, guidelines })) {
       if (this.#inputs[key]) this.#inputs[key][typeof value === "boolean" ? "checked" : "value"] = value ?? "";
     }
     byId("settings").replaceChildren(form);
@@ -185,7 +183,8 @@ export class SetupForm {
   }
 
   #showTask() {
-    const [dropped, cut] = [this.#dropped, this.#inputs.cut?.value];
+    const dropped = this.#dropped;
+    const cut = this.#inputs.cut?.value || (dropped?.sort === "recording" && marksSpeakers(this.#start.form) ? "whole" : "");
     const unit = dropped?.previews[0]?.tool ? "work" : ["whole", "lines"].includes(cut) ? cut : dropped?.sort;
     this.#hint.replaceChildren(t("builder.try"), " ", unit ? t(`start.cut.${unit}`) : "");
     const own = dropped && { row: contentOf(dropped, cut).first, files: dropped.files.flatMap(filesIn) };

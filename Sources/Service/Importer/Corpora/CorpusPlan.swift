@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import FileHashing
 internal import LabelStore
 internal import QuorumCore
 
@@ -89,6 +90,34 @@ struct CorpusPlan {
         }
         if repeats > 0 { account.note("\(repeats) of the rows repeat another row's example, and share its task") }
         try name()
+        // Kaldi's speakers are global by definition, and those of an export have been imported before.
+        if ![.kaldi, .quorum].contains(corpus.layout) { localiseSpeakers(upload) }
+    }
+
+    /// A manifest that lists the turns of several generated speakers in a recording is a diariser's. In a list of clips,
+    /// `speaker1` is one voice throughout.
+    private mutating func localiseSpeakers(_ upload: (String) -> UploadedFile?) {
+        let labels = entries.map { entry in
+            Set(entry.examples.filter { $0.clip.part != nil }.compactMap(\.clip.speaker))
+                .filter(LocalSpeakers.isGenerated)
+        }
+        guard labels.contains(where: { $0.count > 1 }) else { return }
+        for entry in entries.indices where !labels[entry].isEmpty {
+            // A file that cannot be read is reported when it is cut.
+            let sha256: String? =
+                switch entries[entry].examples[0].clip.content {
+                case .file(let path, _): (try? FileSHA256(path: path))?.hexadecimal
+                case .named(let name): upload(name)?.sha256
+                case .text: nil
+                }
+            guard let sha256 else { continue }
+            let speakers = LocalSpeakers(sha256: sha256, filename: entries[entry].name)
+            for (index, example) in entries[entry].examples.enumerated() {
+                guard let name = example.clip.speaker.map(speakers.name), name != example.clip.speaker else { continue }
+                entries[entry].examples[index].details.speaker = name
+                entries[entry].examples[index].details.group = example.clip.group
+            }
+        }
     }
 
     private mutating func origin(of clip: Clip, _ upload: (String) -> UploadedFile?) -> (Origin, String)? {
@@ -215,6 +244,12 @@ struct CorpusPlan {
         }
         var metadata: [String: JSONTree] = [:]
         if case .object(let others)? = clip.otherFields.flatMap({ JSONTree($0) }) { metadata = others }
+        if let transcript = clip.transcript, metadata[SpelledOutText.originalField] == nil,
+            let spelledOut = SpelledOutText.text(in: { metadata[$0]?.text }),
+            SpelledOutText.differs(spelledOut, from: transcript)
+        {
+            metadata[SpelledOutText.originalField] = .string(transcript)
+        }
         if let split = clip.split { metadata["split"] = .string(split) }
         if let language = clip.language { metadata["language"] = .string(language) }
         return ClipDetails(

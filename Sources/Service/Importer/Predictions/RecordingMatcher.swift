@@ -162,7 +162,14 @@ struct RecordingMatcher {
             }
             contribution.utterances.sort { $0.time.lowerBound < $1.time.lowerBound }
         }
+        localiseSpeakers(of: &contribution.utterances)
         return contribution
+    }
+
+    private func localiseSpeakers(of utterances: inout [Utterance]) {
+        let stored = (tasks.chunks.map(\.speaker) + [work.source.details.group]).compactMap(\.self)
+        let speakers = LocalSpeakers(sha256: file.sha256, filename: file.name, stored: Set(stored))
+        for index in utterances.indices { utterances[index].speaker = utterances[index].speaker.map(speakers.name) }
     }
 
     func deal(_ contribution: Contribution) -> (shares: [RecordingTasks.Share], strayRows: [Int]) {

@@ -19,7 +19,7 @@ extension ProjectDraft {
             labels: question.labels,
             scale: question.scale,
             policy: policy,
-            chunking: try Self.chunking(chunking),
+            chunking: try Self.chunking(chunking, for: form),
             dispatch: try Self.dispatch(dispatch, prefills: form?.questions.contains { $0.kind == .segments } == true),
             adjudication: try Self.adjudication(adjudication, for: question.kind),
             gold: try Self.gold(gold),
@@ -82,12 +82,15 @@ extension ProjectDraft {
         return names
     }
 
-    private static func chunking(_ draft: Chunking?) throws -> ChunkingSettings {
+    private static func chunking(_ draft: Chunking?, for form: Form?) throws -> ChunkingSettings {
         let defaults = ChunkingSettings.default
+        // Speakers are told apart within a task. With the widest limits, a recording of under an hour cannot be cut.
+        let marksSpeakers = form?.questions.contains { $0.kind == .segments && !$0.hasLabels } == true
+        let (min, max) =
+            marksSpeakers && draft?.min == nil && draft?.max == nil
+            ? (1800, 3600) : (draft?.min ?? defaults.minimum, draft?.max ?? defaults.maximum)
         do {
-            return try ChunkingSettings(
-                minimum: draft?.min ?? defaults.minimum, maximum: draft?.max ?? defaults.maximum,
-                pause: draft?.pause ?? defaults.pause)
+            return try ChunkingSettings(minimum: min, maximum: max, pause: draft?.pause ?? defaults.pause)
         } catch {
             throw DomainError.invalid("chunking", error.explanation)
         }
