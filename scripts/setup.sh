@@ -64,5 +64,6 @@ check_swift
 scripts/install-arrow.sh
 scripts/install-pdfium.sh
 scripts/install-silero.sh
+scripts/install-whisper-vocabulary.sh
 case $mode in all | spark) scripts/install-python.sh ;; esac
 [ "$mode" != spark ] || for name in spark spark3; do Tests/Readers/install.sh $name; done

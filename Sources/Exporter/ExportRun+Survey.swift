@@ -18,6 +18,7 @@ extension ExportRun {
         var corrections = try await CorrectionSelector(
             options.filter, version: version, store: store)
         var mediaKinds: Set<MediaKind> = []
+        var speakers = SpeakerSurvey(format)
         var taskCount = 0
         let pages = ExamplePages(of: version, in: store, pageLength: pageLength, tags: tags, view: view)
         try await pages.read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
@@ -41,6 +42,8 @@ extension ExportRun {
                     survey.skipped[reason, default: 0] += 1
                     continue
                 }
+                guard checkForWhisper(example, in: &survey) else { continue }
+                speakers.add(example)
                 for case let caveat? in [
                     implementation.caveat(for: example), example.task.caveat, example.tagRemoval?.caveat,
                 ] {
@@ -67,9 +70,24 @@ extension ExportRun {
         try corrections?.finish()
         try selector.finish()
         survey.filtered = selector.excluded
+        survey.caveats.merge(speakers.caveats, uniquingKeysWith: +)
         try format.checkSuits(project.kind, media: mediaKinds, options: options)
         try checkRowCounts(of: survey, found: taskCount)
         return (survey, planner.finish())
+    }
+
+    /// - Returns: Whether the example is exported.
+    private func checkForWhisper(_ example: Example, in survey: inout ExportSurvey) -> Bool {
+        guard let findings = whisper?.check(example) else { return true }
+        if let excess = findings.excess {
+            guard options.features?.omitTooLong != true else {
+                survey.skipped[excess, default: 0] += 1
+                return false
+            }
+            survey.tooLong += 1
+        }
+        for caveat in findings.caveats { survey.caveats[caveat, default: 0] += 1 }
+        return true
     }
 
     private func skipReason(of example: Example) -> Message? {
@@ -103,7 +121,9 @@ extension ExportRun {
             let reasons = survey.skipped.keys.sorted().joined(by: ", ")
             throw ExportError(
                 .emptyVersion, subject, "\(format) can hold none of its examples (\(reasons))",
-                remedy: options.tags == .keep ? "choose another format" : "choose another format, or keep the tags")
+                remedy: options.features?.omitTooLong == true
+                    ? "cut the recordings into shorter tasks"
+                    : options.tags == .keep ? "choose another format" : "choose another format, or keep the tags")
         }
     }
 }

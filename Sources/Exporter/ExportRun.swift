@@ -17,6 +17,8 @@ struct ExportRun {
     let threads: Int
     let pageLength: Int
 
+    var whisper: WhisperRequirements? { WhisperRequirements(options.features, kind: project.kind) }
+
     func write(
         to path: String, gate: (any ExportGate)?, progress: ExportProgress.Handler?
     ) async throws(ExportError) -> ExportResult {
@@ -43,7 +45,8 @@ struct ExportRun {
         let loader = RecordLoader(media: media, format: dataset, features: options.features)
         let measures = try await ExportPipeline(
             plan: plan, shards: shardSet, queue: LoadQueue(loader: loader, threads: threads),
-            lineage: LineageFile(in: folder, project: project, version: version),
+            lineage: LineageFile(
+                in: folder, project: project, version: version, isForWhisper: whisper?.hasTranscripts == true),
             measures: ExportMeasures(view),
             onProgress: progress
         ).run(

@@ -57,6 +57,8 @@ struct ExportSurvey: Sendable {
     var removedTags: [String: Int] = [:]
     /// The number of recordings that are longer than their features.
     var truncated = 0
+    /// The number of exported examples that exceed one of Whisper's limits.
+    var tooLong = 0
     /// The number of examples with each of the format's caveats.
     var caveats: [Message: Int] = [:]
 

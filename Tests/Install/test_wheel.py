@@ -73,7 +73,7 @@ def test_everything_has_a_licence(wheel, native, products):
     files = dict(re.findall(r"^\| (\S+) \| (?:\d\S*|subset) \| (.+?) \|", index, re.MULTILINE))
 
     packages = {path.name.lower() for path in (products.resolve().parents[1] / "checkouts").iterdir()}
-    assert packages | {"swift-runtime", "silero-vad"} <= set(files)
+    assert packages | {"swift-runtime", "silero-vad", "openai-whisper"} <= set(files)
     libraries = {f"lib/{path.name}" for path in (native / "lib").iterdir() if not path.name.startswith("libQuorum")}
     assert libraries <= set(", ".join(files.values()).split(", "))
     for component in files:

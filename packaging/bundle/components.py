@@ -93,6 +93,7 @@ class Component:
 def find(inputs: Inputs, libraries: dict[str, Library]) -> list[Component]:
     found = [
         *_libraries(inputs, libraries), *_swift_packages(inputs), _swift_runtime(), _speech_model(inputs), *_fonts(),
+        _whisper_vocabulary(inputs),
         _katex(),
     ]
     return sorted(found, key=lambda component: component.name)
@@ -201,6 +202,17 @@ def _speech_model(inputs: Inputs) -> Component:
     return Component(
         "silero-vad", version, "MIT", f"pkg:pypi/silero-vad@{version}", files, texts,
         url="https://github.com/snakers4/silero-vad",
+    )
+
+
+def _whisper_vocabulary(inputs: Inputs) -> Component:
+    script = (REPOSITORY / "scripts/install-whisper-vocabulary.sh").read_text()
+    [version] = re.findall(r"^version=(\S+)", script, re.MULTILINE)
+    files = [f"share/quorum/{path.name}" for path in inputs.whisper_vocabulary.glob("*.tiktoken")]
+    texts = {"LICENSE": inputs.whisper_vocabulary / "whisper_LICENSE.txt"}
+    return Component(
+        "openai-whisper", version, "MIT", f"pkg:pypi/openai-whisper@{version}", files, texts,
+        url="https://github.com/openai/whisper",
     )
 
 

@@ -20,6 +20,7 @@ class Inputs:
     arrow_version: str
     pdfium: Path
     speech_model: Path
+    whisper_vocabulary: Path
 
 
 def prepare(products: str | None, archive: Archive) -> Inputs:
@@ -30,6 +31,7 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
     environment = _arrow_environment()
     run("scripts/install-pdfium.sh", pdfium, capture=False)
     run("scripts/install-silero.sh", speech_model, capture=False)
+    run("scripts/install-whisper-vocabulary.sh", CACHE / "whisper", capture=False)
     with tempfile.TemporaryDirectory() as folder:
         source = archive.download_source("ffmpeg", archive.newest("libavcodec-dev").source_version, Path(folder, "src"))
         run("packaging/build-ffmpeg.sh", source, ffmpeg, capture=False)
@@ -42,6 +44,7 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
         arrow_version=run("pkg-config", "--modversion", "parquet", environment=environment),
         pdfium=pdfium,
         speech_model=speech_model,
+        whisper_vocabulary=CACHE / "whisper",
     )
 
 

@@ -48,8 +48,8 @@ def assemble(inputs: Inputs, archive: Archive, folder: Path) -> dict[str, Librar
         _set_search_path(file, "$ORIGIN")
 
     shutil.copytree(REPOSITORY / "static", share / "static")
-    for weights in inputs.speech_model.glob("*.onnx"):
-        shutil.copy(weights, share)
+    for data in [*inputs.speech_model.glob("*.onnx"), *inputs.whisper_vocabulary.glob("*.tiktoken")]:
+        shutil.copy(data, share)
     return libraries
 
 

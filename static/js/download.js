@@ -10,6 +10,7 @@ import { openProjectPage } from "./frame/project-page.js";
 import { pageURL } from "./frame/project-nav.js";
 import { t } from "./i18n/messages.js";
 import { radio } from "./settings/controls.js";
+import { languageButton } from "./sources/language-button.js";
 import { Form } from "./ui/form.js";
 import { showHeadline } from "./ui/headline.js";
 
@@ -38,8 +39,16 @@ await openProjectPage("download", (page) => {
     showHeadline(byId("headline"), answer, waiting > 0 ? t("download.waiting", { count: waiting }) : null);
     form.hidden = tasks.settled === 0;
     byId("next-step").hidden = tasks.settled > 0;
+    if (purposes.some(({ name }) => name === "whisper")) await showMissingLanguages();
     await showVersions(page);
     return false;
+  }
+
+  async function showMissingLanguages() {
+    const { recordings_without_language: number } = await api.get(`${path}/source-search?limit=1`);
+    byId("no-language").hidden = number === 0;
+    renderIfChanged(byId("no-language"), number, () =>
+      [element("p", {}, t("download.no-language", { number })), languageButton(page, () => refresher.now())]);
   }
 
   const progress = { class: "button primary", href: pageURL(project, "progress") };

@@ -4,6 +4,7 @@ import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { JobList } from "./jobs/job-list.js";
 import { ImportForm } from "./sources/import-form.js";
+import { languageButton } from "./sources/language-button.js";
 import { startLabelingStep } from "./sources/next-step.js";
 import { s3ImportButton } from "./sources/s3-import.js";
 import { SourceTable } from "./sources/source-table.js";
@@ -24,6 +25,7 @@ await openProjectPage("sources", (page) => {
     const queue = new UploadQueue(page, onAdded);
     enableUploadForm(page.project, queue, new ImportForm(page, onAdded));
     byId("drop").append(s3ImportButton(page, onAdded));
+    byId("source-search").after(languageButton(page, reload, () => byId("source-search").value));
     views.push({ load: () => showUploadRequirements(page) }, startLabelingStep(page, () => hasAdded && !queue.isBusy));
     byId("adding").hidden = false;
   }

@@ -7,6 +7,8 @@ package enum FeatureKind: String, Sendable, Codable, CaseIterable {
     case whisper128 = "whisper-128"
     case wav2vec2
 
+    package var isWhisper: Bool { melBands != nil }
+
     /// The number of mel bands, or nil if the input is a waveform.
     var melBands: Int? {
         switch self {
@@ -31,10 +33,13 @@ package struct FeatureOptions: Sendable, Hashable, Codable {
 
     package let kind: FeatureKind
     package let dtype: FeatureDType
+    /// Whether to leave out the examples that exceed Whisper's limits. Nil rather than false, so that manifests omit it.
+    let omitTooLong: Bool?
 
-    package init(kind: FeatureKind, dtype: FeatureDType = .float32) {
+    package init(kind: FeatureKind, dtype: FeatureDType = .float32, omitTooLong: Bool = false) {
         self.kind = kind
         self.dtype = dtype
+        self.omitTooLong = omitTooLong ? true : nil
     }
 
     /// The name of the model's argument in `transformers`.
@@ -56,7 +61,7 @@ package struct FeatureOptions: Sendable, Hashable, Codable {
 
     /// Whether the features omit the end of a recording.
     func truncates(_ span: AudioSpan) -> Bool {
-        kind.melBands != nil && span.sampleCount(at: Self.sampleRate) > LogMelSpectrogram.maxSamples
+        kind.isWhisper && span.sampleCount(at: Self.sampleRate) > LogMelSpectrogram.maxSamples
     }
 
     /// The warning for an export in which `count` recordings were truncated, or nil if none were.
@@ -64,8 +69,8 @@ package struct FeatureOptions: Sendable, Hashable, Codable {
         guard count > 0 else { return nil }
         return """
             \(count == 1 ? "1 recording is" : "\(count) recordings are") longer than 30 s. Whisper's features cover \
-            only the first 30 s, but the label covers the whole recording. Before training, drop the examples whose \
-            end is more than 30 s after their start.
+            only the first 30 s, but the label covers the whole recording. Quorum's training script leaves such \
+            examples out. For other trainers, export with --omit-too-long.
             """
     }
 }

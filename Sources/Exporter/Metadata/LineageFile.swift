@@ -12,10 +12,12 @@ struct LineageFile {
     private let policy: String
     /// Set if an answer can support a label without being equal to it.
     private let resemblance: (any Question)?
+    private let isForWhisper: Bool
     private var source: EncodedSource?
     private var line = JSONBuilder()
 
-    init(in folder: OutputFolder, project: Project, version: DatasetVersion) throws(ExportError) {
+    init(in folder: OutputFolder, project: Project, version: DatasetVersion, isForWhisper: Bool) throws(ExportError) {
+        self.isForWhisper = isForWhisper
         file = try folder.create(Self.fileName)
         self.version = JSONBuilder.object {
             $0.member("project", project.name)
@@ -33,11 +35,12 @@ struct LineageFile {
         let source = if let source, source.id == example.source.id { source } else { EncodedSource(example.source) }
         self.source = source
         line.removeAll()
-        line.object { [version, policy, resemblance] line in
+        line.object { [version, policy, resemblance, isForWhisper] line in
             line.member("shard", shard)
             line.member("row", row)
             line.member("id", example.key)
             line.member("split", example.split.rawValue)
+            if isForWhisper { line.member("whisper_language", WhisperRequirements.language(of: example)) }
             line.member("version", json: version)
             line.object("consensus") { $0.members(of: example.label, policy: policy) }
             if example.task.view.namesQuestions {

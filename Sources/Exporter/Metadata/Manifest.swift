@@ -107,6 +107,8 @@ package struct Manifest: Sendable, Hashable, Codable {
     package let projectTags: [String]?
     /// The number of recordings that are longer than their features; nil if there are none.
     package let truncated: Int?
+    /// The number of examples that exceed Whisper's 30 seconds or 448 tokens; nil if there are none.
+    let tooLong: Int?
     /// What may surprise in how rows were written; nil if nothing does.
     package let warnings: [String]?
     /// The same warnings in parts, so that the pages can translate them.
@@ -147,6 +149,7 @@ package struct Manifest: Sendable, Hashable, Codable {
         removedTags = RemovedTags(survey.removedTags)
         projectTags = tags?.declared
         truncated = survey.truncated > 0 ? survey.truncated : nil
+        tooLong = survey.tooLong > 0 ? survey.tooLong : nil
         warnings = survey.caveats.isEmpty ? nil : survey.warnings
         let caveats = survey.caveats.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key.text, rows: $0.value) }
         self.caveats = caveats.isEmpty ? nil : caveats

@@ -9,10 +9,18 @@ struct FeatureArguments: ParsableArguments {
     @Option(help: ArgumentHelp("The precision of the features, float32 by default.", valueName: "type"))
     var dtype: FeatureDType?
 
-    var options: FeatureOptions? { features.map { FeatureOptions(kind: $0, dtype: dtype ?? .float32) } }
+    @Flag(help: "Leave out and count the examples that exceed Whisper's 30 seconds or 448 tokens.")
+    var omitTooLong = false
+
+    var options: FeatureOptions? {
+        features.map { FeatureOptions(kind: $0, dtype: dtype ?? .float32, omitTooLong: omitTooLong) }
+    }
 
     func validate() throws {
         if dtype != nil, features == nil { throw ValidationError("--dtype applies only to features; add --features.") }
+        if omitTooLong, features?.isWhisper != true {
+            throw ValidationError("--omit-too-long applies only to Whisper; add --features whisper-80 or whisper-128.")
+        }
     }
 }
 

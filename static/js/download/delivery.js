@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
@@ -15,7 +15,7 @@ export class Delivery {
   #refresh;
   /** @type {any} the version that was frozen here, or null */
   #version = null;
-  /** @type {{name: string, job: number, entry: ExportEntry, isSaved: boolean} | null} */
+  /** @type {{name: string, job: number, entry: ExportEntry, isSaved: boolean, omit: () => Promise<void>} | null} */
   #export = null;
 
   /**
@@ -87,7 +87,8 @@ export class Delivery {
     const again = (/** @type {object} */ next) => this.#startExport(next, title).then(this.#refresh);
     const reportURL = pageURL(this.#page.project, "report", { version: this.#version?.name });
     const entry = new ExportEntry(this.#page, versionPath, title, reportURL, again);
-    this.#export = { name: job.export_name, job: job.id, entry, isSaved: false };
+    const omit = () => again({ ...request, omit_too_long: true });
+    this.#export = { name: job.export_name, job: job.id, entry, isSaved: false, omit };
     byId("export").replaceChildren(entry.element);
   }
 
@@ -110,6 +111,9 @@ export class Delivery {
     save(href);
     const manifest = await this.#page.api.get(`${this.#page.path}/versions/${job.version}/exports/${current.name}`);
     byId("warnings").replaceChildren(...exportWarnings(manifest));
+    if (manifest.too_long < manifest.rows) {
+      byId("warnings").append(element("p", {}, actionButton("button", t("download.omit-too-long"), current.omit)));
+    }
     byId("warnings").hidden = !byId("warnings").hasChildNodes();
   }
 

@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 /// The layout of the LJ Speech corpus, for text-to-speech. It has no splits, so each split is a corpus of its own.
@@ -15,12 +16,29 @@ struct LJSpeechFormat: DatasetFormat {
     init(_ context: ExportContext) {
         firstSplit = context.firstSplit
         wav = WAVConversion(context.schema.content, fallbackRate: 22_050)
-        let texts = [("text", "the transcript"), ("normalized_text", "the same again, for Piper and Coqui")]
-        columns =
-            [context.schema["id"]].compactMap { $0 }
-            + texts.map { name, meaning in
-                ExportColumn(name, .string, meaning) { .string(Self.cell(of: $0.example)) }
-            }
+        let text = ExportColumn("text", .string, "the transcript") { .string(Self.cell(of: $0.example.answer)) }
+        let spoken = ExportColumn("normalized_text", .string, "its imported spelled-out form, or else the same again") {
+            let imported = Self.spelledOut($0.example).flatMap { $0.isCurrent ? $0.text : nil }
+            return .string(Self.cell(of: imported ?? $0.example.answer))
+        }
+        columns = [context.schema["id"], text, spoken].compactMap { $0 }
+    }
+
+    static func caveat(for example: Example) -> Message? {
+        spelledOut(example)?.isCurrent == false
+            ? "the transcript replaces the imported spelled-out text, which may no longer match it" : nil
+    }
+
+    /// The imported `five dollars` for `$5`, if its words differ, and whether it was written for this very transcript.
+    private static func spelledOut(_ example: Example) -> (text: String, isCurrent: Bool)? {
+        let (fields, label) = (example.importedFields, example.label.label)
+        guard let text = SpelledOutText.text(in: { fields[$0].text }), SpelledOutText.differs(text, from: label)
+        else { return nil }
+        let original = fields[SpelledOutText.originalField].text ?? ""
+        return (
+            TranscriptTags.removing(example.tagRemoval?.tags ?? [], fromNormalised: text),
+            PlainText.words(original) == PlainText.words(label)
+        )
     }
 
     static func skipReason(for example: Example) -> Message? {
@@ -30,8 +48,8 @@ struct LJSpeechFormat: DatasetFormat {
 
     /// Piper reads the file as CSV, in which a cell that starts with `"` runs on to the next one, even lines later.
     /// Other readers know no quoting, so such a transcript gets typographic quotation marks instead.
-    private static func cell(of example: Example) -> String {
-        let line = PlainText.singleLine(example.answer, delimiter: delimiter)
+    private static func cell(of text: String) -> String {
+        let line = PlainText.singleLine(text, delimiter: delimiter)
         guard line.unicodeScalars.first == "\"" else { return line }
         var cell = String.UnicodeScalarView()
         for scalar in line.unicodeScalars {
@@ -50,8 +68,8 @@ struct LJSpeechFormat: DatasetFormat {
             ],
             notes: [
                 "Pipes, tabs and line breaks in transcripts are replaced by spaces. A transcript that starts with "
-                    + "a quotation mark has typographic ones. Unlike in the LJ Speech corpus, the third column does "
-                    + "not spell out numbers."
+                    + "a quotation mark has typographic ones. The third column spells out numbers only if the "
+                    + "imported corpus did."
             ],
             usage: """
                 from lhotse.recipes import prepare_ljspeech

@@ -51,6 +51,7 @@ extension ExportRequest {
         if dtype == FeatureDType.float32.rawValue { request.dtype = nil }
         if minSupport == 0 { request.minSupport = nil }
         if minAgreement == 0 { request.minAgreement = nil }
+        if omitTooLong == false { request.omitTooLong = nil }
         if corrected == false { request.corrected = nil }
         return request
     }
@@ -88,6 +89,9 @@ extension ExportRequest {
     }
 
     private func checkFeatures(in info: FormatInfo, medium: MediaKind?) throws {
+        if omitTooLong == true, features.flatMap(FeatureKind.init(rawValue:))?.isWhisper != true {
+            throw DomainError.invalid("omit_too_long", "Only Whisper limits the length; choose its features.")
+        }
         guard let features else {
             if dtype == nil { return }
             throw DomainError.invalid("dtype", "\"dtype\" applies to features; add \"features\", or omit it.")

@@ -25,6 +25,8 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     var features: String?
     /// The precision of the features. The default is `float32`.
     var dtype: String?
+    /// Leaves out the examples that exceed Whisper's 30 seconds or 448 tokens. It needs Whisper's `features`.
+    var omitTooLong: Bool?
     /// The extra columns to include.
     package var columns: [String]?
     /// Keeps examples whose label has at least this many votes.

@@ -597,6 +597,7 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     licence: str | None
     min_agreement: float | None
     min_support: int | None
+    omit_too_long: bool | None
     question: str | None
     reason: str | None
     shard_size: int | None

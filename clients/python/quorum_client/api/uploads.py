@@ -17,11 +17,26 @@ from .schemas import (
 )
 
 
+class _SetSourceLanguageRequestRequired(TypedDict):
+    language: str
+
+
+class SetSourceLanguageRequest(_SetSourceLanguageRequestRequired, total=False):
+    only_missing: bool | None
+    q: str | None
+    sources: list[int] | None
+
+
+class SetSourceLanguageResponse(TypedDict):
+    changed: int
+
+
 class SearchSourcesResponse(TypedDict):
     bytes: int
     counts: dict[str, int]
     duration: float
     next: int | None
+    recordings_without_language: int
     sources: list[Source]
 
 
@@ -347,6 +362,15 @@ class UploadsAPI(Resource):
             headers={"Content-Type": "application/octet-stream"},
         )
         return cast(Imported, response.body)
+
+    def set_source_language(self, project: int, body: SetSourceLanguageRequest) -> SetSourceLanguageResponse:
+        """Set the language of many files.
+
+        `POST /api/v1/projects/{project}/source-language`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/source-language", body)
+        return cast(SetSourceLanguageResponse, response.body)
 
     def search_sources(
         self,
