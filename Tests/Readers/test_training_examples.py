@@ -1,4 +1,4 @@
-"""The scripts in examples/training, on two ranks with two loader workers each.
+"""The training scripts, on two ranks with two loader workers each.
 
 The models have the real architectures and tokenizers, which are downloaded from the Hub, but tiny random weights.
 """
@@ -33,8 +33,9 @@ def json_lines(path):
 def check_training(python_in, tmp_path):
     def check(script, export, model, *options):
         out = tmp_path / "trained"
+        program = [REPOSITORY / "examples/training" / script] if script.endswith(".py") else script.split()
         arguments = [
-            "--master-port=29500", REPOSITORY / "examples/training" / script, export, f"--model={model}",
+            "--master-port=29500", *program, export, f"--model={model}",
             f"--output_dir={out}", f"--num_train_epochs={EPOCHS}", "--per_device_train_batch_size=2",
             "--learning_rate=0.01", *options,
         ]
@@ -42,6 +43,7 @@ def check_training(python_in, tmp_path):
         isolated = ["unshare", "--net", "--map-root-user", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
         torchrun = [python_in("training"), "-m", "torch.distributed.run", f"--nproc-per-node={RANKS}"]
         settings = {"HF_HUB_OFFLINE": "1", "HF_HOME": str(tmp_path / "cache"), "GLOO_SOCKET_IFNAME": "lo"}
+        settings["PYTHONPATH"] = str(REPOSITORY / "clients/python")
         subprocess.run([*isolated, *torchrun, *arguments], env=os.environ | settings, check=True, timeout=900)
 
         expected = sorted(row["id"] for row in json_lines(export / "lineage.jsonl") if row["split"] == "train")
@@ -62,7 +64,8 @@ def test_whisper(check_training, speech, tmp_path):
         tmp_path / "model", "openai/whisper-tiny", transformers.AutoModelForSpeechSeq2Seq,
         d_model=12, encoder_layers=1, decoder_layers=1, encoder_attention_heads=1, encoder_ffn_dim=12,
     )
-    check_training("train_whisper.py", export, model)
+    transformers.GenerationConfig.from_pretrained("openai/whisper-tiny").save_pretrained(model)
+    check_training("-m quorum_data.whisper train", export, model)
 
 
 def test_ctc(check_training, speech, tmp_path):

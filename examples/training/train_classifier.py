@@ -13,7 +13,7 @@ import torch
 from datasets import load_dataset
 from transformers import AutoModelForSequenceClassification, AutoTokenizer, PreTrainedTokenizerBase
 
-from export_trainer import Batch, ExportTrainer, Row, parse_arguments
+from quorum_data.training import Batch, ExportTrainer, Row, parse_arguments
 
 
 def collate(tokenizer: PreTrainedTokenizerBase, rows: list[Row]) -> Batch:

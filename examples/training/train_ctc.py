@@ -9,7 +9,7 @@ from functools import partial
 from datasets import load_dataset
 from transformers import Wav2Vec2ForCTC, Wav2Vec2Processor
 
-from export_trainer import Batch, ExportTrainer, Row, padded_labels, parse_arguments
+from quorum_data.training import Batch, ExportTrainer, Row, padded_labels, parse_arguments
 
 
 def collate(processor: Wav2Vec2Processor, rows: list[Row]) -> Batch:

@@ -7,7 +7,7 @@
 from datasets import load_dataset
 from trl import DPOConfig, DPOTrainer
 
-from export_trainer import ExportTrainer, parse_arguments
+from quorum_data.training import ExportTrainer, parse_arguments
 
 
 class PreferenceTrainer(ExportTrainer, DPOTrainer):

@@ -113,7 +113,7 @@ def download_transcripts(tutorial, new_page, count):
 def test_whisper_up_to_the_training(tmp_path, new_page):
     tutorial = Tutorial("whisper", tmp_path)
     download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS) if TAKES_PICTURES else 3)
-    assert all(command.startswith("python examples/training/") for command, _ in tutorial.commands)
+    assert tutorial.commands[0][0].startswith("python -m quorum_data.whisper train")
     tutorial.commands.clear()
     tutorial.finish()
 
@@ -124,11 +124,14 @@ def test_whisper_with_the_training(tmp_path, new_page):
     download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS))
     subprocess.run([REPOSITORY / "Tests/Readers/install.sh", "training"], check=True)
     python = REPOSITORY / ".venv/readers/training/bin/python"
-    tutorial.run("python examples/training/train_whisper.py", python=python, figures_vary=True)
+    tutorial.run("python -m quorum_data.whisper train", python=python, figures_vary=True)
     steps = [json.loads(line) for line in (tmp_path / "model/steps-0.jsonl").read_text().splitlines()]
     first, second = (sum(step["loss"] for step in steps if step["epoch"] == epoch) for epoch in (0, 1))
     assert second < first
-    tutorial.run("python examples/training/score_whisper.py", python=python, figures_vary=True)
+    tutorial.run("python -m quorum_data.whisper score", python=python, figures_vary=True)
+    subprocess.run(["ffmpeg", "-v", "error", "-i", SOUNDS / "vm-intro.wav", tmp_path / "talk.mp4"], check=True)
+    tutorial.run("quorum predict", python=python)
+    assert "-->" in (tmp_path / "talk.srt").read_text()
     tutorial.finish()
 
 

@@ -39,8 +39,9 @@ class Tutorial:
         """Runs the next command, which must begin with `start`. The figures of a training vary from run to run."""
         command, shown = self._next(start)
         path = os.pathsep.join([str(Path(quorum_binary()).parent), str(python.parent), os.environ["PATH"]])
+        variables = {"PATH": path, "PYTHONPATH": str(REPOSITORY / "clients/python")}
         done = subprocess.run(
-            ["bash", "-o", "pipefail", "-c", command], cwd=self.folder, env=os.environ | {"PATH": path},
+            ["bash", "-o", "pipefail", "-c", command], cwd=self.folder, env=os.environ | variables,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8-sig", check=False)
         assert done.returncode == status, done.stdout
         print(f"$ {command}\n{done.stdout}")

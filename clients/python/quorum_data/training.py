@@ -1,4 +1,7 @@
-"""What the training scripts share: their arguments, and a trainer that uses each example exactly once per epoch."""
+"""What training scripts share: their arguments, and a trainer that uses each example exactly once per epoch.
+
+It needs `quorum-data[training]`.
+"""
 
 import json
 import math
@@ -15,13 +18,18 @@ Row = dict[str, Any]
 Batch = dict[str, Any]
 
 
-def parse_arguments(default_model: str, config: type = TrainingArguments) -> tuple[str, str, TrainingArguments]:
-    """Returns the export's folder, the model's name and the trainer's options."""
+def argument_parser(default_model: str, config: type = TrainingArguments) -> HfArgumentParser:
+    """A parser of the export's folder, `--model` and the trainer's options."""
     parser = HfArgumentParser(config)
     parser.add_argument("export", help="the folder that `quorum export` wrote")
     parser.add_argument("--model", default=default_model, help="a model on the Hugging Face Hub, or a folder")
     parser.set_defaults(dataloader_num_workers=2, remove_unused_columns=False, use_cpu=not torch.cuda.is_available())
-    options, inputs = parser.parse_args_into_dataclasses()
+    return parser
+
+
+def parse_arguments(default_model: str, config: type = TrainingArguments) -> tuple[str, str, TrainingArguments]:
+    """Returns the export's folder, the model's name and the trainer's options."""
+    options, inputs = argument_parser(default_model, config).parse_args_into_dataclasses()
     # The trainer does this only after the model has drawn the weights of its new layers.
     set_seed(options.seed)
     return inputs.export, inputs.model, options

@@ -1,0 +1,100 @@
+"""A Whisper model with its processor, and the language token that it uses for each clip."""
+
+import json
+import sys
+from collections import Counter, defaultdict
+from pathlib import Path
+from typing import Any
+
+import torch
+from transformers import WhisperForConditionalGeneration, WhisperProcessor, logging
+
+from ._export import Export
+
+LANGUAGE_HELP = "the code of the Whisper language to use for all clips, such as es (default: each clip's own)"
+CLIPS_TO_DETECT_FROM = 8
+
+
+class Whisper:
+    def __init__(self, name: str, export: Export, language: str | None) -> None:
+        """Loads a model that suits the export. `language` overrides the languages of its clips."""
+        logging.disable_progress_bar()
+        try:
+            self.model = WhisperForConditionalGeneration.from_pretrained(
+                name, dtype=torch.float32, use_safetensors=True
+            )
+            self.processor = WhisperProcessor.from_pretrained(name)
+        except OSError as error:
+            sys.exit(f"error: cannot load the model {name}: {error}")
+        self.name, self._export, self._override = name, export, language
+        self.config = self.model.generation_config
+        self.is_multilingual: bool = getattr(self.config, "is_multilingual", False)
+        tokens = self.config.lang_to_id if self.is_multilingual else {}
+        self._codes = {token: tag.strip("<|>") for tag, token in tokens.items()}
+        self._known = sorted(self._codes.values()) or ["en"]
+        if language and language not in self._known:
+            sys.exit(
+                f"error: {name} lacks the language {language}; omit --language to get the one that sounds closest, "
+                f"or choose a related one of: {' '.join(self._known)}"
+            )
+        features = f"whisper-{self.model.config.num_mel_bins}"
+        if features != export.features:
+            sys.exit(
+                f"error: {name} needs the features {features}, but {export.folder} has {export.features}; "
+                "export again with those, under Versions or with --features"
+            )
+
+    def languages(self, clips: Any) -> dict[str, str]:
+        """The language token of each clip, by its ID. Where the model has none, another stands in."""
+        ids = list(clips["id"])
+        rows = defaultdict(list)
+        for row, key in enumerate(ids):
+            rows[self._override or self._export.languages[key]].append(row)
+        chosen = {}
+        for stated, own in rows.items():
+            code = stated if stated and stated in self._known else self._stand_in(stated, clips.select(own))
+            chosen.update({ids[row]: code for row in own})
+        return chosen
+
+    def _stand_in(self, stated: str | None, clips: Any) -> str:
+        if not self.is_multilingual:
+            if stated:
+                sys.exit(f"error: {self.name} knows only English, but some clips are in {stated}; choose another model")
+            return "en"
+        # The choice is saved with the model, so that scoring and further training use the token that it has learned.
+        stand_ins = self.config.stand_in_languages = getattr(self.config, "stand_in_languages", {})
+        key = stated or "und"
+        if key not in stand_ins:
+            stand_ins[key] = getattr(self.config, "language", None) or self._detect(clips)
+        reason = f"in {stated}, which Whisper lacks" if stated else "without a language"
+        print(f"{self.name}: using {stand_ins[key]} for {len(clips)} clips {reason}; --language chooses another")
+        return str(stand_ins[key])
+
+    def _detect(self, clips: Any) -> str:
+        rows = range(0, len(clips), max(1, len(clips) // CLIPS_TO_DETECT_FROM))[:CLIPS_TO_DETECT_FROM]
+        heard = Counter(int(self.model.detect_language(self._input(clips[row]))[0]) for row in rows)
+        return str(self._codes[heard.most_common(1)[0][0]])
+
+    def labels(self, text: str, language: str) -> list[int]:
+        """The tokens to learn, without the start token, which the model adds when it shifts them."""
+        tokenizer = self.processor.tokenizer
+        task = [f"<|{language}|>", "<|transcribe|>"] if self.is_multilingual else []
+        # For a recording without speech, the model should write nothing.
+        spoken = text.replace("[silence]", "").strip()
+        words = tokenizer.encode(spoken, add_special_tokens=False, split_special_tokens=True, verbose=False)
+        return [*tokenizer.convert_tokens_to_ids([*task, "<|notimestamps|>"]), *words, tokenizer.eos_token_id]
+
+    def transcribe(self, clip: dict[str, Any], language: str) -> str:
+        options = {"language": language, "task": "transcribe"} if self.is_multilingual else {}
+        tokens = self.model.generate(self._input(clip), **options)[0]
+        return str(self.processor.decode(tokens, skip_special_tokens=True)).strip()
+
+    def _input(self, clip: dict[str, Any]) -> Any:
+        return clip["input_features"][None].to(self.model.device, torch.float32)
+
+    def save_converter_files(self, folder: Path) -> None:
+        """Writes the files that faster-whisper and whisper.cpp read, but that transformers 5 no longer saves."""
+        tokenizer = self.processor.tokenizer
+        self.processor.feature_extractor.save_pretrained(folder)
+        tokenizer.backend_tokenizer.model.save(str(folder))
+        (folder / "added_tokens.json").write_text(json.dumps(tokenizer.get_added_vocab()))
