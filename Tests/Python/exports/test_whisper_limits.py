@@ -64,8 +64,7 @@ def test_the_pages_offer_the_remedies(site, new_page, tmp_path):
 
     project = Transcribed(site).add_clips([{"text": text, "speaker": "ann"} for text in ("yes", tokens(445))])
     page = new_page(site.base)
-    log_in(page, "lead")
-    page.goto(f"/projects/{project.id}/download")
+    log_in(page, "lead", f"/projects/{project.id}/download")
     expect(page.locator("#no-language")).to_contain_text("without a language: 2")
     page.get_by_role("button", name="Set the language").click()
     set_language("hi")

@@ -85,15 +85,15 @@ def test_a_speaker_may_follow_the_text(site, tmp_path):
 
 
 def test_two_speakers_in_a_segment_are_parted_only_by_word_times(site, tmp_path):
-    said = [("Ready?", "A"), ("Yes", "B"), ("sir", "B")]
+    said = [("Ready?", "Al"), ("Yes", "Bo"), ("sir", "Bo")]
     words = [{"word": word, "start": n, "end": n + 1, "speaker": who} for n, (word, who) in enumerate(said)]
-    segment = {"start": 0, "end": 3, "text": "Ready? Yes sir", "speaker": "B", "words": words}
+    segment = {"start": 0, "end": 3, "text": "Ready? Yes sir", "speaker": "Bo", "words": words}
     files = {
         "a.wav": clip(3), "a.json": json.dumps({"segments": [segment]}),
         "b.wav": clip(2), "b.vtt": "WEBVTT\n\n00:00.000 --> 00:02.000\n<v Ann>hi</v>\n<v Bob>hello</v>\n",
     }
     project, _ = imported(site, tmp_path, files, "--cut", "speakers")
-    assert speakers(project) == {"Ready?": "A", "Yes sir": "B", "hi hello": None}
+    assert speakers(project) == {"Ready?": "Al", "Yes sir": "Bo", "hi hello": None}
 
 
 def test_exports_keep_their_language_and_find_their_recording(site, tmp_path):

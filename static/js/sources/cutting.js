@@ -44,13 +44,15 @@ function authorField() {
  * @param {import("./form-sources.js").Form | null} form
  */
 export function updateCuttingFields({ cut, as, author }, form) {
+  if (cut && form && (author || takesSegments(form))) {
+    cut.options[0].text = marksSpeakers(form) ? t("cut.pauses-or-whole") : t("cut.pauses");
+  }
   if (!author) return;
   author.closest(".field").hidden = author.disabled = as.value !== "annotations";
   for (const option of cut.options) {
     option.hidden = option.disabled = takesSegments(form) && TRANSCRIPT_CUTS.includes(option.value);
     if (option.disabled && option.selected) cut.value = "";
   }
-  if (form) cut.options[0].text = marksSpeakers(form) ? t("cut.pauses-or-whole") : t("cut.pauses");
 }
 
 /** @param {{questions: any[]}} form */
