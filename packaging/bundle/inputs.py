@@ -23,6 +23,7 @@ class Inputs:
     lexbor_version: str
     pdfium: Path
     speech_model: Path
+    whisper_vocabulary: Path
 
 
 def prepare(products: str | None, archive: Archive) -> Inputs:
@@ -33,6 +34,7 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
     environment = _library_environment()
     run("scripts/install-pdfium.sh", pdfium, capture=False)
     run("scripts/install-silero.sh", speech_model, capture=False)
+    run("scripts/install-whisper-vocabulary.sh", CACHE / "whisper", capture=False)
     with tempfile.TemporaryDirectory() as folder:
         source = archive.download_source("ffmpeg", archive.newest("libavcodec-dev").source_version, Path(folder, "src"))
         run("packaging/build-ffmpeg.sh", source, ffmpeg, capture=False)
@@ -47,6 +49,7 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
         lexbor_version=run("pkg-config", "--modversion", "lexbor", environment=environment),
         pdfium=pdfium,
         speech_model=speech_model,
+        whisper_vocabulary=CACHE / "whisper",
     )
 
 
