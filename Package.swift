@@ -39,7 +39,8 @@ let package = Package(
                 "ActiveLearning", "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures",
                 "BoundedMemory",
                 "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader",
-                "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
+                "Diarisation", "Documents", "DurableFiles", "Exporter", "FileHashing", "Importer", "LabelServer",
+                "LabelServices",
                 "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing",
                 "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO",
                 "TextAlignment", "Transcripts", "VectorSources", .argumentParser, .logging, .yams,
@@ -113,7 +114,8 @@ let package = Package(
             "Exporter",
             uses: [
                 "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib", "DurableFiles",
-                "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics", "TableIO", "Tar", .crypto,
+                "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics", "TableIO", "Tar",
+                "TextAlignment", .crypto,
             ]),
 
         // Dataset checks and their report.
@@ -149,7 +151,10 @@ let package = Package(
                 "AudioFeatures", "Consensus", "DatasetReader", "LabelStudioXML", "ModelRuntime", "OutboundHTTP",
                 "QuorumCore", "Transcripts", .crypto, .httpClient, .nioCore, .nioHTTP1,
             ],
-            embeds: ["Whisper/transcribe.py", "Whisper/whisper_model.py", "Whisper/whisper_timing.py"]),
+            embeds: [
+                "Whisper/transcribe.py", "Whisper/whisper_folder.py", "Whisper/whisper_model.py",
+                "Whisper/whisper_timing.py",
+            ]),
         .module("Models/ModelRuntime", uses: ["DatasetReader", "QuorumCore"], embeds: ["host.py"]),
 
         // The database and stored files. LabelStore is the only module with the service's SQL.

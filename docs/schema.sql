@@ -300,6 +300,15 @@ CREATE TABLE chunk_speaker (
     PRIMARY KEY (chunk, name)
 );
 
+-- When the words or captions of a chunk are spoken, according to one imported file or one model.
+CREATE TABLE chunk_timing (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    chunk INTEGER NOT NULL REFERENCES chunk (id) ON DELETE CASCADE,
+    origin TEXT NOT NULL CHECK (origin IN ('file', 'model')),
+    parts TEXT NOT NULL
+);
+CREATE INDEX chunk_timing_chunk ON chunk_timing (chunk);
+
 -- A project's built-in model: its features, its latest version, and the lease of the worker that trains it.
 CREATE TABLE classifier (
     project INTEGER PRIMARY KEY REFERENCES project (id),

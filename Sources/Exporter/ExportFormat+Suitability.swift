@@ -1,6 +1,10 @@
 package import QuorumCore
 
 extension ExportFormat {
+    /// Why it would be in vain to align the transcripts.
+    package static let noWordTimes: Message =
+        "This export has no word times; choose ctm, textgrid or eaf, the style captions, or the column word-times."
+
     /// The formats that can hold a project's examples.
     ///
     /// - Parameter media: The media of the examples, if known.

@@ -41,6 +41,8 @@ package struct ExportFormat: RawRepresentable, CaseIterable, Sendable, Hashable,
         self = format
     }
 
+    package func usesWordTimes(with options: ExportOptions) -> Bool { implementation.usesWordTimes(with: options) }
+
     package var rawValue: String { info.name }
     package var description: String { info.name }
 }

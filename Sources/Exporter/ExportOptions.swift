@@ -18,6 +18,10 @@ package struct ExportOptions: Sendable, Hashable, Codable {
     package var question: String?
     /// In the order of `ExportStyle.allCases`. Nil rather than empty, so that manifests omit it.
     package private(set) var styles: [ExportStyle]?
+    /// Nil rather than the defaults, so that manifests omit it.
+    private var captionLimits: CaptionLimits?
+    /// Nil unless subtitles are cut into captions.
+    var captions: CaptionLimits? { styles?.contains(.captions) == true ? captionLimits ?? CaptionLimits() : nil }
     package var tags: TagHandling { tagRemoval ?? .keep }
 
     /// An array, because a set is encoded in a different order on every run.
@@ -26,7 +30,7 @@ package struct ExportOptions: Sendable, Hashable, Codable {
     private let tagRemoval: TagHandling?
 
     private enum CodingKeys: String, CodingKey {
-        case shardSize, features, filter, metadata, question, styles
+        case shardSize, features, filter, metadata, question, styles, captionLimits
         case sortedColumns = "columns"
         case tagRemoval = "tags"
     }
@@ -43,7 +47,10 @@ package struct ExportOptions: Sendable, Hashable, Codable {
         self.columns = columns
     }
 
-    package mutating func choose(_ chosen: some Collection<ExportStyle>) {
+    /// - Parameter limits: Any but the defaults imply the style `captions`.
+    package mutating func choose(_ named: [ExportStyle], limits: CaptionLimits = CaptionLimits()) {
+        captionLimits = limits == CaptionLimits() ? nil : limits
+        let chosen = named + (captionLimits == nil ? [] : [.captions])
         styles = chosen.isEmpty ? nil : ExportStyle.allCases.filter(chosen.contains)
     }
 

@@ -19,8 +19,7 @@ extension ExportRun {
             options.filter, version: version, store: store)
         var mediaKinds: Set<MediaKind> = []
         var taskCount = 0
-        let pages = ExamplePages(of: version, in: store, pageLength: pageLength, tags: tags, view: view)
-        try await pages.read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
+        try await pages().read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
             taskCount += page.examples.count { ($0.part?.number ?? 0) == 0 }
             for case let reason? in page.examples.map(skipReason) { survey.skipped[reason, default: 0] += 1 }
             let labeled = page.examples.filter { skipReason(of: $0) == nil }
@@ -43,6 +42,7 @@ extension ExportRun {
                 }
                 for case let caveat? in [
                     implementation.caveat(for: example), example.task.caveat, example.tagRemoval?.caveat,
+                    implementation.caveat(forTimesOf: example, options: options),
                 ] {
                     survey.caveats[caveat, default: 0] += 1
                 }

@@ -14,8 +14,17 @@ struct ExportRun {
     let options: ExportOptions
     /// Nil unless `options` remove them.
     let tags: TranscriptTags?
+    /// Nil if the export uses no stored times.
+    let timingRevision: Int64?
     let threads: Int
     let pageLength: Int
+
+    /// - Parameter selection: The split of each example to read. Nil reads all.
+    func pages(selection: [Split?]? = nil) -> ExamplePages {
+        ExamplePages(
+            of: version, in: store, pageLength: pageLength, selection: selection, tags: tags,
+            withTimings: timingRevision != nil, view: view)
+    }
 
     func write(
         to path: String, gate: (any ExportGate)?, progress: ExportProgress.Handler?
@@ -46,9 +55,7 @@ struct ExportRun {
             lineage: LineageFile(in: folder, project: project, version: version),
             measures: ExportMeasures(view),
             onProgress: progress
-        ).run(
-            ExamplePages(
-                of: version, in: store, pageLength: pageLength, selection: selection, tags: tags, view: view))
+        ).run(pages(selection: selection))
 
         // Likewise, the writers' memory would add to that of the agreement coefficients.
         return_free_memory()
@@ -91,7 +98,8 @@ struct ExportRun {
         let schema = ExportSchema(
             project: project, content: survey.content, features: options.features, extras: extras, view: view)
         return ExportContext(
-            project: project, version: version, options: options, schema: schema, survey: survey, shards: plan.shards)
+            project: project, version: version, options: options, schema: schema, survey: survey, shards: plan.shards,
+            timingRevision: timingRevision)
     }
 
     private func publish(_ staging: StagedFolder, removing journal: ShardJournal) async throws(ExportError) {

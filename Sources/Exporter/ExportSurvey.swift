@@ -37,6 +37,8 @@ struct ExportSurvey: Sendable {
     private(set) var languages: Set<String> = []
     private(set) var licences: Set<String> = []
     private(set) var sources: Set<SourceID> = []
+    /// The number of sources with each name, without its folders and its extension.
+    private(set) var sourceStems: [String: Int] = [:]
     private(set) var sourcesWithoutLicence: Set<SourceID> = []
     private(set) var sourcesWithoutConsent: Set<SourceID> = []
     /// The number of examples for each kind of decision.
@@ -116,6 +118,7 @@ struct ExportSurvey: Sendable {
 
     private mutating func add(_ source: Source) {
         guard sources.insert(source.id).inserted else { return }
+        sourceStems[ExampleKey.stem(of: source.filename), default: 0] += 1
         if let language = source.details.language, !language.isEmpty { languages.insert(language) }
         if let licence = source.details.licence, !licence.isEmpty {
             licences.insert(licence)

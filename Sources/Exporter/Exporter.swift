@@ -7,7 +7,8 @@ package enum Exporter {
     ///
     /// The folder holds the shards, `manifest.json` (sizes and checksums), `lineage.jsonl` (where each example comes
     /// from), `README.md` (the dataset card) and `croissant.json` (machine-readable metadata). The same version, format
-    /// and options always give the same bytes. After a crash, the same export reuses the shards that were finished.
+    /// and options give the same bytes, unless word times have been added. After a crash, the same export reuses the
+    /// shards that were finished.
     ///
     /// - Parameters:
     ///   - threads: The number of threads that read recordings and compute features.
@@ -23,8 +24,10 @@ package enum Exporter {
         try options.validate()
         let (version, project): (DatasetVersion, Project)
         var tags: TranscriptTags?
+        var timingRevision: Int64?
         do {
             (version, project) = try await (store.versions.version(id), store.versions.project(of: id))
+            if format.usesWordTimes(with: options) { timingRevision = try await store.sources.timingRevision(of: id) }
             if options.tags != .keep {
                 tags = TranscriptTags(declared: try await store.projects.transcriptionAids(of: project.id).allTags)
             }
@@ -37,7 +40,7 @@ package enum Exporter {
         options.question = view.extracted?.name
         let run = ExportRun(
             version: version, project: view.project, view: view, store: store, media: media, format: format,
-            options: options, tags: tags, threads: threads, pageLength: pageLength)
+            options: options, tags: tags, timingRevision: timingRevision, threads: threads, pageLength: pageLength)
         return try await withTaskExecutorPreference(BlockingIOExecutor()) {
             () async throws(ExportError) -> ExportResult in
             try await run.write(to: out, gate: gate, progress: progress)

@@ -147,7 +147,7 @@ func buildControllers(
         SplitTieController(store: store),
         DataCheckController(
             checks: DataCheckService(settings.work, imports: imports, store: store, data: data, logger: logger)),
-        ExportController(store: store, versions: versions),
+        ExportController(store: store, versions: versions, whisperModels: settings.work.whisperModels),
         ArchiveController(versions: versions, media: mediaFiles.media),
         ResultController(versions: versions, files: mediaFiles),
         WebhookController(webhooks: store.webhooks, allowsPrivate: settings.work.allowsPrivateWebhooks),

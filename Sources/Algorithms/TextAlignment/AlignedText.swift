@@ -50,7 +50,7 @@ package struct AlignedText: Sendable {
 
     /// - Parameter heard: What a recogniser made of the recording, in order.
     /// - Complexity: O(*n* log *n*) time and O(*n*) memory for *n* words on both sides.
-    package init(_ text: String, heard: [HeardText]) throws(Mismatch) {
+    package init(_ text: String, heard: [TimedText]) throws(Mismatch) {
         var vocabulary = Vocabulary()
         let script = SplitText(text, vocabulary: &vocabulary)
         let speech = Speech(heard, vocabulary: &vocabulary)

@@ -3,7 +3,9 @@ package import QuorumCore
 /// An optional group of columns.
 package enum ExtraColumn: String, Sendable, Codable, CaseIterable, Comparable {
     case softLabels = "soft-labels"
-    case weight, annotators, normalized, speaker, imported
+    case weight, annotators, normalized, speaker
+    case wordTimes = "word-times"
+    case imported
 
     /// One line for the command's help.
     package var summary: Message {
@@ -13,6 +15,7 @@ package enum ExtraColumn: String, Sendable, Codable, CaseIterable, Comparable {
         case .annotators: "each annotator's pseudonym and answer"
         case .normalized: "the transcript in lower case, without punctuation"
         case .speaker: "the speaker of a recording"
+        case .wordTimes: "each word with its start and end in seconds of the source, and whether they are estimated"
         case .imported: "each imported column, with its own name and type"
         }
     }
@@ -20,8 +23,9 @@ package enum ExtraColumn: String, Sendable, Codable, CaseIterable, Comparable {
     /// Why the columns do not apply to such examples, or nil if they do.
     package func obstacle(kind: TaskKind, hasAudio: Bool) -> Message? {
         switch self {
-        case .normalized where kind.answerShape != .text: "a \(kind.rawValue) project has no transcripts"
-        case .speaker where !hasAudio: "the version has no recordings"
+        case .normalized where kind.answerShape != .text, .wordTimes where kind != .transcription:
+            "a \(kind.rawValue) project has no transcripts"
+        case .speaker where !hasAudio, .wordTimes where !hasAudio: "the version has no recordings"
         default: nil
         }
     }

@@ -55,7 +55,7 @@ struct ExtraColumns {
                 }
                 try add(page.examples, for: requested)
             }
-        } else if requested.contains(.imported) || !hasAudio && requested.contains(.speaker) {
+        } else if requested.contains(.imported) || !hasAudio && !requested.isDisjoint(with: [.speaker, .wordTimes]) {
             try await pages.read { (examples) throws(ExportError) in try add(examples, for: requested) }
         }
     }
@@ -75,6 +75,7 @@ struct ExtraColumns {
         case .normalized:
             [ExportColumn("normalized_text", .string, column.summary.text) { .string($0.example.normalizedText) }]
         case .speaker: [ExportColumn("speaker", .string, column.summary.text) { .string($0.example.speaker) }]
+        case .wordTimes: [.wordTimes]
         case .imported: imported.columns
         }
     }

@@ -30,6 +30,12 @@ protocol DatasetFormat: Sendable {
     /// What may surprise the user in how an example is written. The default is nil.
     static func caveat(for example: Example) -> Message?
 
+    /// Whether it writes times within transcripts. By default, it does in the column for them.
+    static func usesWordTimes(with options: ExportOptions) -> Bool
+
+    /// Which of those times are estimated, if the files cannot say so themselves. The default is nil.
+    static func caveat(forTimesOf example: Example, options: ExportOptions) -> Message?
+
     /// The key by which the writer sorts a shard, so that the lineage can give each example's row.
     ///
     /// Keys are compared as UTF-8 bytes. The default, nil, means that the writer keeps the version's order.
@@ -70,6 +76,10 @@ extension DatasetFormat {
     static func obstacle(to question: QuestionSettings) -> Message? { nil }
 
     static func caveat(for example: Example) -> Message? { nil }
+
+    static func usesWordTimes(with options: ExportOptions) -> Bool { options.columns.contains(.wordTimes) }
+
+    static func caveat(forTimesOf example: Example, options: ExportOptions) -> Message? { nil }
 
     static func sortKey(of example: Example) -> String? { nil }
 

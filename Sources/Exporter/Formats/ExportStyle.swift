@@ -1,11 +1,12 @@
 package import QuorumCore
 
-/// Another way to write a format, for trainers that do not read the usual one.
+/// Another way to write a format, for uses that the usual one does not suit.
 package enum ExportStyle: String, Sendable, Codable, CaseIterable {
     case messages
     case emptyPrompts = "empty-prompts"
     case stringArguments = "string-arguments"
     case alternativeAnswers = "alternative-answers"
+    case captions
 
     package var summary: Message {
         switch self {
@@ -13,6 +14,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
         case .emptyPrompts: "keep pairs of chats that share no first turn, which DPO and KTO refuse"
         case .stringArguments: "write the arguments of tool calls as JSON text, as OpenAI's fine-tuning wants them"
         case .alternativeAnswers: "keep tasks with several spans, of which SQuAD counts any one as a full answer"
+        case .captions: "cut subtitles into short cues at sentences, clauses and pauses"
         }
     }
 
@@ -22,6 +24,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
             case .messages, .emptyPrompts: [PreferenceFormat.info.name]
             case .stringArguments: [ChatFormat.info.name, PreferenceFormat.info.name]
             case .alternativeAnswers: [SQuADFormat.info.name]
+            case .captions: [SRTFormat.info.name, WebVTTFormat.info.name]
             }
         return names.compactMap(ExportFormat.init(rawValue:))
     }

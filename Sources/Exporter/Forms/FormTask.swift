@@ -9,6 +9,8 @@ final class FormTask: Sendable {
     let answer: FormAnswer
     /// The chunk's metadata with the fields, for estimating sizes.
     let storedMetadata: String?
+    /// Empty unless the export uses word times.
+    let timings: [Timing]
     private let whole: ConsensusLabel
     private let key: FormAnswer
     private let wholeVotes: [VersionVote]
@@ -16,7 +18,8 @@ final class FormTask: Sendable {
     /// By question and element.
     private let standings: [String: [Int: QuestionStanding]]
 
-    init(_ content: ChunkContent, label: ConsensusLabel, votes: [VersionVote], in view: FormView) {
+    init(_ content: ChunkContent, label: ConsensusLabel, votes: [VersionVote], timings: [Timing], in view: FormView) {
+        self.timings = timings
         self.view = view
         fields = TaskFields(of: view.form, in: content)
         (storedMetadata, whole, wholeVotes) = (content.metadata, label, votes)

@@ -60,8 +60,10 @@ final class FormView: Sendable {
         return form.medium == .text && context.count == 1 && !context[0].hasElements ? context[0] : nil
     }
 
-    func example(_ row: VersionExample, key: String, votes: [VersionVote], tags: TranscriptTags?) -> Example {
-        let task = FormTask(row.chunk.content, label: row.label, votes: votes, in: self)
+    func example(_ row: VersionExample, key: String, votes: [VersionVote], timings: [Timing], tags: TranscriptTags?)
+        -> Example
+    {
+        let task = FormTask(row.chunk.content, label: row.label, votes: votes, timings: timings, in: self)
         let chunk = Chunk(
             id: row.chunk.id, source: row.chunk.source, ordinal: row.chunk.ordinal,
             content: content(row.chunk.content, with: task.fields))

@@ -105,6 +105,8 @@ package struct Manifest: Sendable, Hashable, Codable {
     package let removedTags: RemovedTags?
     /// The project's tags when the export was made; nil if tags were kept, and before Quorum 1.1.0.
     package let projectTags: [String]?
+    /// Changes when word times are added to the version's examples; nil if the export uses none.
+    package let timingRevision: Int64?
     /// The number of recordings that are longer than their features; nil if there are none.
     package let truncated: Int?
     /// What may surprise in how rows were written; nil if nothing does.
@@ -146,6 +148,7 @@ package struct Manifest: Sendable, Hashable, Codable {
         self.skipped = skipped.isEmpty ? nil : skipped
         removedTags = RemovedTags(survey.removedTags)
         projectTags = tags?.declared
+        timingRevision = context.timingRevision
         truncated = survey.truncated > 0 ? survey.truncated : nil
         warnings = survey.caveats.isEmpty ? nil : survey.warnings
         let caveats = survey.caveats.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key.text, rows: $0.value) }

@@ -19,6 +19,7 @@ struct ShardJournal: Sendable {
         let format: ExportFormat
         let options: ExportOptions
         let shardRows: [Int]
+        let timingRevision: Int64?
     }
 
     /// The staging folder.
@@ -30,7 +31,7 @@ struct ShardJournal: Sendable {
     init(root: String, format: ExportFormat, context: ExportContext) throws(ExportError) {
         let identity = Identity(
             project: context.project.name, version: Manifest.VersionInfo(context.version), format: format,
-            options: context.options, shardRows: context.shards.map(\.rows))
+            options: context.options, shardRows: context.shards.map(\.rows), timingRevision: context.timingRevision)
         self.root = root
         folder = ".journal-" + SHA256.hash(data: try sortedJSON(identity, subject: "the journal")).hexadecimal
         shardCount = context.shards.count

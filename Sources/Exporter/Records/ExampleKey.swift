@@ -17,15 +17,20 @@ package struct ExampleKey {
     /// The part that all keys of the source share, `FILENAME-SHA`.
     var sourceName: String { String(prefix.dropLast()) }
 
-    /// Drops the extension and replaces unsafe characters with `_`. Returns `source` if nothing is left.
-    private static func slug(_ filename: String) -> String {
+    /// A file's name without its folders and its extension.
+    static func stem(of filename: String) -> String {
         var stem = Array(filename.utf8)
         if let slash = stem.lastIndex(where: { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }) {
             stem.removeSubrange(...slash)
         }
         if let dot = stem.lastIndex(of: UInt8(ascii: ".")), dot > 0 { stem.removeSubrange(dot...) }
+        return String(decoding: stem, as: UTF8.self)
+    }
+
+    /// Replaces unsafe characters of the stem with `_`. Returns `source` if nothing is left.
+    private static func slug(_ filename: String) -> String {
         var slug: [UInt8] = []
-        for byte in stem where slug.count < maxNameLength {
+        for byte in stem(of: filename).utf8 where slug.count < maxNameLength {
             if isSafe(byte) {
                 slug.append(byte)
             } else if slug.last != UInt8(ascii: "_") {

@@ -9,6 +9,7 @@ struct ExamplePages: Sendable {
     private let pageLength: Int
     /// Nil to keep them.
     private let tags: TranscriptTags?
+    private let withTimings: Bool
     /// The count when the version was frozen. Erased examples leave their pages short.
     private let exampleCount: Int
     private let selection: [Split?]?
@@ -18,8 +19,9 @@ struct ExamplePages: Sendable {
     /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
         of version: DatasetVersion, in store: LabelStore, pageLength: Int, selection: [Split?]? = nil,
-        tags: TranscriptTags? = nil, view: FormView
+        tags: TranscriptTags? = nil, withTimings: Bool = false, view: FormView
     ) {
+        self.withTimings = withTimings
         self.view = view
         self.tags = tags
         self.version = version.id
@@ -54,8 +56,10 @@ struct ExamplePages: Sendable {
         if let selection, selection[ordinals].allSatisfy({ $0 == nil }) { return [] }
         var rows: [VersionExample]
         var votes: [TaskID: [VersionVote]] = [:]
+        var timings: [ChunkID: [Timing]] = [:]
         do {
             rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
+            if withTimings { timings = try await store.sources.timings(of: rows.map(\.chunk.id)) }
             if withVotes || view.namesQuestions {
                 let all = try await store.versions.votes(of: version, tasks: rows.map(\.label.task))
                 votes = Dictionary(grouping: all, by: \.task)
@@ -70,7 +74,9 @@ struct ExamplePages: Sendable {
             let builder =
                 if let cached, cached.source == row.source.id { cached.builder } else { ExampleKey(in: row.source) }
             cached = (row.source.id, builder)
-            return view.example(row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [], tags: tags)
+            return view.example(
+                row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [],
+                timings: timings[row.chunk.id] ?? [], tags: tags)
         }
         return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
     }

@@ -137,7 +137,7 @@ extension [TextUnit] {
                 words.append(
                     TimedTranscript.Word(
                         text: isLast ? String(text) : "", start: start, end: Swift.max(start, own.upperBound),
-                        score: [previous?.score, unit.score].compactMap { $0 }.min()))
+                        score: [previous?.score, unit.score].compactMap { $0 }.min(), isEstimated: unit.time == nil))
             }
             index = run.endIndex
         }

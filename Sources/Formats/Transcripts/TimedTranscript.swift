@@ -35,8 +35,11 @@ package struct TimedTranscript: Sendable, Hashable {
         package var end: Double
         /// The recogniser's confidence, in 0...1.
         package var score: Double?
+        /// Whether the file has no times for it.
+        package var isEstimated: Bool
 
-        package init(text: String, start: Double, end: Double, score: Double? = nil) {
+        package init(text: String, start: Double, end: Double, score: Double? = nil, isEstimated: Bool = false) {
+            self.isEstimated = isEstimated
             self.text = text
             self.start = start
             self.end = end

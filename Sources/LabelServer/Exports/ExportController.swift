@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
+import ModelClient
 import QuorumCore
 
 /// Starts exports, and lists their options.
@@ -9,6 +10,8 @@ struct ExportController: Controller {
     let tag = APITag.versions
     let store: LabelStore
     let versions: VersionService
+    /// The folder of tuned models.
+    let whisperModels: String?
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -20,7 +23,9 @@ struct ExportController: Controller {
             let project = try await store.projects.project(context.project)
             let media = try await store.sources.mediaKinds(in: context.project)
             let history = try await store.models.modelHistory(of: context.project, until: .now)
-            return ExportOptionsJSON(project, media: media, models: history.models.map(\.name))
+            return ExportOptionsJSON(
+                project, media: media, models: history.models.map(\.name),
+                aligners: LocalWhisper.offered(in: whisperModels).map(\.name))
         }
 
         Endpoint(
@@ -30,6 +35,9 @@ struct ExportController: Controller {
             body: .json(ExportRequest.self),
             response: .json(JobJSON.self, status: .accepted)
         ) { _, context, request in
+            if let name = request.align, LocalWhisper.named(name, in: whisperModels) == nil {
+                throw DomainError.invalid("align", LocalWhisper.absence(of: name))
+            }
             let (job, version) = try await versions.export(
                 context.pathParameter("version"), of: context.project, request, by: context.user)
             return JobJSON(job, version: version)

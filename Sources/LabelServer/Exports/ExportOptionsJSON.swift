@@ -44,14 +44,17 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
     let columns: [Column]
     /// The models that have made predictions, newest first.
     let models: [String]
+    /// The values for `align`. Empty unless the project has transcripts of recordings.
+    let aligners: [String]
 
     /// Lists the options that suit a project's kind of task and the media of its sources.
-    init(_ project: Project, media: Set<MediaKind>, models: [String]) {
+    init(_ project: Project, media: Set<MediaKind>, models: [String], aligners: [String]) {
         self.models = models
         let kind = project.kind
         let (form, isForm) = (project.form, kind == .form)
         let media: Set<MediaKind> = project.medium.map { [$0] } ?? media
         let hasTags = project.questions.contains { $0.kind == .transcription } && !media.contains(.text)
+        self.aligners = hasTags ? aligners : []
         formats = ExportFormat.allCases.compactMap { format -> Format? in
             guard format.suits(form, media: media) else { return nil }
             let info = format.info

@@ -11,7 +11,7 @@ struct LocalModelsJSON: Codable, Sendable, NamedSchema {
 
         /// The name with which to connect it, without a `url`.
         let name: String
-        /// The size of its download.
+        /// The size of its weights.
         let megabytes: Int
         /// Whether English is the only language that it knows.
         let englishOnly: Bool
@@ -19,15 +19,15 @@ struct LocalModelsJSON: Codable, Sendable, NamedSchema {
         let recommended: Bool
     }
 
-    /// The speech recognisers, smallest first.
+    /// The speech recognisers, smallest first, and then the tuned ones that the operator has configured.
     let models: [Model]
     /// The command that the server's operator must run first, or null if nothing is missing.
     @Nullable var installCommand: String?
 }
 
 extension LocalModelsJSON {
-    static func ofThisMachine() async throws -> LocalModelsJSON {
-        let models = LocalWhisper.all.map {
+    static func ofThisMachine(folder: String?) async throws -> LocalModelsJSON {
+        let models = LocalWhisper.offered(in: folder).map {
             Model(name: $0.name, megabytes: $0.megabytes, englishOnly: $0.isEnglishOnly, recommended: $0.isRecommended)
         }
         do {

@@ -53,7 +53,7 @@ struct ModelController: Controller {
             access: .member(.curate, scopes: [.manage]),
             response: .json(LocalModelsJSON.self)
         ) { _, _ in
-            try await LocalModelsJSON.ofThisMachine()
+            try await LocalModelsJSON.ofThisMachine(folder: models.whisperModels)
         }
 
         Endpoint(

@@ -10,6 +10,8 @@ import QuorumCore
 struct ModelService: Sendable {
     private static let maxKeyLength = 8192
 
+    /// The folder of tuned models.
+    let whisperModels: String?
     private let store: LabelStore
     private let keys: ModelKeys
     private let allowsPrivate: Bool
@@ -21,6 +23,7 @@ struct ModelService: Sendable {
         self.onRunQueued = onRunQueued
         keys = ModelKeys(settings)
         allowsPrivate = settings.allowsPrivateModels
+        whisperModels = settings.whisperModels
         publicURL = settings.publicURL
     }
 
@@ -30,7 +33,7 @@ struct ModelService: Sendable {
         _ draft: ModelDraft, replacing current: ConnectedModel?, requestOrigin: String?, by manager: MemberContext
     ) async throws {
         let project = try await store.projects.project(manager.project)
-        let settings = try draft.settings(for: ModelQuestion(of: project))
+        let settings = try draft.settings(for: ModelQuestion(of: project), whisperModels: whisperModels)
         let url = try await server(of: settings)
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),
@@ -45,10 +48,10 @@ struct ModelService: Sendable {
     /// - Throws: `DomainError` that names the invalid field.
     func problem(with draft: ModelDraft, by manager: MemberContext) async throws -> ModelProblem? {
         let project = try await store.projects.project(manager.project)
-        let settings = try draft.settings(for: ModelQuestion(of: project))
+        let settings = try draft.settings(for: ModelQuestion(of: project), whisperModels: whisperModels)
         guard let url = try await server(of: settings) else {
             // A download takes too long for a trial.
-            return try await LocalModelsJSON.ofThisMachine().installCommand.map {
+            return try await LocalModelsJSON.ofThisMachine(folder: nil).installCommand.map {
                 ModelProblem(.internalError, detail: "packages are missing; install them with: \($0)")
             }
         }
@@ -79,7 +82,7 @@ struct ModelService: Sendable {
 
     /// nil for a model that Quorum runs itself.
     private func server(of settings: ModelSettings) async throws -> OutboundURL? {
-        guard settings.localModel == nil else { return nil }
+        guard !settings.url.isEmpty else { return nil }
         return try await OutboundURL.validated(settings.url, for: .model, allowsPrivate: allowsPrivate)
     }
 

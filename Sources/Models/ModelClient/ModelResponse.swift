@@ -10,6 +10,8 @@ package struct ModelAnswer: Sendable, Hashable {
     package var words: [WordConfidence] = []
     /// When each word of a transcript is spoken, if the model said so.
     package var times: [WordTime] = []
+    /// The words or segments whose start and end the model gave, from the start of their chunk.
+    package var timing: [TimedText] = []
 
     package init(label: String, score: Double? = nil, words: [WordConfidence] = []) {
         self.label = label
@@ -24,8 +26,11 @@ package struct WordTime: Sendable, Hashable {
     package let range: Range<Int>
     /// The middle of the word, from the start of its chunk.
     package let seconds: Double
+    /// Its start and end, which may lie beyond the chunk's.
+    package let extent: ClosedRange<Double>?
 
-    package init(range: Range<Int>, seconds: Double) {
+    package init(range: Range<Int>, seconds: Double, extent: ClosedRange<Double>? = nil) {
+        self.extent = extent
         self.range = range
         self.seconds = seconds
     }

@@ -46,9 +46,11 @@ extension ModelSettings {
     ///
     /// - Parameters:
     ///   - allowsPrivate: Whether plain HTTP and private addresses are allowed.
+    ///   - localModel: The model to run on this machine, in place of a server.
     ///   - onDownload: Takes the share of a local model that `prepare` has downloaded.
     package func predictor(
         for question: ModelQuestion, key: String?, audio: any ModelAudio, allowsPrivate: Bool,
+        localModel: LocalWhisper? = nil,
         onDownload: @escaping @Sendable (Double) async throws -> Void = { _ in }
     ) -> any Predictor {
         let draft = question.recogniserDraft

@@ -33,7 +33,12 @@ struct SegmentDraft: Hashable {
         }
         for index in heard.indices where question.hasLabels { heard[index].speaker = question.labels[0] }
         do {
-            return .answer(ModelAnswer(label: try answer(of: heard, for: chunk)))
+            var draft = ModelAnswer(label: try answer(of: heard, for: chunk))
+            draft.timing = response.transcript.timing
+            if draft.timing.isEmpty {
+                draft.timing = heard.map { TimedText($0.text, start: $0.start, end: $0.end, kind: .cue) }
+            }
+            return .answer(draft)
         } catch {
             return .failed(error.problem)
         }

@@ -1,14 +1,17 @@
 import DatasetReader
 import ModelClient
 import QuorumCore
-import TextAlignment
 
 /// A row that `quorum predict` wrote for a chunk of a recording.
 struct PredictedChunk {
     private static let seconds = 0.0...1e9
 
     let subject: PredictionSubject
-    let heard: [HeardText]
+    let transcript: TimedText
+    /// The middle of each word, or else the transcript.
+    let heard: [TimedText]
+    /// The words that have a start and an end.
+    let timing: [TimedText]
 
     /// - Returns: nil if the file is not from `quorum predict`.
     static func rows(of path: String) throws -> [PredictedChunk]? {
@@ -37,14 +40,18 @@ struct PredictedChunk {
             [start, end].allSatisfy(Self.seconds.contains)
         else { return nil }
         let entries = row["words"]?.elements ?? []
-        let words = entries.compactMap { entry -> HeardText? in
-            guard let word = entry["word"]?.text, let time = entry["time"]?.numeral.flatMap(Double.init),
-                Self.seconds.contains(time)
-            else { return nil }
-            return HeardText(word, start: time, end: time)
+        func words(from first: String, to last: String, kind: TimedText.Kind) -> [TimedText] {
+            entries.compactMap { entry in
+                let times = [first, last].compactMap { entry[$0]?.numeral.flatMap(Double.init) }
+                guard let word = entry["word"]?.text, times.count(where: Self.seconds.contains) == 2 else { return nil }
+                return TimedText(word, start: times[0], end: times[1], kind: kind)
+            }
         }
+        let middles = words(from: "time", to: "time", kind: .estimatedWord)
         self.subject = subject
+        transcript = TimedText(label, start: start, end: end, kind: .cue)
+        timing = words(from: "start", to: "end", kind: .word)
         // Without a time for each word, the chunk's own times still tell where its words belong.
-        heard = !words.isEmpty && words.count == entries.count ? words : [HeardText(label, start: start, end: end)]
+        heard = !middles.isEmpty && middles.count == entries.count ? middles : [transcript]
     }
 }

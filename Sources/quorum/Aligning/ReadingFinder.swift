@@ -8,7 +8,7 @@ import Transcripts
 /// One recording's chunks in order, and what a recogniser heard in it.
 struct Reading {
     let chunks: [PredictionSubject]
-    let heard: [HeardText]
+    let heard: [TimedText]
 }
 
 /// Reads the chunks and the timed words that belong to a text.
@@ -40,8 +40,8 @@ struct ReadingFinder {
         let own = try choose(file.transcripts.map { ($0.recording ?? "", $0) }, in: transcript, like: chunks[0].source)
         let heard = own.segments.flatMap { segment in
             segment.words.isEmpty
-                ? [HeardText(segment.text, start: segment.start, end: segment.end)]
-                : segment.words.map { HeardText($0.text, start: $0.start, end: $0.end) }
+                ? [TimedText(segment.text, start: segment.start, end: segment.end, kind: .cue)]
+                : segment.words.map { TimedText($0.text, start: $0.start, end: $0.end) }
         }
         return Reading(chunks: chunks, heard: heard)
     }

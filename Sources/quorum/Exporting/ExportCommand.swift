@@ -3,7 +3,9 @@ import CSystemCalls
 import Exporter
 import Foundation
 import LabelStore
+import LabelWorker
 import MediaStorage
+import ModelClient
 import Publishing
 import QuorumCore
 
@@ -21,8 +23,8 @@ struct ExportCommand: AsyncParsableCommand {
 
             Every export also contains manifest.json (rows, size and SHA-256 of each file), lineage.jsonl (where each \
             example comes from), README.md (the dataset card) and croissant.json (machine-readable metadata). It is \
-            written atomically, and the same version always gives the same bytes. After a crash, run the same command \
-            again to resume.
+            written atomically, and the same version gives the same bytes unless word times have been added. After a \
+            crash, run the same command again to resume.
             """,
         subcommands: [ExportVerifyCommand.self, ExportPublishCommand.self])
 
@@ -59,9 +61,17 @@ struct ExportCommand: AsyncParsableCommand {
         })
     var shardSize: Int64?
 
+    @Option(
+        help: ArgumentHelp(
+            "First find the word times of transcripts that have none, with a Whisper such as openai/whisper-small or "
+                + "the folder of a tuned one.", valueName: "model"),
+        transform: { try LocalWhisper(argument: $0, remedy: "give") })
+    var align: LocalWhisper?
+
     @OptionGroup var threads: ThreadOptions
     @OptionGroup var memory: MemoryOptions
     @OptionGroup(title: "Content") var content: ExportContentOptions
+    @OptionGroup(title: "Limits of the style captions") var captions: CaptionOptions
     @OptionGroup(title: "Features") var features: FeatureArguments
     @OptionGroup(title: "Quality gate") var gate: GateOptions
     @OptionGroup(title: "Publishing") var publishing: PublishOptions
@@ -74,7 +84,9 @@ struct ExportCommand: AsyncParsableCommand {
     var json = false
 
     func validate() throws {
-        _ = try options()
+        guard try format.usesWordTimes(with: options()) || align == nil else {
+            throw ValidationError("--align: \(ExportFormat.noWordTimes.text)")
+        }
         guard out == nil else { return }
         guard publishing.push != nil else { throw ValidationError("Give a destination with --out or --push.") }
         guard publishing.dvc == nil else { throw ValidationError("--dvc needs --out, whose files DVC will track") }
@@ -125,12 +137,24 @@ struct ExportCommand: AsyncParsableCommand {
             format: format.rawValue, options: resolved)
         return try await Publisher.runCommand(plan, showsProgress: !json && !progress) { publisher in
             try await publisher.export(identity) { folder in
-                try await Exporter.export(
+                try await addWordTimes(to: frozen, in: store, media: media)
+                return try await Exporter.export(
                     frozen.id, from: store, media: recordings, format: format, to: folder, options: resolved,
                     threads: threads.count, gate: gate, progress: progressLine.show)
             } onArrival: { result, location in
                 try await record.save(result.record(destination: location.address), in: store)
             }
+        }
+    }
+
+    private func addWordTimes(to version: DatasetVersion, in store: LabelStore, media: any MediaStore) async throws {
+        guard let align else { return }
+        let status = StatusLine(isShown: !json, printsLines: false)
+        defer { status.clear() }
+        let audio = ChunkAudio(store: media, scratch: FileManager.default.temporaryDirectory.path, server: nil)
+        let aligner = WhisperAligner(align, audio: audio)
+        try await aligner.addWordTimes(to: version, format: format, question: content.question, in: store) {
+            status.show("Finding word times: \(Int($0 * 100)) %", fraction: $0)
         }
     }
 
@@ -142,7 +166,7 @@ struct ExportCommand: AsyncParsableCommand {
                 shardSize: shardSize, features: features.options, columns: content.columns, filter: content.filter(),
                 metadata: content.metadata(), tags: content.tags)
             options.question = content.question
-            options.choose(content.style)
+            options.choose(content.style, limits: captions.limits)
             try options.validate()
             return options
         } catch {

@@ -18,7 +18,7 @@ struct ExportContentOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Another way to write chat, preference or squad. Can be repeated.",
+            "Another way to write chat, preference, squad, srt or webvtt. Can be repeated.",
             discussion: ExportStyle.allCases.map { "\($0.rawValue): \($0.summary)" }.joined(separator: "\n")))
     var style: [ExportStyle] = []
 

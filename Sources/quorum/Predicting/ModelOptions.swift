@@ -1,4 +1,5 @@
 import ArgumentParser
+import DatasetReader
 import Foundation
 import ModelClient
 import QuorumCore
@@ -13,7 +14,7 @@ struct ModelOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "The name by which the server knows the model. Without --endpoint, one that Quorum runs itself: "
-                + "\(LocalWhisper.names).", valueName: "name"))
+                + "\(LocalWhisper.names), or the folder of a tuned Whisper.", valueName: "name"))
     var model: String?
 
     @Option(help: ArgumentHelp("Tells models with one name apart; predictions get NAME@VERSION.", valueName: "version"))
@@ -37,13 +38,9 @@ struct ModelOptions: ParsableArguments {
     func validate() throws {
         guard isSpecified else { return }
         guard let model else { throw ValidationError("Give --endpoint and --model together.") }
-        if let endpoint {
-            try Self.check(address: endpoint, of: "--endpoint")
-        } else if LocalWhisper.named(model) == nil {
-            throw ValidationError(
-                "Give --endpoint and --model together, or a model that Quorum runs itself: \(LocalWhisper.names).")
-        }
-        for (option, name, maxBytes) in [("--model", model, 130), ("--model-version", modelVersion, 60)] {
+        if let endpoint { try Self.check(address: endpoint, of: "--endpoint") }
+        let shown = try localModel()?.name ?? model
+        for (option, name, maxBytes) in [("--model", shown, 130), ("--model-version", modelVersion, 60)] {
             guard let name else { continue }
             guard !name.allSatisfy(\.isWhitespace), name.utf8.count <= maxBytes, name == name.escapingControlCharacters
             else { throw ValidationError("\(option) must be a name of 1 to \(maxBytes) bytes on one line.") }
@@ -51,6 +48,12 @@ struct ModelOptions: ParsableArguments {
         if labelConfig != nil, api != .labelStudio {
             throw ValidationError("--label-config requires --api label-studio.")
         }
+    }
+
+    /// Nil for a model on a server.
+    func localModel() throws -> LocalWhisper? {
+        guard endpoint == nil, let model else { return nil }
+        return try LocalWhisper(argument: model, remedy: "Give --endpoint and --model together, or")
     }
 
     static func check(address: String, of option: String) throws {
@@ -70,8 +73,8 @@ struct ModelOptions: ParsableArguments {
                 "--api \(api.rawValue) cannot answer a question of the kind \(kind.rawValue); choose another protocol, "
                     + "or give the question with --project, --labels, --scale or --kind")
         }
-        var settings = ModelSettings(api: api, url: endpoint ?? "", name: model)
-        guard endpoint != nil || settings.localModel != nil else {
+        var settings = ModelSettings(api: api, url: endpoint ?? "", name: try localModel()?.name ?? model)
+        guard endpoint != nil || api == .transcriptions else {
             throw CommandFailure(
                 "usage", "\(model) only transcribes; for another question or protocol, give a server with --endpoint")
         }
@@ -95,6 +98,27 @@ struct ModelOptions: ParsableArguments {
             throw CommandFailure("usage", "\(name): the key has a line break or a character outside ASCII; check it")
         }
         return key.isEmpty ? nil : key
+    }
+}
+
+extension LocalWhisper {
+    /// Takes a model's name or folder.
+    ///
+    /// - Parameter remedy: Opens the sentence that lists the models.
+    init(argument: String, remedy: String) throws {
+        if let model = Self.named(argument) {
+            self = model
+            return
+        }
+        guard FilePattern.isFolder(argument) else {
+            throw ValidationError(
+                "\(remedy) a model that Quorum runs itself: \(Self.names), or the folder of a tuned Whisper.")
+        }
+        do {
+            self = try LocalWhisper(folder: argument)
+        } catch {
+            throw ValidationError(error.description)
+        }
     }
 }
 

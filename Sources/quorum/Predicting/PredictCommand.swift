@@ -1,4 +1,5 @@
 import ArgumentParser
+import Exporter
 import Foundation
 import LabelStore
 import ModelClient
@@ -15,6 +16,8 @@ struct PredictCommand: AsyncParsableCommand {
             --project, or with --labels, --scale or --kind. A folder stands for the files in it, or for its chunks if \
             quorum chunk wrote it. Add the result to a project with quorum import FILE --as predictions.
 
+            With --out FILE.srt or FILE.vtt, it writes the captions of one recording instead.
+
             Each answer is saved as it arrives. After an interruption, the same command continues where it ended, \
             with the help of FILE.journal. The model's key is read from QUORUM_MODEL_KEY.
 
@@ -24,7 +27,9 @@ struct PredictCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Recordings, videos, texts, tables or folders.", valueName: "file"))
     var files: [String] = []
 
-    @Option(help: ArgumentHelp("The JSON Lines file to write, or to continue.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp(
+            "The JSON Lines file to write or to continue, or a new .srt or .vtt file.", valueName: "file"))
     var out: String
 
     @OptionGroup(title: "Model") var model: ModelOptions
@@ -37,6 +42,8 @@ struct PredictCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "Inputs") var reading: PredictionInputOptions
 
+    @OptionGroup(title: "Captions") var captions: CaptionOptions
+
     @Flag(help: "Also send what failed in an earlier run and may have been billed.")
     var retryFailed = false
 
@@ -45,6 +52,10 @@ struct PredictCommand: AsyncParsableCommand {
 
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
+
+    private var captionOutput: CaptionOutput? {
+        CaptionFile.canWrite(out) ? CaptionOutput(path: out, limits: captions.limits) : nil
+    }
 
     func validate() throws {
         guard model.isSpecified else {
@@ -60,8 +71,16 @@ struct PredictCommand: AsyncParsableCommand {
             throw ValidationError("The project has its own question; leave out --kind, --labels and --scale.")
         }
         if reading.split != nil, source.version == nil { throw ValidationError("--split requires --version.") }
+        guard captionOutput == nil else {
+            guard files.count == 1 else { throw ValidationError("Captions are those of one recording; give one file.") }
+            return
+        }
+        guard captions.limits == CaptionLimits() else {
+            throw ValidationError("The limits of captions need an --out that ends in .srt or .vtt.")
+        }
         guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
-            throw ValidationError("--out must be a file whose name ends in .jsonl, such as predictions.jsonl.")
+            throw ValidationError(
+                "--out must be a file whose name ends in .jsonl, such as predictions.jsonl, or in .srt or .vtt.")
         }
     }
 
@@ -92,7 +111,7 @@ struct PredictCommand: AsyncParsableCommand {
 
     private func predict(_ status: StatusLine) async throws -> PredictionSummary {
         guard let data = source.data, let name = source.project else {
-            return try await makeRun(for: nil, status).perform(on: files)
+            return try await perform(makeRun(for: nil, status))
         }
         let folder = DataFolder(path: data, database: source.database)
         guard let version = source.version else {
@@ -100,7 +119,7 @@ struct PredictCommand: AsyncParsableCommand {
                 let project = try await store.project(idOrName: name)
                 return (project, try await store.projects.instructions(for: project))
             }
-            return try await makeRun(for: project, instructions: instructions, status).perform(on: files)
+            return try await perform(makeRun(for: project, instructions: instructions, status))
         }
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
@@ -115,6 +134,11 @@ struct PredictCommand: AsyncParsableCommand {
         }
     }
 
+    private func perform(_ run: PredictionRun) async throws -> PredictionSummary {
+        guard let captionOutput else { return try await run.perform(on: files) }
+        return try await captionOutput.write(files[0], with: run)
+    }
+
     private func makeRun(for project: Project?, instructions: String? = nil, _ status: StatusLine) throws
         -> PredictionRun
     {
@@ -122,8 +146,10 @@ struct PredictCommand: AsyncParsableCommand {
         var settings = try model.settings(for: question)
         (settings.limits, settings.prices) = (limits.limits, limits.prices)
         return PredictionRun(
-            settings: settings, question: question, key: try model.key(), chunking: project?.chunking ?? .default,
-            reading: reading, policy: RetryPolicy(patience: .seconds(limits.patience)), out: out,
+            settings: settings, localModel: try model.localModel(), question: question, key: try model.key(),
+            chunking: project?.chunking ?? .default,
+            reading: reading, policy: RetryPolicy(patience: .seconds(limits.patience)),
+            out: captionOutput?.predictions ?? out,
             retriesFailed: retryFailed, status: status)
     }
 }

@@ -13,7 +13,7 @@ extension PredictionRun {
         var options = try PredictionInputOptions.parse([])
         options.language = language
         self.init(
-            settings: settings, question: .transcription,
+            settings: settings, localModel: try model.localModel(), question: .transcription,
             key: try model.key(), chunking: .default, reading: options,
             policy: RetryPolicy(patience: .seconds(limits.patience)), out: out, retriesFailed: retriesFailed,
             status: status)

@@ -9,6 +9,8 @@ import QuorumCore
 /// One run of `quorum predict`: checks the inputs, opens the output, and sends what it does not have yet.
 struct PredictionRun: Sendable {
     let settings: ModelSettings
+    /// Nil for a model on a server.
+    let localModel: LocalWhisper?
     let question: ModelQuestion
     let key: String?
     let chunking: ChunkingSettings
@@ -81,10 +83,12 @@ struct PredictionRun: Sendable {
 
     private func send(_ inputs: [PredictionInput], _ ids: ItemIDs, audio: ChunkAudio) async throws -> PredictionSummary
     {
-        let predictor = settings.predictor(for: question, key: key, audio: audio, allowsPrivate: true) {
+        let predictor = settings.predictor(
+            for: question, key: key, audio: audio, allowsPrivate: true, localModel: localModel
+        ) {
             status.show("Downloading \(settings.name): \(Int($0 * 100)) %", fraction: 0)
         }
-        if settings.localModel != nil { status.show("Loading \(settings.name)", fraction: 0) }
+        if localModel != nil { status.show("Loading \(settings.name)", fraction: 0) }
         let retries = RetryNotices(status)
         let version: String?
         do {

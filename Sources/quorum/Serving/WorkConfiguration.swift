@@ -1,4 +1,5 @@
 import ArgumentParser
+import DatasetReader
 import Foundation
 import LabelWorker
 import Logging
@@ -21,6 +22,7 @@ struct WorkConfiguration {
     let strayLife: Setting<Int>
     let privateWebhooks: Setting<Bool>
     let privateModels: Setting<Bool>
+    let whisperModels: Setting<String?>
     let secretKey: Setting<String?>
     let logLevel: Setting<Logger.Level>
     let traces: TraceConfiguration
@@ -42,6 +44,11 @@ struct WorkConfiguration {
         strayLife = try source.number(options.strayLife, .strayLife, in: 6...8760, default: 24)
         privateWebhooks = try source.flag(options.privateWebhooks, .privateWebhooks)
         privateModels = try source.flag(options.privateModels, .privateModels)
+        whisperModels = source.optional(options.whisperModels, .whisperModels)
+        if let folder = whisperModels.value, !FilePattern.isFolder(folder) {
+            throw ValidationError(
+                "\(source.location(of: .whisperModels, option: options.whisperModels)): \(folder) is not a folder.")
+        }
         secretKey = source.optional(nil, .secretKey)
         if let secret = secretKey.value, secret.utf8.count < Self.minSecretLength {
             throw ValidationError(
@@ -62,6 +69,7 @@ struct WorkConfiguration {
         settings.orphanGracePeriod = .seconds(3600 * strayLife.value)
         settings.allowsPrivateWebhooks = privateWebhooks.value
         settings.allowsPrivateModels = privateModels.value
+        settings.whisperModels = whisperModels.value
         settings.secretKey = secretKey.value
         settings.openLineage = OpenLineageSettings(environment: source.environment)
         return settings
@@ -85,6 +93,7 @@ struct WorkConfiguration {
                 SettingLine(.mediaPublic, mediaPublic, absent: "none"), SettingLine(.workers, workers),
                 SettingLine(.jobLease, jobLease), SettingLine(.strayLife, strayLife),
                 SettingLine(.privateWebhooks, privateWebhooks), SettingLine(.privateModels, privateModels),
+                SettingLine(.whisperModels, whisperModels, absent: "none"),
                 SettingLine(
                     SettingName.secretKey.rawValue, secretKey.value == nil ? "in the data folder" : "…",
                     secretKey.origin),

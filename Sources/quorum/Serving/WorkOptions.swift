@@ -29,6 +29,11 @@ struct WorkOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
+            "Offer the tuned Whisper model in this folder, or those in its subfolders.", valueName: "folder"))
+    var whisperModels: String?
+
+    @Option(
+        help: ArgumentHelp(
             "The log level: debug, info, notice, warning or error (default: notice).", valueName: "level"))
     var logLevel: String?
 

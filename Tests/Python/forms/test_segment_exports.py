@@ -68,6 +68,7 @@ def test_pyannote_reads_clips_and_sources(talks, tmp_path):
     for clip in clips:
         assert clip["annotated"].duration() == pytest.approx(soundfile.info(clip["audio"]).duration)
     (name, turns), _ = load_rttm(tmp_path / "sources/train.rttm").items()
+    assert f"{name}.wav" in talks.files
     second = load_uem(tmp_path / "sources/train.uem")[name][1]
     assert second.start > 4 and milliseconds(turns.itersegments(), second.start)[3:] == TIMES
     assert len(turns.labels()) == 4
@@ -88,6 +89,15 @@ def test_timelines_keep_the_speakers_of_two_chunks_apart(talks, tmp_path):
     lines = list(zip(["S1", "S2", "S1", "S1 (2)", "S2 (2)", "S1 (2)"], WORDS * 2, strict=True))
     assert [(cue.voice, html.unescape(cue.text)) for cue in webvtt.read(vtt)] == lines
     assert [cue.raw_text for cue in webvtt.from_srt(srt)] == [": ".join(line) for line in lines]
+
+
+def test_a_speakers_name_counts_towards_a_line_of_captions(talks, tmp_path):
+    whole, cut = (
+        webvtt.from_srt(min(talks.exported("srt", tmp_path / name, *options).glob("train/*")))
+        for name, options in [("whole", []), ("cut", ["--max-line-length=10"])])
+    assert max(len(line) for cue in cut for line in cue.lines) <= 10
+    before, after = (sorted(word for cue in cues for word in cue.raw_text.split()) for cues in (whole, cut))
+    assert before == after
 
 
 def test_sound_events_need_labels(site, talks, tmp_path):

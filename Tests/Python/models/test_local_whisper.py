@@ -2,7 +2,9 @@
 
 import json
 import os
+import pickle
 import re
+import shutil
 import subprocess
 import sys
 import threading
@@ -22,6 +24,7 @@ from support.program import REPOSITORY, quorum_binary
 from support.recordings import recording
 from support.server import wait_for
 from support.site import running_site
+from support.timed_talks import Talk, assert_within, cues_of
 
 MODEL = "openai/whisper-tiny.en"
 # From the speaker's script.
@@ -236,3 +239,67 @@ def test_commands_say_what_is_missing(tmp_path, bare_python, command, message):
     (tmp_path / "a.csv").write_text(f"audio,text\na.wav,{SENTENCES['dir-nomatch']}\n")
     result = quorum(tmp_path, command, **bare_python)
     assert result.returncode == 2 and message in result.stderr, result.stderr
+
+
+def model_folder(folder: Path, weights: str = "model.safetensors") -> None:
+    """Has the files of a model, but cannot run."""
+    folder.mkdir(parents=True)
+    for name in ("config.json", "generation_config.json", "tokenizer.json", weights):
+        (folder / name).write_text('{"model_type": "whisper"}')
+
+
+def test_only_configured_folders_with_safetensors_are_offered(tmp_path, bare_python):
+    model_folder(tmp_path / "models/tuned")
+    model_folder(tmp_path / "models/pickled", "pytorch_model.bin")
+    model_folder(tmp_path / "other")
+    assert "pickled weights are never read" in quorum(tmp_path, "predict a.wav --model models/pickled --out a.srt").stderr
+    with running_site(tmp_path / "data", ["--whisper-models", str(tmp_path / "models")], bare_python) as site:
+        model = ProjectModel(site.lead, site.create_project("Announcements"))
+        names = [each["name"] for each in site.lead.call("GET", f"{model.root}/local")["models"]]
+        assert [name for name in names if not name.startswith("openai/")] == ["tuned"]
+        for name in ("pickled", "../other", str(tmp_path / "other")):
+            with pytest.raises(AssertionError, match="422.*Quorum cannot run this model"):
+                model.connect("", name=name)
+        model.connect("", name="tuned")
+        shutil.rmtree(tmp_path / "models/tuned")
+        assert 'no model "tuned"' in model.run()["problem"]["detail"]
+
+
+@pytest.mark.slow
+def test_a_folder_captions_a_recording_and_none_of_its_code_runs(tmp_path, weights):
+    folder, marker = shutil.copytree(weights, tmp_path / "tuned"), tmp_path / "ran"
+
+    class Marking:
+        def __reduce__(self):
+            return marker.touch, ()
+
+    (folder / "custom_generate").mkdir()
+    for name in ("custom.py", "custom_generate/generate.py"):
+        (folder / name).write_text(f"open({str(marker)!r}, 'w')")
+    for name in ("pytorch_model.bin", "adapter_model.bin", "training_args.bin"):
+        (folder / name).write_bytes(pickle.dumps(Marking()))
+    code = {"AutoConfig": "custom.A", "AutoFeatureExtractor": "custom.A", "AutoTokenizer": ["custom.A", "custom.A"]}
+    for name in ("config.json", "generation_config.json", "tokenizer_config.json", "preprocessor_config.json"):
+        added = {"auto_map": code, "trust_remote_code": True, "transformers_weights": "adapter_model.bin"}
+        (folder / name).write_text(json.dumps(json.loads((folder / name).read_text()) | added))
+    (tmp_path / "talk.wav").write_bytes(recording(list(SENTENCES)[:3], seed=1))
+    result = quorum(tmp_path, "predict talk.wav --model tuned --out talk.srt", HF_HUB_OFFLINE="1")
+    assert (result.returncode, result.stderr, marker.exists()) == (0, "", False)
+    cues = cues_of(tmp_path / "talk.srt")
+    assert [words_of(text)[-1] for *_, text in cues] == ["key", "conference", "search"]
+
+
+@pytest.mark.slow
+def test_whisper_times_a_typed_transcript_on_request(tmp_path, weights):
+    audio, sentences = recording(list(SENTENCES)[:4], seed=1), list(SENTENCES.values())[:4]
+    with running_site(tmp_path / "data", ["--whisper-models", str(weights)], {"QUORUM_PYTHON": sys.executable}) as site:
+        chunks = [task["chunk"] for task in Talk(site, tmp_path, audio, chunking=ONE_SENTENCE_A_CHUNK).tasks]
+        talk, other = (Talk(site, tmp_path, audio).correct(" ".join(sentences)) for _ in range(2))
+        digest = talk.freeze()["digest"]
+        (tmp_path / "a.srt").write_text(talk.job(format="srt", styles=["captions"], align=weights.name))
+        assert_within(cues := cues_of(tmp_path / "a.srt"), " ".join(sentences))
+        for (start, end, _), chunk in zip(cues, chunks, strict=True):
+            assert chunk["start"] <= start < end <= chunk["end"]
+        words = talk.words()
+        assert not any(estimated for *_, estimated in words) and talk.freeze()["digest"] == digest
+        assert other.words("--align", MODEL) == words

@@ -74,7 +74,8 @@ def transcribe(service: Deployment, model_url: str) -> str:
     model.connect(
         f"{model_url}/{PROJECT}", name=PROJECT, version=PROJECT, prompt=PROJECT, key="secret", automatic=False)
     model.run(max_tasks=1)
-    service.load(root, [{"task": tasks[0], "label": SPEAKER}], content="predictions", model=PROJECT)
+    words = [{"word": SPEAKER, "start": 0, "end": 1}]
+    service.load(root, [{"task": tasks[0], "label": SPEAKER, "words": words}], content="predictions", model=PROJECT)
 
     # The first task settles and is corrected. The others are contested, and then decided singly or as a group.
     for task in [*tasks, other]:

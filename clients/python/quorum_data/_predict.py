@@ -37,8 +37,9 @@ def predict(
         data: A data frame, or the paths of recordings, texts, tables or folders.
         endpoint: The address of the model's server. Its key is read from `QUORUM_MODEL_KEY`.
         model: The name by which the server knows the model. Without `endpoint`, a Whisper that Quorum runs itself,
-            such as `openai/whisper-small`; this needs `quorum-data[models]`.
-        out: The `.jsonl` file that keeps the predictions, for `quorum import --as predictions`.
+            such as `openai/whisper-small` or the folder of a tuned one; this needs `quorum-data[models]`.
+        out: The `.jsonl` file that keeps the predictions, for `quorum import --as predictions`, or a new `.srt` or
+            `.vtt` file for the captions of one recording.
         api: The protocol. The default is `transcriptions` for transcripts, and `chat` for other questions.
         kind: The question. The default is a classification with `labels`, a rating with `scale`, or a transcript.
         labels: The labels to choose from.
@@ -50,6 +51,7 @@ def predict(
 
     Returns:
         The rows of `out`, in the order of the answers, with the `label` and `score` of each chunk, passage or row.
+        For captions, the `start`, `end` and `text` of each cue.
 
     Raises:
         CommandError: An input cannot be read, or the run stopped. What was answered until then is in `out`.
@@ -80,14 +82,18 @@ def predict(
     for failure in summary["failures"]:
         message = f"{failure['count']} failed, first {failure['first']}: {failure['message']}"
         warnings.warn(message, QuorumWarning, stacklevel=2)
-    records = _read_records(expand(out)) if summary["predicted"] else []
+    if "cues" in summary:
+        records = [_with_floats(cue) for cue in summary["cues"]]
+    else:
+        records = _read_records(expand(out)) if summary["predicted"] else []
     leading = [name for name in _LEADING_COLUMNS if not records or any(name in record for record in records)]
     return (source.adapter or default_adapter()).from_records(records, first=leading)
 
 
 def _read_records(path: str) -> list[dict[str, Any]]:
     with open(path, "rb") as lines:
-        return [
-            {name: float(value) if name in _FLOAT_COLUMNS else value for name, value in json.loads(line).items()}
-            for line in lines
-        ]
+        return [_with_floats(json.loads(line)) for line in lines]
+
+
+def _with_floats(record: dict[str, Any]) -> dict[str, Any]:
+    return {name: float(value) if name in _FLOAT_COLUMNS else value for name, value in record.items()}

@@ -17,6 +17,13 @@ const GATES = [
 /** What happens to tags such as `[silence]`, as `[tags value, text]`. */
 const TAGS = ["keep", "empty", "omit"].map((value) => [value, t(`export.tags.${value}`)]);
 
+/** The limits of captions, as `[field, text]`. */
+const LIMITS = [
+  ["max_line_length", t("export.max-line-length")],
+  ["max_lines", t("export.max-lines")],
+  ["max_cue_seconds", t("export.max-cue-seconds")],
+];
+
 /** Chooses the format and options of an export. */
 export class ExportForm {
   element;
@@ -58,8 +65,8 @@ export class ExportForm {
 
   /** Shows only the options that the selected format supports. */
   #update() {
-    const { format, features, dtype } = this.element.elements;
-    const { title, summary, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
+    const { format, features, dtype, captions } = this.element.elements;
+    const { title, summary, styles, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
     this.#summary.textContent = summary;
     this.#button.textContent = t("export.generate", { format: title });
     const offersFeatures = stores_features && this.#choices.features.length > 0;
@@ -68,6 +75,8 @@ export class ExportForm {
     dtype.closest(".field").hidden = features.value === "";
     const columns = this.element.querySelector("fieldset");
     columns.hidden = columns.disabled = !stores_extra_columns;
+    captions.closest("label").hidden = captions.disabled = !styles.includes("captions");
+    this.element.querySelector(".limits").hidden = captions.disabled || !captions.checked;
     this.#offerQuestions(this.#choices.formats[format.selectedIndex]);
   }
 
@@ -84,7 +93,10 @@ export class ExportForm {
   #request() {
     const text = (name) => this.#form.text(name) || undefined;
     const lines = (name) => text(name)?.split(/\s*\n\s*/);
+    const limits = Object.fromEntries(LIMITS.map(([name]) => [name, this.#form.number(name)]));
     return {
+      ...(new FormData(this.element).has("captions") && { styles: ["captions"], ...limits }),
+      align: text("align"),
       format: text("format"),
       question: text("question"),
       fail_on: text("fail_on"),
@@ -112,6 +124,8 @@ export function describeOptions(options, project) {
     ["dtype", t("export.precision"), String],
     ["tags", t("export.tags"), (value) => t(`export.tags.${value}`)],
     ["columns", t("export.columns"), formatList],
+    ["align", t("export.align"), String],
+    ...LIMITS.map((limit) => [...limit, formatCount]),
     ["min_support", t("export.min-support"), formatCount],
     ["min_agreement", t("export.min-agreement"), formatCount],
     ["languages", t("export.languages"), formatList],
@@ -121,6 +135,7 @@ export function describeOptions(options, project) {
   return parts
     .filter(([key]) => String(options[key] ?? "") !== "")
     .map(([key, name, format]) => t("versions.named-value", { name, value: format(options[key]) }))
+    .concat(options.styles?.includes("captions") ? [t("export.captions")] : [])
     .concat(options.corrected ? [t("export.corrected")] : [])
     .join(" · ");
 }
@@ -145,7 +160,7 @@ function questionChoices({ formats }, project) {
   return [["", t("export.all-questions")], ...[...names].map((name) => [name, questionTitle(project, name)])];
 }
 
-function optionFields({ formats, features, dtypes, columns, models }) {
+function optionFields({ formats, features, dtypes, columns, models, aligners }) {
   const verbatim = (values) => values.map((value) => [value, value]);
   const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: t("export.one-per-line") });
   return element(
@@ -159,6 +174,17 @@ function optionFields({ formats, features, dtypes, columns, models }) {
       field(t("export.precision"), select("dtype", verbatim(dtypes))),
     ),
     element("div", { hidden: !formats.some(({ tags }) => tags) }, field(t("export.tags"), select("tags", TAGS))),
+    labeledBox({ name: "captions", checked: true }, element("span", {}, t("export.captions"))),
+    element(
+      "div",
+      { class: "columns limits" },
+      LIMITS.map(([name, text]) => field(text, element("input", { name, type: "number", min: 1, step: "any" }))),
+    ),
+    element(
+      "div",
+      { hidden: aligners.length === 0 },
+      field(t("export.align"), select("align", [["", t("export.align.none")], ...verbatim(aligners)])),
+    ),
     element(
       "fieldset",
       { class: "stack tight" },

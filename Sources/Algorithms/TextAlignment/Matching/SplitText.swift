@@ -13,13 +13,15 @@ struct SplitText {
         var endsSentence = false
     }
 
+    private static let normalisation: TextNormalisation = [.default, .foldsCompatibility, .spellsNumerals]
+
     private(set) var tokens: [Token] = []
     private(set) var words: [Word] = []
     private let utf8: [UInt8]
 
     init(_ text: String, vocabulary: inout Vocabulary) {
         utf8 = Array(text.utf8)
-        let split = TranscriptWords(text, normalisation: [.default, .foldsCompatibility, .spellsNumerals])
+        let split = TranscriptWords(text, normalisation: Self.normalisation)
         for (key, range) in zip(split.keys, zip(split.written, split.ranges).map(Self.trimmed)) {
             let (index, length) = (tokens.count, key.utf8.count + 1)
             tokens.append(vocabulary.token(for: key))
@@ -32,6 +34,21 @@ struct SplitText {
             }
         }
         for index in words.indices.dropLast() { passOpeningMarks(after: index) }
+        for index in words.indices { words[index].endsSentence = endsSentence(index) }
+    }
+
+    /// Takes the words as they are given. One that is only punctuation has no tokens and no length.
+    init(words written: [String], vocabulary: inout Vocabulary) {
+        utf8 = Array(written.joined(separator: " ").utf8)
+        for word in written {
+            let keys = TranscriptWords(word, normalisation: Self.normalisation).keys
+            let start = words.last.map { $0.range.upperBound + 1 } ?? 0
+            words.append(
+                Word(
+                    range: start..<start + word.utf8.count, tokens: tokens.count..<tokens.count + keys.count,
+                    length: keys.reduce(0) { $0 + $1.utf8.count + 1 }))
+            for key in keys { tokens.append(vocabulary.token(for: key)) }
+        }
         for index in words.indices { words[index].endsSentence = endsSentence(index) }
     }
 

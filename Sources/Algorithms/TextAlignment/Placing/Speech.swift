@@ -10,13 +10,13 @@ struct Speech {
     private(set) var times: [Double] = []
     /// How long the speaker takes for a unit of `SplitText.Word.length`.
     private(set) var pace = 0.0
-    private let segments: [HeardText]
+    private let segments: [TimedText]
     /// For each word, the segment that it is from.
     private var segmentOfWord: [(index: Int, length: Int, wordCount: Int)] = []
     /// By token.
     private let isLooped: [Bool]
 
-    init(_ heard: [HeardText], vocabulary: inout Vocabulary) {
+    init(_ heard: [TimedText], vocabulary: inout Vocabulary) {
         var (joined, previous, ends) = ("", "", [Int]())
         for segment in heard {
             if WordBreaks.needsSpace(between: previous, and: segment.text) { joined += " " }

@@ -22,7 +22,11 @@ struct RTTMFormat: DatasetFormat {
                 ("database.yml", "the protocol for pyannote"),
                 ("sources/SPLIT.{rttm,uem}", "the same segments and extents, in seconds of the source files"),
             ],
-            notes: ["White space, `\"` and `%` in names are escaped as in a URL."],
+            notes: [
+                "White space, `\"` and `%` in names are escaped as in a URL.",
+                "In `sources/`, a recording has the name of its file without the extension. Files that share one are "
+                    + "named as in the IDs of their examples.",
+            ],
             usage: """
                 from pyannote.database import FileFinder, registry
 
@@ -38,7 +42,7 @@ struct RTTMFormat: DatasetFormat {
         let split = shard.split.rawValue
         let ofClips = Self.tables(at: split) { ("\($0.key) 1", 0) }
         let ofSources = Self.tables(at: "sources/\(split)") { clip in
-            ("\(ExampleKey(in: clip.source).sourceName) \((clip.audio?.channel ?? 0) + 1)", clip.bounds.start)
+            ("\(name(of: clip.source)) \((clip.audio?.channel ?? 0) + 1)", clip.bounds.start)
         }
         let list = Table(path: "\(split).lst") { clip, _ in [clip.key] }
         let index = try ClipTablesWriter(ofClips + ofSources + [list], in: folder)
@@ -61,6 +65,12 @@ struct RTTMFormat: DatasetFormat {
             text += "{uri: \(name).lst, annotation: \(name).rttm, annotated: \(name).uem}\n"
         }
         try folder.write(Array(text.utf8), to: "database.yml")
+    }
+
+    /// Scorers pair recordings by name, and models call `b.wav` `b`.
+    private func name(of source: Source) -> String {
+        let stem = ExampleKey.stem(of: source.filename)
+        return context.survey.sourceStems[stem] == 1 ? Self.escaped(stem) : ExampleKey(in: source).sourceName
     }
 
     private static func subset(_ split: Split) -> String { split == .validation ? "development" : split.rawValue }

@@ -1,39 +1,44 @@
 internal import QuorumCore
+internal import TextAlignment
 
-/// NIST's time-marked words. Transcripts have no word times, so each chunk is divided evenly among its words.
+/// NIST's time-marked words.
 ///
-/// The files have no `;;` comment that says so, because Lhotse's reader fails on comments.
+/// The files have no `;;` comment on estimated times, because Lhotse's reader fails on comments.
 struct CTMFormat: TimelineFormat {
     static let info = FormatInfo.timeline(
-        name: "ctm", title: "CTM", summary: "One .ctm file per source. Word times are evenly spaced, not aligned.",
+        name: "ctm", title: "CTM", summary: "One .ctm file per source, with the time of each word.",
         kinds: [.transcription])
     static let fileExtension = "ctm"
 
-    init(_ context: ExportContext) {}
+    private let hasTimings: Bool
+
+    init(_ context: ExportContext) { hasTimings = context.timingRevision != nil }
+
+    static func usesWordTimes(with options: ExportOptions) -> Bool { true }
+
+    static func caveat(forTimesOf example: Example, options: ExportOptions) -> Message? { example.wordTimesCaveat }
 
     var layout: FormatLayout {
         makeLayout(
             mediaType: "text/plain", content: "one line per word: source, channel, start, duration and word",
-            note: "**Word times are not alignments.** Only the start and end of each chunk are known. The time between "
-                + "them, including pauses, is divided evenly among its words.",
+            note: hasTimings
+                ? "Words have the times that a model or an imported file gave them. Other times are estimated, and the "
+                    + "warnings in `manifest.json` count the rows with such words."
+                : "**Word times are not alignments.** Only the start and end of each chunk are known. The time between "
+                    + "them, including pauses, is divided evenly among its words.",
             imports: "from pathlib import Path",
             reader: #"[line.split() for line in Path(path).read_text("utf-8").splitlines()]"#)
     }
 
     func document(of cues: [Cue], in source: Source) -> String {
         let recording = ExampleKey(in: source).sourceName
-        var document = ""
-        for cue in cues {
-            let words = PlainText.words(cue.text)
-            let length = cue.end.microseconds - cue.start.microseconds
-            let offsets = (0...words.count).map { length * $0 / words.count }
-            for (index, word) in words.enumerated() {
-                let start = CueTime(microseconds: cue.start.microseconds + offsets[index])
-                let duration = CueTime(microseconds: offsets[index + 1] - offsets[index])
-                document +=
-                    "\(recording) \((cue.example.audio?.channel ?? 0) + 1) \(start.decimal) \(duration.decimal) \(word)\n"
+        let lines = cues.flatMap { cue in
+            cue.example.listedWords.map { word -> String in
+                let (time, channel) = (Tier.Interval(word), (cue.example.audio?.channel ?? 0) + 1)
+                let duration = CueTime(microseconds: time.end.microseconds - time.start.microseconds)
+                return "\(recording) \(channel) \(time.start.decimal) \(duration.decimal) \(word.text)\n"
             }
         }
-        return document
+        return lines.joined()
     }
 }

@@ -22,25 +22,6 @@ struct Cue {
         return utterance.isLabeled || chunk == 0 ? name : "\(name) (\(chunk + 1))"
     }
 
-    /// A tier for each speaker or label. Its intervals cannot overlap, so cues that do go to a further one.
-    static func tiers(of cues: [Cue]) -> [(name: String, cues: [Cue])] {
-        var tiers: [(name: String, cues: [Cue])] = []
-        var indices: [String: [Int]] = [:]
-        // Only the speakers of different tasks have to be told apart.
-        let isOneTask = Set(cues.map(\.example.chunk.ordinal)).count == 1
-        for cue in cues {
-            let speaker = (isOneTask ? cue.example.utterance?.track : nil) ?? cue.example.trackName
-            let own = indices[speaker, default: []]
-            if let free = own.first(where: { tiers[$0].cues.last?.end ?? .zero <= cue.start }) {
-                tiers[free].cues.append(cue)
-            } else {
-                indices[speaker, default: []].append(tiers.count)
-                tiers.append((own.isEmpty ? speaker : "\(speaker) (\(own.count + 1))", [cue]))
-            }
-        }
-        return tiers
-    }
-
     /// Places examples in order of time, so that no cue starts before zero or rounds to no length. Cues overlap only
     /// where their audio does.
     static func sequence(of examples: [Example]) -> [Cue] {

@@ -1,3 +1,4 @@
+internal import MediaStorage
 internal import QuorumCore
 
 /// ELAN's annotation format 2.8, with a time-aligned tier for each speaker or label.
@@ -10,19 +11,22 @@ struct EAFFormat: TimelineFormat {
 
     init(_ context: ExportContext) { date = context.version.createdAt.iso8601 }
 
+    static func usesWordTimes(with options: ExportOptions) -> Bool { true }
+
     var layout: FormatLayout {
         makeLayout(
             mediaType: "application/xml", content: "one annotation per example or segment, in milliseconds",
-            note: "Each speaker, or each label of segments, has a tier. Put the source file beside its document.",
+            note: "Each speaker, or each label of segments, has a tier. Put the source file beside its document. "
+                + Tier.wordsNote,
             imports: "import pympi", reader: "pympi.Eaf(path)")
     }
 
     func document(of cues: [Cue], in source: Source) -> String {
         var times: [CueTime] = []
         var tiers = ""
-        for (name, cues) in Cue.tiers(of: cues) {
-            tiers += "  <TIER LINGUISTIC_TYPE_REF=\"default-lt\" TIER_ID=\"\(Self.escaped(name))\">\n"
-            for cue in cues {
+        for tier in Tier.all(of: cues) {
+            tiers += "  <TIER LINGUISTIC_TYPE_REF=\"default-lt\" TIER_ID=\"\(Self.escaped(tier.name))\">\n"
+            for cue in tier.intervals {
                 times += [cue.start, cue.end]
                 tiers += """
                         <ANNOTATION>
@@ -38,7 +42,7 @@ struct EAFFormat: TimelineFormat {
         let slots = times.indices.sorted { times[$0] < times[$1] }.map {
             "    <TIME_SLOT TIME_SLOT_ID=\"ts\($0 + 1)\" TIME_VALUE=\"\(times[$0].milliseconds)\"/>\n"
         }
-        let file = Self.escaped(source.filename)
+        let file = source.filename.percentEncoded(keepingSlashes: true)
         let type = file.lowercased().hasSuffix(".wav") ? "audio/x-wav" : "audio/*"
         return """
             <?xml version="1.0" encoding="UTF-8"?>
@@ -47,7 +51,7 @@ struct EAFFormat: TimelineFormat {
             xsi:noNamespaceSchemaLocation="http://www.mpi.nl/tools/elan/EAFv2.8.xsd">
               <HEADER TIME_UNITS="milliseconds">
                 <MEDIA_DESCRIPTOR MEDIA_URL="file:///\(file)" MIME_TYPE="\(type)" RELATIVE_MEDIA_URL="./\(file)"/>
-                <PROPERTY NAME="lastUsedAnnotationId">\(cues.count)</PROPERTY>
+                <PROPERTY NAME="lastUsedAnnotationId">\(times.count / 2)</PROPERTY>
               </HEADER>
               <TIME_ORDER>
             \(slots.joined())  </TIME_ORDER>

@@ -1,29 +1,29 @@
 internal import QuorumCore
 
 /// SubRip subtitles.
-struct SRTFormat: TimelineFormat {
+struct SRTFormat: SubtitleFormat {
     static let info = FormatInfo.timeline(
         name: "srt", title: "SRT subtitles", summary: "One .srt file per source, for video players and editors.")
     static let fileExtension = "srt"
 
-    init(_ context: ExportContext) {}
+    let limits: CaptionLimits?
+
+    init(_ context: ExportContext) { limits = context.options.captions }
 
     var layout: FormatLayout {
         makeLayout(
-            mediaType: "application/x-subrip", content: "one subtitle per example",
+            mediaType: "application/x-subrip",
+            content: limits != nil ? "captions, cut at sentences, clauses and pauses" : "one subtitle per example",
             note: "SRT has no escapes: `-->` in a transcript is written as `-- >`, and players may hide text in angle "
                 + "brackets.",
             imports: "import webvtt", reader: "webvtt.from_srt(path)")
     }
 
-    func document(of cues: [Cue], in source: Source) -> String {
-        zip(1..., cues).map { number, cue in
-            let text = (cue.voice.map { "\($0): " } ?? "") + PlainText.paragraph(cue.text)
-            return """
-                \(number)
-                \(cue.start.clock(decimalMark: ",")) --> \(cue.end.clock(decimalMark: ","))
-                \(PlainText.replacing(["-->": "-- >"], in: text))\n\n
-                """
-        }.joined()
+    static func shown(_ text: String, of voice: String?) -> String {
+        PlainText.replacing(["-->": "-- >"], in: (voice.map { "\($0): " } ?? "") + text)
+    }
+
+    static func document(of captions: [Caption]) -> String {
+        zip(1..., captions).map { "\($0)\n\($1.times(decimalMark: ","))\n\($1.text)\n\n" }.joined()
     }
 }

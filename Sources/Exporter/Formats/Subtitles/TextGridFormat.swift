@@ -10,16 +10,19 @@ struct TextGridFormat: TimelineFormat {
 
     init(_ context: ExportContext) {}
 
+    static func usesWordTimes(with options: ExportOptions) -> Bool { true }
+
     var layout: FormatLayout {
         makeLayout(
             mediaType: "text/plain", content: "one labeled interval per example, in UTF-8",
-            note: "Each speaker has a tier, which is named after them.", imports: "from praatio import textgrid",
+            note: "Each speaker has a tier, which is named after them. " + Tier.wordsNote,
+            imports: "from praatio import textgrid",
             reader: "textgrid.openTextgrid(path, includeEmptyIntervals=False)")
     }
 
     func document(of cues: [Cue], in source: Source) -> String {
-        let end = max(cues.map(\.end).max() ?? .zero, CueTime(seconds: source.duration ?? 0))
-        let tiers = Cue.tiers(of: cues)
+        let tiers = Tier.all(of: cues)
+        let end = tiers.compactMap(\.intervals.last?.end).reduce(CueTime(seconds: source.duration ?? 0), max)
         let header = """
             File type = "ooTextFile"
             Object class = "TextGrid"
@@ -30,15 +33,15 @@ struct TextGridFormat: TimelineFormat {
             size = \(tiers.count)
             item []:\n
             """
-        return header + zip(1..., tiers).map { Self.tier($0, named: $1.name, $1.cues, through: end) }.joined()
+        return header + zip(1..., tiers).map { Self.tier($0, $1, through: end) }.joined()
     }
 
-    private static func tier(_ number: Int, named name: String, _ cues: [Cue], through end: CueTime) -> String {
-        let intervals = intervals(of: cues, through: end)
+    private static func tier(_ number: Int, _ tier: Tier, through end: CueTime) -> String {
+        let intervals = intervals(of: tier, through: end)
         let header = """
                 item [\(number)]:
                     class = "IntervalTier"
-                    name = \(quoted(name))
+                    name = \(quoted(tier.name))
                     xmin = 0
                     xmax = \(end.decimal)
                     intervals: size = \(intervals.count)\n
@@ -55,10 +58,10 @@ struct TextGridFormat: TimelineFormat {
     }
 
     /// A tier must cover the whole timeline, so gaps become empty intervals.
-    private static func intervals(of cues: [Cue], through end: CueTime) -> [Interval] {
+    private static func intervals(of tier: Tier, through end: CueTime) -> [Interval] {
         var intervals: [Interval] = []
         var covered = CueTime.zero
-        for cue in cues {
+        for cue in tier.intervals {
             if covered < cue.start { intervals.append((covered, cue.start, "")) }
             intervals.append((cue.start, cue.end, cue.text))
             covered = cue.end

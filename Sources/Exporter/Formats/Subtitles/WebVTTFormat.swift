@@ -1,30 +1,34 @@
 internal import QuorumCore
 
 /// WebVTT subtitles.
-struct WebVTTFormat: TimelineFormat {
+struct WebVTTFormat: SubtitleFormat {
     static let info = FormatInfo.timeline(
         name: "webvtt", aliases: ["vtt"], title: "WebVTT subtitles", summary: "One .vtt file per source, for browsers.")
     static let fileExtension = "vtt"
 
-    init(_ context: ExportContext) {}
+    let limits: CaptionLimits?
+
+    init(_ context: ExportContext) { limits = context.options.captions }
 
     var layout: FormatLayout {
         makeLayout(
-            mediaType: "text/vtt", content: "one cue per example, identified by the example's ID",
+            mediaType: "text/vtt",
+            content: limits != nil
+                ? "captions, cut at sentences, clauses and pauses"
+                : "one cue per example, identified by the example's ID",
             note: "`&`, `<` and `>` are escaped as in HTML. `html.unescape` restores them.", imports: "import webvtt",
             reader: "webvtt.read(path)")
     }
 
-    func document(of cues: [Cue], in source: Source) -> String {
+    static func shown(_ text: String, of voice: String?) -> String { text }
+
+    static func document(of captions: [Caption]) -> String {
         func escaped(_ text: String) -> String {
             PlainText.replacing(["&": "&amp;", "<": "&lt;", ">": "&gt;"], in: text)
         }
-        let blocks = cues.map { cue in
-            """
-            \(cue.example.key)
-            \(cue.start.clock(decimalMark: ".")) --> \(cue.end.clock(decimalMark: "."))
-            \(cue.voice.map { "<v \(escaped($0))>" } ?? "")\(escaped(PlainText.paragraph(cue.text)))
-            """
+        let blocks = captions.map { caption -> String in
+            let text = (caption.voice.map { "<v \(escaped($0))>" } ?? "") + escaped(caption.text)
+            return [caption.id, caption.times(decimalMark: "."), text].compactMap(\.self).joined(separator: "\n")
         }
         return "WEBVTT\n\n\(blocks.joined(separator: "\n\n"))\n"
     }

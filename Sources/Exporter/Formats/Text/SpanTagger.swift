@@ -1,4 +1,3 @@
-internal import CICU
 internal import QuorumCore
 
 /// A token with its IOB2 tag.
@@ -12,14 +11,7 @@ struct TaggedToken {
 
 /// Splits texts at Unicode word boundaries and at the edges of spans, and tags the tokens.
 final class SpanTagger {
-    private let words: OpaquePointer
-
-    init() {
-        guard let words = icu_words_open() else { fatalError("ICU is out of memory") }
-        self.words = words
-    }
-
-    deinit { icu_breaks_close(words) }
+    private let boundaries = WordBoundaries()
 
     /// Whether a character is left out of tokens. Readers split lines at control characters as well as white space.
     static func isSeparator(_ scalar: Unicode.Scalar) -> Bool {
@@ -36,7 +28,7 @@ final class SpanTagger {
         let text = example.passage?.text ?? ""
         let spans = CanonicalAnswer.spans(example.label.label) ?? []
         let owners = Self.owners(among: spans, length: text.unicodeScalars.count)
-        let isBoundary = wordBoundaries(in: text)
+        let isBoundary = boundaries.marks(in: text)
         var tokens: [TaggedToken] = []
         var previousOwner: Int?
         var byteOffset = 0
@@ -68,15 +60,5 @@ final class SpanTagger {
             for position in ranges[index] { owners[position] = index }
         }
         return owners
-    }
-
-    /// Whether there is a word boundary at each UTF-8 offset.
-    private func wordBoundaries(in text: String) -> [Bool] {
-        var isBoundary = [Bool](repeating: false, count: text.utf8.count + 1)
-        text.withCString { bytes in
-            guard icu_breaks_start(words, bytes, Int64(text.utf8.count)) else { fatalError("ICU is out of memory") }
-            while case let offset = icu_breaks_next(words), offset >= 0 { isBoundary[Int(offset)] = true }
-        }
-        return isBoundary
     }
 }

@@ -90,7 +90,7 @@ package enum RoleNames {
     static let exportRecords = ["source", "group", "support", "votes", "agreement"]
     static let optionalExportRecords = [
         "start", "end", "metadata", "vote_counts", "soft_label", "weight", "annotators", "answers", "candidates",
-        "normalized_text", "speaker", labelSource,
+        "normalized_text", "speaker", "word_times", labelSource,
     ]
     package static let labelSource = "label_source"
     static let probabilityPrefixes = ["prob_", "proba_", "probability_", "p_"]

@@ -16,7 +16,7 @@ extension [Tier] {
             return TranscriptContent(
                 tool: tool, transcripts: [transcript], notes: filter(\.hasAnnotations).notes(reading: tracks))
         }
-        let filled = filter { !$0.intervals.isEmpty }
+        let filled = filter { !$0.intervals.isEmpty }.markingUtterances
         let spoken = wanted.isEmpty ? filled.likelySpoken : filled.filter { wanted.contains($0.name) }
         guard !spoken.isEmpty || filled.isEmpty || !wanted.isEmpty else {
             throw text.error(
@@ -81,6 +81,16 @@ extension [Tier] {
         let tiers = choices.lazy.map { choice in filter { choice.contains($0.content) } }.first { !$0.isEmpty } ?? []
         var seen: Set<[String?]> = []
         return tiers.filter { seen.insert([$0.speaker, "\($0.content)"]).inserted }
+    }
+
+    /// Beside `Ann - words`, the tier `Ann` has her utterances.
+    private var markingUtterances: [Tier] {
+        let names = Set(map(\.name))
+        return map { tier in
+            var tier = tier
+            if tier.content == .unknown, names.contains("\(tier.name) - words") { tier.content = .utterances }
+            return tier
+        }
     }
 
     /// Pairs each tier of words with the tier of utterances that has the same speaker, or else the same text.

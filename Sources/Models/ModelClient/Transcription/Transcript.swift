@@ -28,6 +28,14 @@ struct Transcript {
 
     var isTimed: Bool { !hasSpeech || words.contains { $0.time != nil } }
 
+    var timing: [TimedText] {
+        words.compactMap { word in
+            word.extent.map {
+                TimedText(String(String.UnicodeScalarView(word.scalars)), start: $0.lowerBound, end: $0.upperBound)
+            }
+        }
+    }
+
     /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order,
     /// and its time then counts from the start of that chunk.
     ///
@@ -35,12 +43,14 @@ struct Transcript {
     func divided(amongChunksOf durations: [Double]) -> [Transcript] {
         var chunks = [[Word]](repeating: [], count: durations.count)
         var (chunk, start, end) = (0, 0.0, durations.first ?? 0)
+        let whole = 0...durations.reduce(0, +)
         for var word in words {
             while chunk + 1 < durations.count, let time = word.time, time >= end {
                 chunk += 1
                 (start, end) = (end, end + durations[chunk])
             }
             word.time = word.time.map { min(max($0, start), end) - start }
+            word.extent = (word.extent?.clamped(to: whole)).map { $0.lowerBound - start...$0.upperBound - start }
             chunks[chunk].append(word)
         }
         return chunks.map(Transcript.init(words:))
@@ -56,7 +66,9 @@ struct Transcript {
             if word.followsSpace, !text.isEmpty { text.append(" ") }
             let start = text.count
             text += word.scalars
-            if let time = word.time { times.append(WordTime(range: start..<text.count, seconds: time)) }
+            if let time = word.time {
+                times.append(WordTime(range: start..<text.count, seconds: time, extent: word.extent))
+            }
             guard let confidence = word.confidence else { continue }
             let rounded = (min(max(confidence, 0), 1) * 1000).rounded() / 1000
             confidences.append(WordConfidence(start: start, end: text.count, confidence: rounded))
@@ -67,7 +79,7 @@ struct Transcript {
         var answer = ModelAnswer(
             label: String(String.UnicodeScalarView(text)), score: confidences.map(\.confidence).min(),
             words: confidences)
-        answer.times = times
+        (answer.times, answer.timing) = (times, timing)
         return .answer(answer)
     }
 }

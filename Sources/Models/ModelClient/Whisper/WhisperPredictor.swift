@@ -12,6 +12,7 @@ final class WhisperPredictor: Predictor {
     private let audio: any ModelAudio
     /// Set if segments are wanted. Each chunk is then sent alone.
     private let draft: SegmentDraft?
+    private let version: String?
     private let process: WhisperProcess
     private let onDownload: PythonModel.DownloadHandler
 
@@ -24,6 +25,7 @@ final class WhisperPredictor: Predictor {
         self.draft = draft
         self.onDownload = onDownload
         isPaid = settings.isPaid(hasKey: false)
+        version = model.version
         process = .shared(for: model)
     }
 
@@ -34,7 +36,9 @@ final class WhisperPredictor: Predictor {
         }
     }
 
-    func prepare() async throws -> String? { try await process.withModel(onDownload: onDownload) { _ in nil } }
+    func prepare() async throws -> String? {
+        try await process.withModel(onDownload: onDownload) { [version] _ in version }
+    }
 
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
         draft != nil ? 1 : AudioWindow.length(atStartOf: items, maxSeconds: settings.limits.window)

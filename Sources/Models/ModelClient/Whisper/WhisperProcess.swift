@@ -20,6 +20,7 @@ actor WhisperProcess {
     private static let modules = [
         PythonModel.Module("whisper_timing", PackageResources.whisper_timing_py),
         PythonModel.Module("whisper_model", PackageResources.whisper_model_py),
+        PythonModel.Module("whisper_folder", PackageResources.whisper_folder_py),
         PythonModel.Module("transcribe", PackageResources.transcribe_py),
     ]
 
@@ -32,7 +33,7 @@ actor WhisperProcess {
 
     static func shared(for model: LocalWhisper) -> WhisperProcess {
         inUse.withLock {
-            let process = $0[model]?.process ?? WhisperProcess(name: model.name)
+            let process = $0[model]?.process ?? WhisperProcess(name: model.location)
             $0[model] = Reference(process: process)
             return process
         }

@@ -1,4 +1,4 @@
-"""Downloads Whisper and transcribes for `WhisperProcess.swift`. `ModelRuntime/host.py` runs it."""
+"""Loads Whisper, and transcribes or aligns for `WhisperProcess.swift`. `ModelRuntime/host.py` runs it."""
 
 import base64
 import io
@@ -13,6 +13,7 @@ from huggingface_hub import hf_hub_download, try_to_load_from_cache
 from tqdm import tqdm
 from transformers import logging
 
+from whisper_folder import read_folder
 from whisper_model import Whisper
 
 # Only data is fetched: no code, and no pickled weights.
@@ -50,17 +51,21 @@ def download(name: str, on_download: Callable[[float], None]) -> Path:
     return Path(weights).parent
 
 
-def load(name: str, on_download: Callable[[float], None]) -> Callable[[dict[str, str]], dict[str, object]]:
+def load(name: str, on_download: Callable[[float], None]) -> Callable[[dict[str, Any]], dict[str, object]]:
     logging.set_verbosity_error()
     logging.disable_progress_bar()
-    whisper = Whisper.load(str(download(name, on_download)))
+    is_folder = Path(name).is_absolute()
+    whisper = Whisper(*read_folder(Path(name))) if is_folder else Whisper.load(str(download(name, on_download)))
 
-    def transcribe(request: dict[str, str]) -> dict[str, object]:
+    def transcribe(request: dict[str, Any]) -> dict[str, object]:
         with wave.open(io.BytesIO(base64.b64decode(request["wav"]))) as file:
             samples = numpy.frombuffer(file.readframes(file.getnframes()), "<i2").astype(numpy.float32)
         samples /= 1 << 15
         language = request["language"] if request.get("language") in whisper.languages else None
-        segments = whisper.transcribe(samples, language, request.get("prompt"))
+        if "passages" in request:
+            segments = [each for passage in request["passages"] for each in whisper.align(samples, language, **passage)]
+        else:
+            segments = whisper.transcribe(samples, language, request.get("prompt"))
         return {
             "text": "".join(segment.text for segment in segments).strip(),
             "words": [asdict(word) for segment in segments for word in segment.words],

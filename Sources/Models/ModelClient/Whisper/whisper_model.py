@@ -10,7 +10,7 @@ import numpy
 import torch
 from transformers import WhisperForConditionalGeneration, WhisperProcessor
 
-from whisper_timing import FRAME, RATE, Array, align, pause_near_middle, pauses_in, trim, windows
+from whisper_timing import FRAME, RATE, WINDOW, Array, align, pause_near_middle, pauses_in, trim, windows
 
 # The decoder's 448 positions are shared between the prompt and the transcript.
 MAX_TOKENS = 220
@@ -76,21 +76,44 @@ class Whisper:
         except OSError:
             return read(offline=False)
 
+    @torch.inference_mode()
     def transcribe(self, samples: Array, language: str | None, prompt: str | None) -> list[Segment]:
+        return self._windows(samples, 0, self._options(language, prompt))
+
+    @torch.inference_mode()
+    def align(self, samples: Array, language: str | None, text: str, start: float, end: float) -> list[Segment]:
+        """Times the words of a known text. A passage that the model cannot take at once is transcribed instead."""
+        samples = samples[max(0, round(start * RATE)) : round(end * RATE)]
+        options = self._options(language, None)
+        tokens = self.processor.tokenizer.encode(" " + text, add_special_tokens=False, split_special_tokens=True)
+        if not FRAME <= len(samples) <= WINDOW * FRAME or len(tokens) > 2 * MAX_TOKENS:
+            return self._windows(samples, start, options)
+        encoded = self._encode(samples)
+        opening = self._generate(encoded, 1, options)
+        first = opening.index(self.config.no_timestamps_token_id) + 1
+        return [self._segment(samples, start, encoded, [*opening[:first], *tokens, self.config.eos_token_id])]
+
+    def _options(self, language: str | None, prompt: str | None) -> dict[str, Any]:
+        """Without a language, a tuned model uses the one that it was saved with, and any other detects it."""
         options: dict[str, Any] = {"language": language, "task": "transcribe"} if self.is_multilingual else {}
         if prompt:
             marker, *tokens = self.processor.get_prompt_ids(prompt, return_tensors="np").tolist()
             options["prompt_ids"] = torch.tensor([marker, *tokens[-MAX_TOKENS:]], device=self.model.device)
+        return options
+
+    def _windows(self, samples: Array, offset: float, options: dict[str, Any]) -> list[Segment]:
         return [
             segment
             for start, end in windows(samples)
-            for segment in self._segments(samples[start:end], start / RATE, options)
+            for segment in self._segments(samples[start:end], offset + start / RATE, options)
         ]
 
     def _segments(self, samples: Array, offset: float, options: dict[str, Any]) -> Iterator[Segment]:
         """Transcribes a window, and then each half of it if the tokens ran out before the speech ended."""
         plausible_tokens = 5 + MAX_TOKENS_PER_SECOND * len(samples) // RATE
-        segment = self._segment(samples, offset, min(MAX_TOKENS, plausible_tokens), options)
+        encoded = self._encode(samples)
+        sequence = self._generate(encoded, min(MAX_TOKENS, plausible_tokens), options)
+        segment = self._segment(samples, offset, encoded, sequence)
         if not segment.is_speech:
             return
         if segment.is_complete:
@@ -103,14 +126,18 @@ class Whisper:
             # A model is very sure of the words that it repeats, which would give the worst draft the best score.
             yield replace(segment, words=[replace(word, probability=0) for word in segment.words])
 
-    @torch.inference_mode()
-    def _segment(self, samples: Array, offset: float, max_tokens: int, options: dict[str, Any]) -> Segment:
+    def _encode(self, samples: Array) -> Any:
         features = self.processor(samples, sampling_rate=RATE, return_tensors="pt").input_features
         self.model.set_attn_implementation("sdpa")
-        encoded = self.model.get_encoder()(features.to(self.model.device))
-        sequence = self.model.generate(
+        return self.model.get_encoder()(features.to(self.model.device))
+
+    def _generate(self, encoded: Any, max_tokens: int, options: dict[str, Any]) -> list[int]:
+        sequence: list[int] = self.model.generate(
             encoder_outputs=encoded, max_new_tokens=max_tokens, force_unique_generate_call=True, **options
         )[0].tolist()
+        return sequence
+
+    def _segment(self, samples: Array, offset: float, encoded: Any, sequence: list[int]) -> Segment:
         start = sequence.index(self.config.decoder_start_token_id)
         first = sequence.index(self.config.no_timestamps_token_id) + 1
         tokens = [token for token in sequence[first:] if token < self.config.eos_token_id]

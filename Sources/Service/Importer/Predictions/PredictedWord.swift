@@ -3,13 +3,36 @@ internal import QuorumCore
 /// A word of a predicted transcript, from the column `words`.
 struct PredictedWord: Sendable {
     /// Its Unicode scalars in the transcript.
-    let range: Range<Int>
+    var range: Range<Int>
     /// The middle of the word, in seconds from the start of the recording.
     let time: Double?
     let confidence: Double?
+    /// From its start to its end, if both are known.
+    var extent: ClosedRange<Double>?
+    /// Whether its times follow only from those around it.
+    var isEstimated = false
 }
 
 extension [PredictedWord] {
+    /// Half of the time that it usually takes to say a letter.
+    private static let secondsAroundLetter = 0.03
+
+    /// The words that have times. One of which only the middle is known gets a usual length.
+    func timing(in transcript: String) -> [TimedText] {
+        let scalars = [Unicode.Scalar](transcript.unicodeScalars)
+        return indices.compactMap { index in
+            let word = self[index]
+            guard let time = word.time, !word.isEstimated else { return nil }
+            let text = String(String.UnicodeScalarView(scalars[word.range.clamped(to: scalars.indices)]))
+            if let extent = word.extent { return TimedText(text, start: extent.lowerBound, end: extent.upperBound) }
+            let neighbours = [index - 1, index + 1].filter(indices.contains).compactMap { self[$0].time }
+            let half = neighbours.reduce(Self.secondsAroundLetter * Double(word.range.count + 1)) {
+                Swift.min($0, abs($1 - time) / 2)
+            }
+            return TimedText(text, start: time - half, end: time + half, kind: .estimatedWord)
+        }
+    }
+
     /// - Parameter offset: Is added to the words' positions.
     func confidences(offset: Int = 0) -> [WordConfidence] {
         compactMap { word in
@@ -58,7 +81,8 @@ extension ItemFields {
                 PredictedWord(
                     range: start..<start + word.unicodeScalars.count,
                     time: try number("time", upTo: 1e9) ?? from.map { ($0 + (to ?? $0)) / 2 },
-                    confidence: confidence ?? probability))
+                    confidence: confidence ?? probability,
+                    extent: from.flatMap { from in to.map { from...max(from, $0) } }))
         }
         return words
     }

@@ -25,6 +25,7 @@ extension RecordingMatcher {
             for (row, reason) in divided.losses { account.leftOut.add(.record, row: row, reason) }
             // A file that fails wherever it has segments must not answer the other tasks with "nothing".
             var isUsable = timeline.utterances.isEmpty
+            let spoken = deal(contribution).shares
             let shares = divided.shares.enumerated()
             for (index, share) in shares.filter({ $1.row != nil }) + shares.filter({ $1.row == nil }) {
                 let (row, chunk) = (share.row ?? firstRow, tasks.chunks[index])
@@ -44,6 +45,7 @@ extension RecordingMatcher {
                     continue
                 }
                 isUsable = true
+                item.timings.append(spoken[index].parts.flatMap(\.timing))
                 // The store cannot check times against a task that is only planned.
                 if chunk.audio == nil { account.keepsMore = true } else { items[index] = item }
                 if share.isEstimated { tally.estimated += 1 }

@@ -103,6 +103,7 @@ struct RecordingMatcher {
                 guard add(given, at: row, of: contribution, to: &item, tasks.chunks[index]) else {
                     continue
                 }
+                if !contribution.isWhole { item.timings.append(share.parts.flatMap(\.timing)) }
                 items[index] = item
                 if share.estimatedRow != nil { tally.estimated += 1 }
                 if share.parts.contains(where: { $0.time.upperBound > latestTime }) { tally.overshot += 1 }

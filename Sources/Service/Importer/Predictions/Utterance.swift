@@ -17,6 +17,14 @@ struct Utterance: Sendable {
 
     var hasWordTimes: Bool { words.contains { $0.time != nil } }
 
+    /// Its timed words, or else itself as a caption. If it was divided, that has the time of its own words.
+    var timing: [TimedText] {
+        let timed = words.timing(in: text)
+        guard timed.isEmpty else { return timed }
+        let (start, end) = (words.first?.extent?.lowerBound, words.last?.extent?.upperBound)
+        return [TimedText(text, start: start ?? time.lowerBound, end: end ?? time.upperBound, kind: .cue)]
+    }
+
     /// Whether some of it is said after a time. Recognisers often end their last segment far too late, so without word
     /// times that takes more text than could be said until then.
     func hasWords(after end: Double) -> Bool {
@@ -60,7 +68,8 @@ struct Utterance: Sendable {
             guard let start = near.first(where: { scalars[$0...].starts(with: spelling) }) else { continue }
             located.append(
                 PredictedWord(
-                    range: start..<start + spelling.count, time: (word.start + word.end) / 2, confidence: word.score))
+                    range: start..<start + spelling.count, time: (word.start + word.end) / 2, confidence: word.score,
+                    extent: word.start...max(word.start, word.end), isEstimated: word.isEstimated))
         }
         return located
     }
@@ -97,7 +106,9 @@ extension [Utterance] {
 
 extension PredictedWord {
     fileprivate func moved(by offset: Int) -> PredictedWord {
-        PredictedWord(range: range.lowerBound + offset..<range.upperBound + offset, time: time, confidence: confidence)
+        var word = self
+        word.range = range.lowerBound + offset..<range.upperBound + offset
+        return word
     }
 }
 

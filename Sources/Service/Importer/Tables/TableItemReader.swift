@@ -218,12 +218,10 @@ final class TableItemReader: SynchronousItemReader {
         case .items:
             let (label, scores) = (columns.prediction?.cell(index), columns.scores?.cell(index))
             if label != nil || scores != nil {
-                item.predictions = [try prediction(label, scores, names.prediction, columns, index)]
+                try addPrediction(label, scores, names.prediction, columns, index, to: &item)
             }
         case .predictions:
-            item.predictions = [
-                try prediction(given, columns.scores?.cell(index), names.label, columns, index)
-            ]
+            try addPrediction(given, columns.scores?.cell(index), names.label, columns, index, to: &item)
         case .gold: item.gold = try fields.answer(given, row, names.label)
         case .annotations where !columns.perAnnotator.isEmpty:
             for column in columns.perAnnotator {
@@ -243,14 +241,17 @@ final class TableItemReader: SynchronousItemReader {
         return item
     }
 
-    private func prediction(
-        _ label: String?, _ scores: String?, _ field: String, _ columns: ItemColumns, _ index: Int
-    ) throws(ImportError) -> NewPrediction {
+    private func addPrediction(
+        _ label: String?, _ scores: String?, _ field: String, _ columns: ItemColumns, _ index: Int,
+        to item: inout ImportedItem
+    ) throws(ImportError) {
         // The row's task is known without its words, so a list of another kind is no reason to refuse it.
         let words = try? fields.words(columns.words?.cell(index), of: fields.transcript(in: label), row: row)
-        return try fields.prediction(
+        let prediction = try fields.prediction(
             label: label, score: columns.score?.cell(index), scores: scores, model: columns.model?.cell(index),
             words: words?.confidences() ?? [], labelField: field, row: row)
+        item.predictions = [prediction]
+        if let words, !words.isEmpty { item.timings = [words.timing(in: fields.transcript(in: label))] }
     }
 
     private func timestamp(_ text: String?) throws(ImportError) -> Timestamp? {

@@ -83,7 +83,9 @@ final class UntimedTextReader: ItemReader {
             let start = max(task.start, ranges.last?.upperBound ?? 0)
             ranges.append(start..<max(task.end, start + 0.1))
         }
-        let heard = zip(tasks, ranges).map { HeardText($0.heard ?? "", start: $1.lowerBound, end: $1.upperBound) }
+        let heard = zip(tasks, ranges).map {
+            TimedText($0.heard ?? "", start: $1.lowerBound, end: $1.upperBound, kind: .cue)
+        }
         let unheard = tasks.count - account.companion.heardTasks
         let aligned: AlignedText
         do {

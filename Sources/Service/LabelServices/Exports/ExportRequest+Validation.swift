@@ -35,6 +35,7 @@ extension ExportRequest {
         request.languages = try Self.filterValues(languages, field: "languages")
         request.groups = try Self.filterValues(groups, field: "groups")
         request.styles = try validatedStyles(of: chosen)
+        try request.checkTimeOptions(of: chosen)
         do {
 
             _ = try ExportMetadata(url: url, creator: creator, licence: licence)
@@ -126,12 +127,27 @@ extension ExportRequest {
     }
 
     private func validatedStyles(of format: ExportFormat) throws -> [String]? {
-        guard let styles, !styles.isEmpty else { return nil }
+        let hasLimits = maxLineLength != nil || maxLines != nil || maxCueSeconds != nil
+        let styles = (styles ?? []) + (hasLimits ? [ExportStyle.captions.rawValue] : [])
+        guard !styles.isEmpty else { return nil }
         for name in styles
         where try !FieldRules.choice(name, field: "styles", of: ExportStyle.self).formats.contains(format) {
             throw DomainError.invalid("styles", "The format \(format.rawValue) has no style \(name); omit it.")
         }
         return Set(styles).sorted()
+    }
+
+    private func checkTimeOptions(of format: ExportFormat) throws {
+        _ = try FieldRules.integer(maxLineLength, field: "max_line_length", in: CaptionLimits.lineLengthRange)
+        _ = try FieldRules.integer(maxLines, field: "max_lines", in: CaptionLimits.linesRange)
+        if let maxCueSeconds, !CaptionLimits.secondsRange.contains(maxCueSeconds) {
+            throw DomainError.invalid("max_cue_seconds", "A cue can last from 1 to 60 seconds.")
+        }
+        var options = ExportOptions(columns: try ExtraColumn.parse(columns ?? []))
+        options.choose((styles ?? []).compactMap(ExportStyle.init))
+        guard align == nil || format.usesWordTimes(with: options) else {
+            throw DomainError.invalid("align", ExportFormat.noWordTimes)
+        }
     }
 
     private func validatedTags(kind: TaskKind) throws -> String? {

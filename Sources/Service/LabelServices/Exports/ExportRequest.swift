@@ -13,6 +13,7 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
         "tags": .cases(of: TagHandling.self),
         "min_support": .integer(minimum: 0),
         "styles": .array(.cases(of: ExportStyle.self)),
+        "max_line_length": .range(CaptionLimits.lineLengthRange), "max_lines": .range(CaptionLimits.linesRange),
     ]
 
     /// The format of the files.
@@ -43,9 +44,17 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     /// also leaves out the examples that have nothing else.
     var tags: String?
     /// The question of a form to export as a project of its kind. A format of one label needs it if several fit.
-    var question: String?
-    /// Other ways to write `chat`, `preference` or `squad`, such as `messages` for the preferences of a chat model.
+    package var question: String?
+    /// Other ways to write a format, such as `captions` for subtitles, or `messages` for a chat model's preferences.
     var styles: [String]?
+    /// The characters on a line of captions. The default is 42, and fewer in East Asian and Southeast Asian scripts.
+    var maxLineLength: Int?
+    /// The lines in a cue of captions. The default is 2.
+    var maxLines: Int?
+    /// How long a cue of captions may last, from 1 to 60 seconds. The default is 7.
+    var maxCueSeconds: Double?
+    /// One of `list_local_models`, which first finds the word times of the transcripts that have none.
+    package var align: String?
     /// The size of a shard in bytes.
     var shardSize: Int64?
     /// Where the dataset will be published, for its card.

@@ -77,8 +77,7 @@ struct JobRunner: Service {
         let runner = ChildProcessRunner(executable: settings.executable, data: data)
         let chunkHandler = ChunkJobHandler(store: store, data: data, media: media, runner: runner, settings: settings)
         let versionHandler = VersionJobHandler(
-            store: store, data: data, media: media, runner: runner, secrets: settings.secrets,
-            openLineage: settings.openLineage)
+            store: store, data: data, media: media, runner: runner, settings: settings)
         switch claim.job.kind {
         case .chunk: try await chunkHandler.perform(claim, onProgress: onProgress, logger: logger)
         case .measure: try await versionHandler.measure(claim, onProgress: onProgress, logger: logger)

@@ -1,9 +1,11 @@
+import DatasetReader
 import Exporter
 import Foundation
 import LabelServices
 import LabelStore
 import Logging
 import MediaStorage
+import ModelClient
 import Publishing
 import QuorumCore
 
@@ -16,12 +18,16 @@ extension VersionJobHandler {
         onProgress(.measuring, 0)
         let (version, project) = try await versionAndProject(of: job)
         guard let format = job.format else { throw JobFailure("The job has no format; export again.") }
-        let request = try job.options.map { try ExportRequest(storedJSON: $0) } ?? ExportRequest(format: format)
+        var request = try job.options.map { try ExportRequest(storedJSON: $0) } ?? ExportRequest(format: format)
         let name = job.exportName ?? format
         // A name other than the plain format means that the job had options. If an erasure has cleared them, fail
         // rather than export without the filters.
         guard job.options != nil || name == format else {
             throw JobFailure("Data in this version has been erased; run the job again.")
+        }
+        // The command could neither find Python nor share a model that is loaded already.
+        if let model = request.align.take() {
+            try await align(version, for: request, with: model, onProgress: onProgress)
         }
         let prefix = MediaKey.export(version.digest, format: name)
         if let gate = try await storedGate(at: prefix, of: version), request.isSatisfied(by: gate) {
@@ -30,11 +36,30 @@ extension VersionJobHandler {
         let identity = ExportIdentity(
             project: project.name, version: version.name, digest: version.digest, format: format)
         let lineage = OpenLineageEmitter(
-            openLineage, now: { .now }, warn: { logger.warning("Lineage event lost", metadata: ["reason": "\($0)"]) })
+            settings.openLineage, now: { .now },
+            warn: { logger.warning("Lineage event lost", metadata: ["reason": "\($0)"]) })
         try await lineage.track(identity) {
             let manifest = try await write(
                 request, of: version, in: project, to: prefix, claim: claim, onProgress: onProgress, logger: logger)
             return Publication(manifest: manifest, locations: [ExportLocation("\(media.name)/\(prefix)")])
+        }
+    }
+
+    private func align(
+        _ version: DatasetVersion, for request: ExportRequest, with name: String, onProgress: JobProgressHandler
+    ) async throws {
+        guard let model = LocalWhisper.named(name, in: settings.whisperModels),
+            let format = ExportFormat(rawValue: request.format)
+        else { throw JobFailure(LocalWhisper.absence(of: name)) }
+        let aligner = WhisperAligner(model, audio: StoredAudio(settings, media: media, quorumURL: nil, token: Secret()))
+        do {
+            try await aligner.addWordTimes(to: version, format: format, question: request.question, in: store) {
+                onProgress(.measuring, $0)
+            }
+        } catch let error as DatasetError {
+            throw JobFailure(error.explanation)
+        } catch let error as ExportError {
+            throw JobFailure(error.explanation)
         }
     }
 
@@ -52,7 +77,7 @@ extension VersionJobHandler {
                 try ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
                 + versionArguments(project, version) + request.arguments()
             let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-                try await runner.run(arguments, in: logs, secrets: secrets) { onProgress(.writing, $0) }
+                try await runner.run(arguments, in: logs, secrets: settings.secrets) { onProgress(.writing, $0) }
             }
             if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {
                 try await record(gate, of: claim)
@@ -79,18 +104,24 @@ extension VersionJobHandler {
     }
 
     /// The gate result of a stored export; nil if there is no such export, it has no result, it predates an erasure,
-    /// or it removed other tags than a new one would.
+    /// or a new one would remove other tags or have other word times.
     private func storedGate(at prefix: String, of version: DatasetVersion) async throws -> GateResult? {
         guard let json = try await media.bytes(of: "\(prefix)/\(Manifest.fileName)") else { return nil }
         guard let manifest = try? Manifest(json: json), (manifest.version.erased ?? 0) == version.erasedCount else {
             return nil
         }
-        // The usual way to write a format with styles has changed between releases.
+        // The usual way to write a format with styles, RTTM's names and EAF's links have changed between releases.
         let hasStyles = ExportStyle.allCases.contains { $0.formats.contains(manifest.format) }
-        if hasStyles, manifest.generator != Manifest.generatorName { return nil }
+        if hasStyles || ["rttm", "eaf"].contains(manifest.format.rawValue), manifest.generator != Manifest.generatorName
+        {
+            return nil
+        }
         if let options = manifest.options, options.tags != .keep {
             let tags = try await store.projects.transcriptionAids(of: version.project).allTags
             guard manifest.projectTags == tags else { return nil }
+        }
+        if manifest.format.usesWordTimes(with: manifest.options ?? ExportOptions()) {
+            guard try await manifest.timingRevision == store.sources.timingRevision(of: version.id) else { return nil }
         }
         return manifest.gate
     }

@@ -12,9 +12,7 @@ struct VersionJobHandler: Sendable {
     let data: DataDirectory
     let media: any MediaStore
     let runner: ChildProcessRunner
-    /// The environment variables that give a child process access to the database and the media store.
-    let secrets: [String: String]
-    let openLineage: OpenLineageSettings?
+    let settings: WorkerSettings
 
     /// Writes the report of a version.
     func measure(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
@@ -31,7 +29,7 @@ struct VersionJobHandler: Sendable {
                     "--json=\(outputFolder)/report.json", "--html=\(outputFolder)/report.html",
                     "--rows=\(folder)/rows", "--findings=\(outputFolder)/findings.json", "--progress",
                 ],
-                in: folder, secrets: secrets
+                in: folder, secrets: settings.secrets
             ) { onProgress(.measuring, $0) }
             // Exit code 1 means that the data failed a check, which is still a valid report.
             guard [0, 1].contains(result.exitCode),

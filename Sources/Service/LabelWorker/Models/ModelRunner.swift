@@ -85,10 +85,14 @@ struct ModelRunner: Service {
         if let objection = question.objection(to: model.settings.api) {
             throw ModelError(.rejected, detail: objection.text)
         }
+        let localModel = model.settings.localModel(in: settings.whisperModels)
+        if localModel == nil, model.settings.url.isEmpty {
+            throw ModelError(.internalError, detail: LocalWhisper.absence(of: model.settings.name).text)
+        }
         let predictor = model.settings.predictor(
             for: question,
             key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),
-            allowsPrivate: settings.allowsPrivateModels,
+            allowsPrivate: settings.allowsPrivateModels, localModel: localModel,
             onDownload: { try await store.models.report(downloaded: $0, of: claim) })
         let version = try await PredictionLoop.prepare(predictor, policy: Self.retryPolicy) { problem, delay in
             try await store.models.report(problem, of: claim, retryAt: Timestamp.now.advanced(by: delay))

@@ -84,7 +84,8 @@ extension ModelItem {
 extension ModelTaskOutcome {
     fileprivate init(_ outcome: ModelOutcome) {
         switch outcome {
-        case .answer(let answer): self = .predicted(label: answer.label, score: answer.score, words: answer.words)
+        case .answer(let answer):
+            self = .predicted(label: answer.label, score: answer.score, words: answer.words, timing: answer.timing)
         case .empty: self = .empty
         case .failed(let problem): self = .failed(problem)
         }

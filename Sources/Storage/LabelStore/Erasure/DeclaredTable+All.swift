@@ -278,6 +278,9 @@ extension DeclaredTable {
             "chunk_speaker", [.item: "name"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(
+            "chunk_timing", [.item: "parts", .nothingPersonal: "origin"],
+            .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
+        DeclaredTable(
             "chunk_profile", [.item: "profile", .nothingPersonal: "stamp"],
             .delete(with: .tasks, where: "chunk IN (SELECT id FROM chunk WHERE erasure = $1)")),
         DeclaredTable(

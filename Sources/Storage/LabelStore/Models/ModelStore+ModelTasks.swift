@@ -10,7 +10,8 @@ package struct UnpredictedTask: Sendable {
 
 /// What became of a task that was sent to a model.
 package enum ModelTaskOutcome: Sendable {
-    case predicted(label: String, score: Double?, words: [WordConfidence])
+    /// - Parameter timing: In seconds of the task's chunk.
+    case predicted(label: String, score: Double?, words: [WordConfidence], timing: [TimedText])
     case empty
     case failed(ModelProblem)
 }
@@ -160,7 +161,7 @@ extension ModelStore.Transaction {
             switch outcome {
             case .empty: break
             case .failed(let reason): problem = reason
-            case .predicted(let label, let score, let words):
+            case .predicted(let label, let score, let words, let timing):
                 // This is the model's best answer, so a score below chance does not mean that it is sure of another.
                 let choices = (project.form.plainQuestion?.schema ?? project.answers).choices
                 let uncertainty = score.map {
@@ -174,6 +175,7 @@ extension ModelStore.Transaction {
                     let item = ImportedItem(row: 0, reference: .task(task), content: nil, predictions: [prediction])
                     try _ = label.sql.validated()
                     items += try validated([item], in: project, &seenItems)
+                    try add(Timing(timing, from: .model), to: task, isRelative: true)
                     name = "predicted"
                 } catch {
                     guard error.code == .invalid else { throw error }

@@ -73,8 +73,11 @@ struct PredictionSubject: Sendable {
             words[word.start..<word.end, default: [:]]["confidence"] = JSONTree(number: word.confidence)
         }
         for word in answer.times {
-            let milliseconds = (((start ?? 0) + word.seconds) * 1000).rounded()
-            words[word.range, default: [:]]["time"] = JSONTree(number: milliseconds / 1000)
+            let times = ["time": word.seconds, "start": word.extent?.lowerBound, "end": word.extent?.upperBound]
+            for case (let name, let seconds?) in times {
+                let milliseconds = (max(0, (start ?? 0) + seconds) * 1000).rounded()
+                words[word.range, default: [:]][name] = JSONTree(number: milliseconds / 1000)
+            }
         }
         guard !words.isEmpty, let transcript = form.mainValue(in: answer.label) else { return nil }
         let scalars = Array(transcript.unicodeScalars)

@@ -1,5 +1,6 @@
 import AudioChunker
 import DataMeasures
+import Exporter
 import Foundation
 import QuorumCore
 
@@ -22,7 +23,7 @@ struct PredictionSummary: Sendable, Encodable {
         let message: String
     }
 
-    let out: String
+    var out: String
     let model: String
     var predicted = 0
     var empty = 0
@@ -34,6 +35,8 @@ struct PredictionSummary: Sendable, Encodable {
     private(set) var failures: [Failure] = []
     var usage = Spending()
     var stopped: Stop?
+    /// Set if the output is a file of captions.
+    var cues: [CaptionFile.Entry]?
 
     init(out: String, model: String) {
         self.out = out
@@ -46,6 +49,7 @@ struct PredictionSummary: Sendable, Encodable {
 
     var text: String {
         var lines = ["\(out): \(counts)" + (reused > 0 ? " (\(reused) from earlier runs)" : "")]
+        if let cues { lines.append("Cues: \(cues.count)") }
         lines += failures.map { "  \($0.count) failed, \($0.count > 1 ? "first " : "")\($0.first): \($0.message)" }
         if needRetryFailed > 0 {
             lines.append("  \(needRetryFailed) of them may have been billed; --retry-failed sends them again.")

@@ -69,6 +69,9 @@ extension SourceStore {
                 try db.replace(cut.before, with: spans.before, in: project, at: at),
                 try db.replace(cut.after, with: spans.after, in: project, at: at),
             ]
+            for (task, span) in zip(newTasks, [spans.before, spans.after]) {
+                try db.inheritTimings(of: [cut.before.chunk.id, cut.after.chunk.id], for: task, span)
+            }
             db.audit(
                 "cut.moved", "source \(source)",
                 detail: "tasks \(cut.before.task) \(cut.after.task) replaced by \(newTasks[0]) \(newTasks[1]) "

@@ -12,6 +12,8 @@ package struct ImportedItem: Sendable {
     package var annotations: [ImportedAnnotation]
     /// The correct answer, which makes this a gold task.
     package var gold: String?
+    /// The times of each of its transcripts, in seconds of the recording.
+    package var timings: [[TimedText]] = []
 
     package init(
         row: Int, reference: ItemReference, content: ImportedContent?, predictions: [NewPrediction] = [],
@@ -29,7 +31,7 @@ package struct ImportedItem: Sendable {
     package var work: Int {
         let stored = (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0)
         return 20 + stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
-            + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count }
+            + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count } + 100 * timings.count
     }
 }
 

@@ -39,6 +39,10 @@ extension SourceStore {
             var counts = ImportCounts()
             try db.addItems(&validated, from: file, to: project, by: actor, &counts, at: at)
             try db.addPredictions(of: validated, in: project, &counts, at: at)
+            for (item, stored) in zip(items, validated) {
+                guard let task = stored.task else { continue }
+                for parts in item.timings { try db.add(Timing(parts, from: .file), to: task) }
+            }
             if counts.predictions > 0 {
                 try db.queueCompanionsAwaitingDrafts(in: project.id, at: at) {
                     validated.filter { $0.predictions.contains { $0.prediction.model != Prediction.alignedText } }

@@ -1,0 +1,138 @@
+"""Subtitles are cut into cues that can be published, by exports and by `quorum predict`."""
+
+import random
+import zipfile
+
+import pytest
+
+import quorum_data
+from support.browser import log_in
+from support.models import ModelServer, transcribe_tones
+from support.predict import Predict
+from support.site import running_site
+from support.timed_talks import Talk, assert_within, cues_of, spoken
+from support.transcripts import A_WORD_A_TASK, TALK, TIMES, srt
+
+SPEECH = spoken(
+    "Dr. Lee takes the ferry every day. When the wind comes from the north in the winter, the crossing takes more than "
+    "twice as long as usual. Nobody _ _ _ _ _ minds.")
+TEXT = " ".join(word for word, *_ in SPEECH)
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    with running_site(tmp_path_factory.mktemp("site") / "data") as running:
+        yield running
+
+
+@pytest.fixture(scope="module")
+def talk(site, tmp_path_factory):
+    return Talk(site, tmp_path_factory.mktemp("talk")).draft(SPEECH).correct(TEXT)
+
+
+@pytest.mark.parametrize("format", ["srt", "webvtt"])
+def test_cues_end_at_sentences_clauses_and_pauses(talk, format):
+    cues = talk.captions(format=format)
+    assert_within(cues, TEXT)
+    assert [text.split()[-1] for *_, text in cues] == ["day.", "winter,", "usual.", "Nobody", "minds."]
+    assert cues[0][:2] == (SPEECH[0][1], SPEECH[6][2]) and not talk.warnings
+
+
+def test_the_server_takes_limits_and_keeps_the_whole_form(talk, tmp_path):
+    (tmp_path / "a.srt").write_text(talk.job(format="srt", max_line_length=20, max_lines=1, max_cue_seconds=1.2))
+    assert_within(cues_of(tmp_path / "a.srt"), TEXT, 20, 1, 1.2)
+    assert TEXT in talk.job(format="srt")
+
+
+@pytest.mark.parametrize(("format", "field", "value", "message"), [
+    ("srt", "max_lines", 0, "max.lines"), ("srt", "max_cue_seconds", 0.1, "1.* to 60"),
+    ("ctm", "max_lines", 1, "style captions"), ("ctm", "align", "other/whisper", "model"),
+    ("srt", "align", "openai/whisper-tiny", "no word times")])
+def test_options_that_cannot_apply_are_refused(talk, format, field, value, message):
+    with pytest.raises(AssertionError, match=f"422.*{message}"):
+        talk.job(format=format, **{field: value})
+    with pytest.raises(AssertionError, match=message):
+        talk.export(format, f"--{field.replace('_', '-')}={value}")
+
+
+def test_imported_cues_come_back_with_their_corrections(site, tmp_path):
+    given = [(0.5, 1.1, "Yes."), (1.1, 4, "The fairy leaves"), (4, 6.25, "at nine. Be there."), (9, 12, "Good night")]
+    fixed = ["Yes.", "The big ferry leaves", "at nine. Be there, please.", "Good night"]
+    talk = Talk(site, tmp_path).load("talk.srt", srt([(*cue, []) for cue in given])).correct(" ".join(fixed))
+    assert talk.captions() == [(start, end, text) for (start, end, _), text in zip(given, fixed, strict=True)]
+    assert not talk.warnings
+    assert_within(talk.captions("--max-cue-seconds=2"), " ".join(fixed), seconds=2)
+    assert "estimated" in talk.warnings
+
+
+def test_a_sentence_goes_on_in_the_next_task(site, tmp_path):
+    words = ["We", "left.", "They", "stayed.", "Nobody", "knew."]
+    draft = [(word, start, end + 0.2) for word, (start, end) in zip(words, TIMES, strict=True)]
+    cues = Talk(site, tmp_path, TALK, chunking=A_WORD_A_TASK).draft(draft).correct(*words).captions()
+    assert [text for *_, text in cues] == ["We left.", "They stayed.", "Nobody knew."]
+
+
+@pytest.mark.parametrize(("words", "length"), [
+    ("我们 今天 下午 一起 去 公园 散步 然后 回家 休息， 明天 继续 工作。", 16),
+    ("เรา จะ ไป เที่ยว ทะเล กับ ครอบครัว และ เพื่อน", 35)])
+def test_scripts_without_spaces_have_shorter_lines_of_whole_words(site, tmp_path, words, length):
+    text = words.replace(" ", "") * 3
+    talk = Talk(site, tmp_path).correct(text)
+    cues = talk.captions()
+    assert_within(cues, text, length)
+    assert all(line.startswith(tuple(words.split())) for *_, shown in cues for line in shown.splitlines())
+    assert "estimated" in talk.warnings
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 25))])
+def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed):
+    draw = random.Random(seed)
+    vocabulary = ["a", "ferry", "leaves,", "now.", "Mr.", "—", "«", "?", "x" * 50, "天气很好。", "नमस्ते", "21st", "👩‍👩‍👧", "[noise]"]
+    edges = sorted(round(draw.uniform(0, 17), draw.choice([0, 2])) for _ in range(draw.choice([4, 80])))
+    draft = [(draw.choice(vocabulary), start, end) for start, end in zip(edges[::2], edges[1::2], strict=True)]
+    label = "so " + " ".join(
+        word if draw.random() < 0.7 else " ".join(draw.choices(vocabulary, k=draw.randrange(5))) for word, *_ in draft)
+    talk = Talk(site, tmp_path).draft(draft).correct(label)
+    length, lines, seconds = draw.randint(10, 50), draw.randint(1, 3), draw.randint(1, 7)
+    cues = talk.captions(f"--max-line-length={length}", f"--max-lines={lines}", f"--max-cue-seconds={seconds}")
+    assert_within(cues, label, length, lines, seconds)
+
+
+def test_predict_writes_the_captions_of_a_recording(tmp_path):
+    (recording := tmp_path / "talk.wav").write_bytes(TALK)
+    with ModelServer(transcribe_tones) as server:
+        predict = Predict(server, tmp_path)
+        predict.out = tmp_path / "talk.srt"
+        predict(recording, "--max-cue-seconds=2")
+        heard = transcribe_tones(server.requests[0])
+        assert [cue[::2] for cue in cues_of(predict.out)] == [(w["start"], w["word"].strip()) for w in heard["words"]]
+        assert sorted(tmp_path.iterdir()) == [predict.out, recording]
+        assert "it exists" in predict.run(recording).stderr
+        assert "one recording" in predict.run(recording, recording).stderr
+
+        frame = quorum_data.predict(recording, endpoint=server.url, model="tiny", out=tmp_path / "talk.vtt")
+        assert list(zip(frame["start"], frame["end"], frame["text"], strict=True)) == cues_of(tmp_path / "talk.vtt")
+
+
+def test_predict_writes_no_captions_with_gaps_and_says_what_it_estimates(tmp_path):
+    (recording := tmp_path / "talk.wav").write_bytes(TALK)
+    reply = {}
+    with ModelServer(lambda _: reply) as server:
+        predict = Predict(server, tmp_path)
+        predict.out = tmp_path / "talk.srt"
+        assert predict(recording, "--patience=0", status=1)["stopped"] and not predict.out.exists()
+        reply["text"] = TEXT
+        assert "estimated" in predict.run(recording).stderr
+    assert len(cues_of(predict.out)) > 2
+
+
+@pytest.mark.slow
+def test_the_page_downloads_captions(site, talk, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{talk.project['id']}/download")
+    page.get_by_label("Captions for a video").check()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download", exact=True).click()
+    with zipfile.ZipFile(download.value.path()) as archive:
+        [name] = (name for name in archive.namelist() if name.endswith(".srt"))
+        assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()
