@@ -27,22 +27,21 @@ struct Caption {
         var runs: [[TimedWords.Word]] = []
         for passage in passages {
             for (index, word) in passage.enumerated() {
-                if let last = runs.last?.last, last.cue == word.cue, index > 0 || word.cue == nil,
-                    word.start >= last.start, word.start - last.end < maxPauseSeconds
-                {
+                if let last = runs.last?.last, mayShareCue(last, word, isAtCut: index == 0) {
                     runs[runs.count - 1].append(index == 0 ? word.following(last) : word)
                 } else {
                     runs.append([word])
                 }
             }
         }
-        var captions = runs.flatMap { run in
+        var captions = runs.sorted { $0[0].start < $1[0].start }.flatMap { run in
             CaptionCutter(units: CaptionUnit.all(of: run, within: limits), limits: limits, isGiven: run[0].cue != nil)
                 .captions
-        }.sorted { $0.start < $1.start }
+        }
+        let spokenEnds = captions.map(\.end)
         for index in captions.indices {
             var caption = captions[index]
-            if index > 0, !caption.isGiven, captions[index - 1].end - caption.start <= maxDelayMilliseconds {
+            if index > 0, !caption.isGiven, spokenEnds[index - 1] - caption.start <= maxDelayMilliseconds {
                 caption.start = max(caption.start, captions[index - 1].end)
             }
             let length = max(caption.end - caption.start, caption.isGiven ? 1 : minMilliseconds)
@@ -50,6 +49,13 @@ struct Caption {
             captions[index] = caption
         }
         return captions
+    }
+
+    private static func mayShareCue(_ last: TimedWords.Word, _ next: TimedWords.Word, isAtCut: Bool) -> Bool {
+        // Between estimated words, the cut of two chunks is the only time that is known.
+        guard last.cue == next.cue, !(isAtCut && last.isEstimated && next.isEstimated) else { return false }
+        return next.start - last.end < maxPauseSeconds
+            && (last.start - next.start) * 1000 <= Double(maxDelayMilliseconds)
     }
 
     /// Puts the cues of all speakers in order, and leaves brief ones on the screen for longer.

@@ -14,10 +14,10 @@ struct CaptionCutter {
         static let fullLine = 6.0
         /// The share of a boundary's cost for ending only a line there.
         static let lineBreak = 0.4
-        static let sentenceWithinCue = 7.0
+        static let sentenceWithinCue = 12.0
         static let pauseWithinCue = 5.0
         /// For a cue that is too brief to read. It falls to zero at `Caption.readableMilliseconds`.
-        static let flash = 14.0
+        static let flash = 6.0
     }
 
     let units: [CaptionUnit]

@@ -9,6 +9,7 @@ import quorum_data
 from support.browser import log_in
 from support.models import ModelServer, transcribe_tones
 from support.predict import Predict
+from support.program import quorum_binary
 from support.site import running_site
 from support.timed_talks import Talk, assert_within, cues_of, spoken
 from support.transcripts import A_WORD_A_TASK, TALK, TIMES, srt
@@ -87,7 +88,9 @@ def test_scripts_without_spaces_have_shorter_lines_of_whole_words(site, tmp_path
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 25))])
 def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed):
     draw = random.Random(seed)
-    vocabulary = ["a", "ferry", "leaves,", "now.", "Mr.", "—", "«", "?", "x" * 50, "天气很好。", "नमस्ते", "21st", "👩‍👩‍👧", "[noise]"]
+    vocabulary = [
+        "a", "ferry", "leaves,", "now.", "Mr.", "—", "«", "?", "x" * 50,
+        "天气很好。", "नमस्ते", "21st", "👩‍👩‍👧", "[noise]"]
     edges = sorted(round(draw.uniform(0, 17), draw.choice([0, 2])) for _ in range(draw.choice([4, 80])))
     draft = [(draw.choice(vocabulary), start, end) for start, end in zip(edges[::2], edges[1::2], strict=True)]
     label = "so " + " ".join(
@@ -98,7 +101,8 @@ def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed)
     assert_within(cues, label, length, lines, seconds)
 
 
-def test_predict_writes_the_captions_of_a_recording(tmp_path):
+def test_predict_writes_the_captions_of_a_recording(tmp_path, monkeypatch):
+    monkeypatch.setenv("QUORUM_BIN", str(quorum_binary()))
     (recording := tmp_path / "talk.wav").write_bytes(TALK)
     with ModelServer(transcribe_tones) as server:
         predict = Predict(server, tmp_path)
@@ -132,7 +136,7 @@ def test_the_page_downloads_captions(site, talk, new_page):
     log_in(page, "lead", f"/projects/{talk.project['id']}/download")
     page.get_by_label("Captions for a video").check()
     with page.expect_download() as download:
-        page.get_by_role("button", name="Download", exact=True).click()
+        page.locator("[data-t='download.start']").click()
     with zipfile.ZipFile(download.value.path()) as archive:
         [name] = (name for name in archive.namelist() if name.endswith(".srt"))
         assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()

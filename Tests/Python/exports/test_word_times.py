@@ -98,7 +98,8 @@ def test_later_times_change_the_stored_export_but_not_the_version(site, tmp_path
 
 
 def test_a_models_times_follow_a_moved_cut(tmp_path, database):
-    with running_site(tmp_path / "data", ["--private-models", *database]) as site, ModelServer(transcribe_tones) as server:
+    environment = {"QUORUM_PRIVATE_MODELS": "1"}
+    with running_site(tmp_path / "data", database, environment) as site, ModelServer(transcribe_tones) as server:
         talk = Talk(site, tmp_path, TALK, chunking=A_WORD_A_TASK)
         model = ProjectModel(site.lead, talk.project)
         model.connect(server.url, automatic=False)

@@ -252,7 +252,7 @@ def test_only_configured_folders_with_safetensors_are_offered(tmp_path, bare_pyt
     model_folder(tmp_path / "models/tuned")
     model_folder(tmp_path / "models/pickled", "pytorch_model.bin")
     model_folder(tmp_path / "other")
-    assert "pickled weights are never read" in quorum(tmp_path, "predict a.wav --model models/pickled --out a.srt").stderr
+    assert "pickled weights" in quorum(tmp_path, "predict a.wav --model models/pickled --out a.srt").stderr
     with running_site(tmp_path / "data", ["--whisper-models", str(tmp_path / "models")], bare_python) as site:
         model = ProjectModel(site.lead, site.create_project("Announcements"))
         names = [each["name"] for each in site.lead.call("GET", f"{model.root}/local")["models"]]

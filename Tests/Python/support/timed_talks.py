@@ -25,7 +25,8 @@ def spoken(text: str, step: float = 0.35) -> list[tuple[str, float, float]]:
 
 def cues_of(path: Path) -> list[tuple[float, float, str]]:
     """What pysubs2 reads, which must be what ffmpeg reads."""
-    converted = subprocess.run(["ffmpeg", "-v", "warning", "-i", path, "-f", "srt", "-"], capture_output=True, check=True)
+    command = ["ffmpeg", "-v", "warning", "-i", path, "-f", "srt", "-"]
+    converted = subprocess.run(command, capture_output=True, check=True)
     own, other = (
         [(cue.start / 1000, cue.end / 1000, cue.plaintext) for cue in cues]
         for cues in (pysubs2.load(str(path)), pysubs2.SSAFile.from_string(converted.stdout.decode().replace("\r", ""))))

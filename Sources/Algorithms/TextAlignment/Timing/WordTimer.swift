@@ -122,7 +122,7 @@ struct WordTimer {
         if gap.text.count <= gap.draft.count || isReplacement && !gap.draft.isEmpty { return place(gap) }
         let (first, end) = (gap.text.lowerBound, gap.text.upperBound)
         let (before, after) = (first > 0 ? words[first - 1] : nil, end < words.count ? words[end] : nil)
-        let from = before?.end ?? min(time.lowerBound, after?.start ?? .infinity)
+        let from = max(min(before?.end ?? time.lowerBound, after?.start ?? .infinity), before?.start ?? 0)
         let to = max(from, after?.start ?? time.upperBound)
         // In a long pause, words stay with the sentence or clause that they are part of.
         let boundary =

@@ -12,6 +12,8 @@ RATE = 16_000
 FRAME = 320
 WINDOW = 1500
 MIN_PAUSE_FRAMES = 10
+# The attention moves to a token only once some of it has been heard.
+LAG_FRAMES = 3
 Array = NDArray[numpy.float32]
 
 
@@ -53,14 +55,14 @@ def align(attention: Array) -> list[int]:
     starts = [frames]
     for token in range(tokens - 1, 0, -1):
         starts.append(int(numpy.flatnonzero(starts_here[token, : starts[-1]])[-1]))
-    return [0, *reversed(starts[1:])]
+    return [0, *(max(start - LAG_FRAMES, token) for token, start in enumerate(reversed(starts[1:]), 1))]
 
 
 def pauses_in(samples: Array) -> NDArray[numpy.bool]:
     """Marks the frames that belong to a longer stretch near the noise floor."""
     levels = decibels(samples)
     floor, peak = numpy.percentile(levels, [5, 95])
-    pauses: NDArray[numpy.bool] = binary_opening(levels < floor + (peak - floor) / 4, numpy.ones(MIN_PAUSE_FRAMES))
+    pauses: NDArray[numpy.bool] = binary_opening(levels < floor + (peak - floor) / 3, numpy.ones(MIN_PAUSE_FRAMES))
     return pauses
 
 

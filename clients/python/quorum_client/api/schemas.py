@@ -554,7 +554,7 @@ class ExportMatch(TypedDict):
 
 
 class ExportOptionsColumnsItem(TypedDict):
-    name: Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "imported"]
+    name: Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "word-times", "imported"]
     summary: str
 
 
@@ -562,7 +562,7 @@ class _ExportOptionsFormatsItemRequired(TypedDict):
     name: str
     stores_extra_columns: bool
     stores_features: bool
-    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers"]]
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]]
     summary: str
     title: str
 
@@ -574,6 +574,7 @@ class ExportOptionsFormatsItem(_ExportOptionsFormatsItemRequired, total=False):
 
 
 class ExportOptions(TypedDict):
+    aligners: list[str]
     columns: list[ExportOptionsColumnsItem]
     dtypes: list[Literal["float32", "float16"]]
     features: list[Literal["whisper-80", "whisper-128", "wav2vec2"]]
@@ -586,7 +587,11 @@ class _ExportVersionRequestRequired(TypedDict):
 
 
 class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
-    columns: list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "imported", "all"]] | None
+    align: str | None
+    columns: (
+        list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "word-times", "imported", "all"]]
+        | None
+    )
     corrected: bool | None
     creator: str | None
     dtype: Literal["float32", "float16"] | None
@@ -595,13 +600,16 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     groups: list[str] | None
     languages: list[str] | None
     licence: str | None
+    max_cue_seconds: float | None
+    max_line_length: int | None
+    max_lines: int | None
     min_agreement: float | None
     min_support: int | None
     question: str | None
     reason: str | None
     shard_size: int | None
     since_model: str | None
-    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers"]] | None
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]] | None
     tags: Literal["keep", "empty", "omit"] | None
     url: str | None
 
