@@ -31,6 +31,7 @@ final class TableItemReader: SynchronousItemReader {
     private var batch: Batch?
     private var sourcePredictions: [SourcePrediction] = []
     private var resolver: OptionResolver?
+    private var times = TimestampReader()
     private var repeats = RepeatedContents()
     /// Whether the rows have the form's fields. A later batch may lack those that are empty in it.
     private var fillsForm = false
@@ -153,6 +154,7 @@ final class TableItemReader: SynchronousItemReader {
             form.form.medium == .text && form.missingField == nil
             || fillsForm && (subject == .items || !form.fields.isEmpty)
         if row == 0 { try check(form, table) }
+        if subject == .annotations, let at = columns.at { times.study(at) }
         form.addUses(answersAs: columns.label == nil || form.form.mainQuestion != nil ? subject.use : nil, to: &account)
         columns.addUses(in: table, for: subject, to: &account)
         for note in table.notes
@@ -255,10 +257,15 @@ final class TableItemReader: SynchronousItemReader {
 
     private func timestamp(_ text: String?) throws(ImportError) -> Timestamp? {
         guard let text else { return nil }
-        guard let timestamp = Timestamp(iso8601: text) else {
-            throw fields.error(
-                row, fields.settings.columns.at, "\"\(text)\" is not a time such as 2026-03-01T12:00:00Z")
+        do {
+            return try times.timestamp(text)
+        } catch {
+            let problem: Message =
+                switch error {
+                case .notATime: "\"\(text)\" is not a time such as 2026-03-01T12:00:00Z"
+                case .ambiguous: "\"\(text)\" may begin with the day or the month; write dates as 2026-03-01 12:00"
+                }
+            throw fields.error(row, fields.settings.columns.at, problem)
         }
-        return timestamp
     }
 }
