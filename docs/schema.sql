@@ -1018,6 +1018,7 @@ CREATE TABLE source (
     import_author TEXT,
     waits_for TEXT CHECK (waits_for IN ('recording', 'timed_words')),
     omits_private INTEGER NOT NULL DEFAULT 0,
+    audio_stream INTEGER CHECK (audio_stream >= 0),
     UNIQUE (project, sha256)
 );
 CREATE INDEX source_content ON source (sha256);
@@ -1298,6 +1299,7 @@ CREATE TABLE upload (
     import_cut TEXT,
     import_model TEXT,
     import_author TEXT,
+    audio_stream INTEGER CHECK (audio_stream >= 0),
     CHECK (position >= 0 AND position <= length),
     CHECK ((position = length) = (source IS NOT NULL))
 );

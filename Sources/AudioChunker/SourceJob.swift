@@ -125,7 +125,7 @@ struct SourceJob: Sendable {
     ) throws(ChunkingError) -> (MediaFile.Description, DecodedStream, RecordingPlan?) {
         // The last 2% are for writing the output.
         func reportProgress(_ fraction: Double) { progress(fraction * 0.98) }
-        let file = try MediaFile(path: input.path, name: input.name, stream: chunker.stream)
+        let file = try MediaFile(path: input.path, name: input.name, stream: chosenStream)
         let decoder = try AudioDecoder(
             file, rate: chunker.rate, channels: channel.map(ChannelChoice.one) ?? .mix, depth: chunker.depth)
         guard workers > 1 else {
@@ -141,12 +141,15 @@ struct SourceJob: Sendable {
         return (file.description, stream, try thread.finish())
     }
 
+    /// The audio stream that was asked for, for this input or for all.
+    var chosenStream: Int? { input.cutting.stream ?? chunker.stream }
+
     private func report(_ source: SourceIdentity, _ recording: CutRecording) -> SourceReport {
         let (file, stream) = (recording.tracks[0].file, recording.tracks[0].stream)
         var warnings = stream.warnings
         if case .energy(let note?) = chunker.detector { warnings.append(Message(verbatim: note)) }
         let streams = file.audioStreams
-        if streams.count > 1, chunker.stream == nil {
+        if streams.count > 1, chosenStream == nil {
             warnings.append(
                 Message("it has \(streams.count) audio streams; stream \(streams.chosen) was cut (numbered from 0)"))
         }

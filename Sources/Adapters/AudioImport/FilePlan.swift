@@ -39,10 +39,21 @@ struct FilePlan: Sendable {
         if let ready, !ready.isUpload || request.segments != nil && ready.source.kind != .audio {
             throw StoreError(.conflict, "The project has this file as \"\(ready.source.filename)\", but not as audio.")
         }
+        // All tasks of a source come from one stream.
+        let stream =
+            before == nil || before?.source.state == .failed
+            ? request.file.cutting.stream : before?.source.cutting.stream
+        if let before, request.file.cutting.stream ?? stream != stream {
+            throw StoreError(
+                .conflict,
+                "The project already has this file as \"\(before.source.filename)\"; erase it to choose another audio track."
+            )
+        }
+        let asked = request.file.cutting.with(stream: stream)
         guard let segments = request.segments else {
             keptTasks = ready?.parts.filter { !$0.isReplaced }.map(\.task) ?? []
-            cutting = ready == nil ? request.file.cutting : nil
-            if let ready, ready.source.cutting != request.file.cutting {
+            cutting = ready == nil ? asked : nil
+            if let ready, ready.source.cutting != asked {
                 warnings = ["the project has it cut in another way, which stays; erase it there to cut it anew"]
             }
             return
@@ -64,7 +75,8 @@ struct FilePlan: Sendable {
                 "Audio of \"\(ready.source.filename)\" was erased, so it cannot be cut again; erase the rest of the "
                     + "file and add it anew.")
         }
-        cutting = Cutting(.segments(missing.map { segments[$0] }), splitsChannels: request.file.cutting.splitsChannels)
+        cutting = asked
+        cutting?.places = .segments(missing.map { segments[$0] })
     }
 
     /// Segments are added to those of earlier imports, but not to the chunker's own cuts, whose audio they would repeat.

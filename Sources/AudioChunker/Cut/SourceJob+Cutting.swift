@@ -121,7 +121,7 @@ extension SourceJob {
 
     /// Decodes all channels to compare them, and writes their waveform. Returns nil if there is only one.
     private func surveyChannels() throws(ChunkingError) -> ChannelSurvey? {
-        let file = try MediaFile(path: input.path, name: input.name, stream: chunker.stream)
+        let file = try MediaFile(path: input.path, name: input.name, stream: chosenStream)
         guard file.stream.pointee.codecpar.pointee.ch_layout.nb_channels != 1 else { return nil }
         var (levels, waveform): (ChannelLevels?, SourceWaveform?)
         func add(_ samples: consuming [UInt8], _ layout: SampleLayout, _ rate: Int) throws(ChunkingError) {

@@ -103,7 +103,8 @@ struct SourceSniffer: Sendable {
         // A recording may begin with padding.
         case .zeros where expected != .text && input.name.lowercased().hasSuffix(".mp3"): return nil
         case _ where input.kind == .audio: break
-        case .conll, .export, .transcript: if hasExplicitColumn, named?.isTable == true { return named }
+        case .conll, .export, .transcript, .otherTranscript:
+            if hasExplicitColumn, named?.isTable == true { return named }
         default: if let format = DocumentFormat(kind, fileName: input.name) { return .document(format) }
         }
         let need: FileKind.Need = expected == .audio ? .recording : expected == .text ? .text : .recordingOrText

@@ -36,3 +36,8 @@ struct TranscriptContent {
     var notes: [Message] = []
     var losses: [Message] = []
 }
+
+extension [String] {
+    /// The names of tiers or columns, as a message lists them.
+    var quoted: String { prefix(20).map { "\"\($0.prefix(60))\"" }.joined(separator: ", ") + (count > 20 ? ", …" : "") }
+}

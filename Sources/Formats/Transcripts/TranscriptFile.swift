@@ -1,5 +1,5 @@
 package import QuorumCore
-internal import TableIO
+package import TableIO
 
 /// The timed transcripts in a file of any `TranscriptFormat`.
 package struct TranscriptFile: Sendable {
@@ -20,19 +20,30 @@ package struct TranscriptFile: Sendable {
     ///   - name: The file's own name, if `path` has another.
     ///   - format: nil to detect it.
     ///   - tiers: The tiers to read of a TextGrid or an ELAN document; none to choose them by their names.
-    ///   - encoding: nil to detect it.
+    ///   - options: How to read a table. The encoding applies to all formats.
+    ///   - textColumn: The column of a table that holds the transcript; nil to choose it by its heading.
     package init(
         _ path: String, name: String? = nil, format: TranscriptFormat? = nil, tiers: [String] = [],
-        encoding: String? = nil, use: TranscriptUse = .words
+        options: TableOptions = TableOptions(), textColumn: String? = nil, use: TranscriptUse = .words
     ) throws(TranscriptError) {
-        let format = format ?? TranscriptFormat(detecting: path, name: name)
+        guard let format = format ?? TranscriptFormat(detecting: path, name: name) else {
+            throw Self.refusal(of: path, name: name ?? path, encoding: options.encoding)
+        }
         // whisper.cpp writes tokens that end inside a character, which would pass for another encoding.
         let isUTF8 = format == .whisper && RecogniserJSON.isFromWhisperCPP(path)
-        let (text, decodingNotes) = try Self.read(path, encoding: isUTF8 ? "utf-8" : encoding)
+        let (text, decodingNotes) =
+            format == .whisperTable
+            ? (TranscriptText(path: path, utf8: []), [])
+            : try Self.read(path, encoding: isUTF8 ? "utf-8" : options.encoding)
         let content: TranscriptContent =
             switch format {
-            case .whisper: try RecogniserJSON.read(text)
-            case .whisperTable: try SegmentTable.read(text)
+            case .whisper:
+                if let content = try WordListJSON(text.utf8).content(of: text) {
+                    content
+                } else {
+                    try RecogniserJSON.read(text)
+                }
+            case .whisperTable: try SegmentTable.read(path, options, text: textColumn, tiers: tiers, for: use)
             case .srt: try Self.captions(text, tool: "srt", for: use)
             case .vtt: try Self.captions(text, tool: "vtt", for: use)
             case .sbv: try Self.captions(text, tool: "sbv", for: use)
@@ -42,10 +53,9 @@ package struct TranscriptFile: Sendable {
             case .stm: try NISTLines.stm(text)
             case .rttm: try NISTLines.rttm(text)
             case .audacity: try AudacityLabels.read(text)
-            case nil:
-                throw text.error(
-                    "it is not a timed transcript; give the JSON or TSV of Whisper, or an SRT, WebVTT, TextGrid, EAF, "
-                        + "CTM, STM or RTTM file")
+            case .chat: try CHATDocument.read(text)
+            case .trs: try TranscriberDocument.read(text)
+            case .ass: try SubStationScript.read(text, styles: tiers)
             }
         transcripts = content.transcripts.map { transcript in
             // Names in a row look like words, but make no utterance.
@@ -57,6 +67,19 @@ package struct TranscriptFile: Sendable {
         isTranslation = content.isTranslation
         notes = decodingNotes + content.notes
         losses = content.losses
+    }
+
+    private static func refusal(of path: String, name: String, encoding: String?) -> TranscriptError {
+        if let kind = FileKind(path: path, name: name), case .otherTranscript = kind {
+            return TranscriptError(path: path, line: nil, message: TableError(kind, path: path, needing: .data).reason)
+        }
+        do {
+            return try read(path, encoding: encoding).0.error(
+                "it is not a timed transcript; give a recogniser's JSON, a table with start, end and text, or an SRT, "
+                    + "WebVTT, ASS, TextGrid, EAF, CHAT, TRS, CTM, STM or RTTM file")
+        } catch {
+            return error
+        }
     }
 
     private static func read(_ path: String, encoding: String?) throws(TranscriptError) -> (TranscriptText, [Message]) {
@@ -72,6 +95,15 @@ package struct TranscriptFile: Sendable {
                 path: path, line: nil, message: "it has more than \(maxBytes >> 20) MB; split it by recording")
         }
         let repaired = String(decoding: column.bytes, as: UTF8.self)
+        // What XML declares is better than a guess among legacy encodings. Files that were converted to Unicode often
+        // keep their old declaration.
+        if encoding == nil, table.encoding?.lowercased().hasPrefix("utf") == false,
+            let declared = repaired.prefix(200).prefixMatch(of: /<\?xml[^>]*encoding=.([\w-]+)/)?.1.lowercased(),
+            !declared.hasPrefix("utf"), declared != "iso-8859-1" || table.encoding != "windows-1252",
+            TableReader.canDecode(declared)
+        {
+            return try read(path, encoding: declared)
+        }
         return (TranscriptText(path: path, utf8: Array(repaired.utf8)), table.notes.map(\.reason))
     }
 

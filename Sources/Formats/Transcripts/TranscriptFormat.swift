@@ -3,41 +3,55 @@ internal import TableIO
 
 /// A file format for timed transcripts.
 package enum TranscriptFormat: String, Sendable, CaseIterable {
-    /// The JSON of Whisper and its relatives.
+    /// The JSON of Whisper and other recognisers.
     case whisper
-    /// Their TSV and CSV.
+    /// Their TSV and CSV, and any other table of timed segments.
     case whisperTable = "whisper-tsv"
-    case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity
+    case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity, chat, trs, ass
 
     private static let startLength = 64 << 10
+    private static let tableExtensions = ["csv", "tsv", "tab", "xlsx", "xlsm", "jsonl", "ndjson", "parquet"]
 
     /// Returns nil if the file is no timed transcript, or cannot be read.
     ///
     /// - Parameter name: The file's own name, if `path` has another.
     package init?(detecting path: String, name: String? = nil) {
         let start = (try? TableReader.readStart(path, length: Self.startLength, encoding: nil)) ?? ""
-        self.init(extension: TableFormat.extension(of: name ?? path), start: start)
+        var options = TableOptions()
+        options.name = name
+        self.init(extension: TableFormat.extension(of: name ?? path), start: start) {
+            SegmentTable.firstRows(of: path, options) != nil
+        }
     }
 
     /// - Parameters:
     ///   - extension: In lower case.
     ///   - start: The first kilobytes of the file.
-    package init?(extension: String, start: String) {
+    ///   - isTimedTable: Called only for a file that may be a table, and has no other format.
+    package init?(extension: String, start: String, isTimedTable: () -> Bool) {
         let start = Array(start.utf8)
         if TextGrid.recognises(start) {
             self = .textgrid
         } else if ELANDocument.recognises(start) {
             self = .eaf
-        } else if let named = Self(rawValue: `extension`), named != .whisper, named != .whisperTable {
+        } else if `extension` == "cha" || CHATDocument.recognises(start) {
+            self = .chat
+        } else if TranscriberDocument.recognises(start) {
+            self = .trs
+        } else if `extension` == "ssa" || SubStationScript.recognises(start) {
+            self = .ass
+        } else if let named = Self(rawValue: `extension`), ![.whisper, .whisperTable, .chat].contains(named) {
             self = named
-        } else if RecogniserJSON.recognises(start) {
+        } else if RecogniserJSON.recognises(start) || WordListJSON(start).isRecognised {
             self = .whisper
         } else if Captions.recognises(start) {
             self = start.starts(with: "WEBVTT".utf8) ? .vtt : .srt
-        } else if ["tsv", "csv"].contains(`extension`), SegmentTable.recognises(start) {
-            self = .whisperTable
         } else if `extension` == "txt", AudacityLabels.recognises(start) {
             self = .audacity
+        } else if Self.tableExtensions.contains(`extension`) || `extension` == "txt" && start.contains(0x09),
+            isTimedTable()
+        {
+            self = .whisperTable
         } else {
             return nil
         }
@@ -57,6 +71,9 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
         case .stm: "timed utterances (STM)"
         case .rttm: "speaker turns (RTTM)"
         case .audacity: "Audacity's labels"
+        case .chat: "a CHAT transcript"
+        case .trs: "a Transcriber file"
+        case .ass: "SubStation Alpha captions"
         }
     }
 }

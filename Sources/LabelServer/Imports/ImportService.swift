@@ -21,7 +21,7 @@ struct ImportService: Sendable {
         "conll", "conllu", "conllup", "iob", "iob2", "bio", "train", "dev", "test", "testa", "testb",
     ]
     private static let transcriptExtensions = [
-        "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
+        "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "cha", "trs", "ass", "ssa",
     ]
     let store: LabelStore
     let data: DataDirectory

@@ -47,7 +47,7 @@ extension QueryParameter<Int> {
     static func integer(_ name: String, in range: ClosedRange<Int>, default defaultValue: Int) -> Self {
         let schema = JSONSchema.integer(minimum: range.lowerBound, maximum: range.upperBound, default: defaultValue)
         return Self(parameter: Parameter(name: name, schema: schema)) { text in
-            try text.map { try parseInteger($0, named: name, in: range) } ?? defaultValue
+            try text.map { try FieldRules.integer(parsing: $0, field: name, in: range) } ?? defaultValue
         }
     }
 
@@ -61,7 +61,7 @@ extension QueryParameter<Int?> {
     /// An empty value counts as absent.
     static func optionalInteger(_ name: String, in range: ClosedRange<Int>) -> Self {
         Self(parameter: Parameter(name: name, schema: .range(range))) { text in
-            try text.map { try parseInteger($0, named: name, in: range) }
+            try text.map { try FieldRules.integer(parsing: $0, field: name, in: range) }
         }.ignoringEmptyValue
     }
 }
@@ -69,7 +69,7 @@ extension QueryParameter<Int?> {
 extension QueryParameter<Int64> {
     /// The cursor of a list in descending order: the last ID of the previous page.
     static let before = Self(parameter: Parameter(name: "before", schema: .id)) { text in
-        try text.map { Int64(try parseInteger($0, named: "before", in: 1...Int.max)) } ?? .max
+        try text.map { Int64(try FieldRules.integer(parsing: $0, field: "before", in: 1...Int.max)) } ?? .max
     }
 }
 
@@ -79,6 +79,7 @@ extension QueryParameter<String?> {
         let schema: JSONSchema =
             switch option.value {
             case .choice(let choices): .enumeration(choices)
+            case .integer(let range): .range(range)
             case .flag, .invertibleFlag: .enumeration(["true", "false"])
             case .text, .list, .pairs: .string()
             }
@@ -100,11 +101,6 @@ extension QueryParameter<String> {
         }
         return text
     }
-}
-
-private func parseInteger(_ text: String, named name: String, in range: ClosedRange<Int>) throws -> Int {
-    guard let number = Int(text), range.contains(number) else { throw DomainError.notInteger(name, in: range) }
-    return number
 }
 
 extension Request {

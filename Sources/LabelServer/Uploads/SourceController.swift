@@ -17,6 +17,7 @@ struct SourceController: Controller {
     private let consent = QueryParameter.string("consent")
     private let cut = QueryParameter.choice("cut", of: UploadMetadata.Cut.self)
     private let channels = QueryParameter.choice("channels", of: UploadMetadata.Channels.self)
+    private let stream = QueryParameter.optionalInteger("stream", in: Cutting.streams)
     /// These three are for transcripts and archives.
     private let content = QueryParameter.choice("as", of: UploadMetadata.Content.self).ignoringEmptyValue
     private let model = QueryParameter.string("model")
@@ -54,14 +55,14 @@ struct SourceController: Controller {
             .post, "projects/:project/sources", name: "upload_source",
             summary: "Upload a file in a single request",
             access: .member(.curate, scopes: [.manage]),
-            query: [filename, group, language, licence, consent, cut, channels, content, model, author],
+            query: [filename, group, language, licence, consent, cut, channels, stream, content, model, author],
             body: .bytes(),
             response: .json(SourceJSON.self, status: .created)
         ) { request, context, bytes in
             let metadata = try UploadMetadata(
                 filename: request[filename], group: request[group], language: request[language],
                 licence: request[licence], consent: request[consent], cut: request[cut], channels: request[channels],
-                content: request[content], model: request[model], author: request[author])
+                stream: request[stream], content: request[content], model: request[model], author: request[author])
             let source = try await uploads.receive(bytes, metadata, into: context.project, by: context.user)
             return try await store.sources.json(of: [source])[0]
         }

@@ -36,6 +36,8 @@ struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     let cut: Cutting.Kind
     /// Whether the channels of a recording are mixed, or cut one by one.
     let channels: UploadMetadata.Channels
+    /// The audio track that was chosen, counted from 0. Omitted if the file's default track is cut.
+    let stream: Int?
     /// Set for a transcript, a text or an archive that is imported instead of cut.
     @Nullable var companion: CompanionJSON?
     let createdAt: DateTime
@@ -57,6 +59,7 @@ struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
         consent = source.details.consent
         cut = source.cutting.kind
         channels = UploadMetadata.Channels(source.cutting)
+        stream = source.cutting.stream
         createdAt = source.createdAt.dateTime
     }
 }

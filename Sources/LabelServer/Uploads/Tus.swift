@@ -71,6 +71,7 @@ enum Tus {
             channels: values["channels"].map {
                 try FieldRules.choice($0, field: "channels", of: UploadMetadata.Channels.self)
             },
+            stream: values["stream"].map { try FieldRules.integer(parsing: $0, field: "stream", in: Cutting.streams) },
             content: values["as"].map { try FieldRules.choice($0, field: "as", of: UploadMetadata.Content.self) },
             model: values["model"], author: values["author"])
         return (metadata, values["sha256"])
@@ -84,6 +85,7 @@ enum Tus {
             ("licence", details.licence), ("consent", details.consent), ("sha256", upload.sha256),
             ("cut", upload.cutting.kind == .pauses ? nil : upload.cutting.kind.rawValue),
             ("channels", upload.cutting.splitsChannels ? UploadMetadata.Channels.split.rawValue : nil),
+            ("stream", upload.cutting.stream.map { String($0) }),
         ]
         return pairs.compactMap { name, value in value.map { "\(name) \(Data($0.utf8).base64EncodedString())" } }
             .joined(separator: ",")

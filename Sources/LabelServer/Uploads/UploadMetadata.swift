@@ -40,7 +40,7 @@ struct UploadMetadata: Sendable {
     /// - Throws: `DomainError` that names the invalid field.
     init(
         filename: String, group: String?, language: String?, licence: String?, consent: String?, cut: Cut?,
-        channels: Channels?, content: Content?, model: String?, author: String?
+        channels: Channels?, stream: Int?, content: Content?, model: String?, author: String?
     ) throws {
         self.filename = try FieldRules.name(filename, field: "filename", maxLength: Self.maxFilenameLength)
         func detail(_ value: String?, _ field: String) throws -> String? {
@@ -49,7 +49,7 @@ struct UploadMetadata: Sendable {
         details = try SourceDetails(
             group: detail(group, "group"), language: detail(language, "language"), licence: detail(licence, "licence"),
             consent: detail(consent, "consent"))
-        cutting = Cutting(cut?.places ?? .pauses, splitsChannels: channels == .split)
+        cutting = Cutting(cut?.places ?? .pauses, splitsChannels: channels == .split).with(stream: stream)
         companion = try CompanionOptions(
             subject: content?.rawValue, cut: cut == .segments || cut == .speakers ? cut?.rawValue : nil,
             model: detail(model, "model"), author: detail(author, "author"))

@@ -52,6 +52,10 @@ extension ImportFormat {
                 && $0.matches(input, settings.subject)
         }) {
             self = format
+        } else if expectsTranscripts, let found = FileKind(path: input.path, name: input.name),
+            case .otherTranscript = found
+        {
+            throw ImportError(TableError(found, path: input.path, needing: .data))
         } else {
             self = .table(try input.tableFormat())
         }

@@ -13,7 +13,7 @@ final class ImportInput: Sendable {
     let columns: ImportColumns
     /// What the project asks; nil if there is no project.
     let kind: TaskKind?
-    private let options: TableOptions
+    let options: TableOptions
     private let cachedStart = Mutex<String?>(nil)
     private let cachedRows = Mutex<Table??>(nil)
 

@@ -33,7 +33,8 @@ struct ImportCommand: AsyncParsableCommand {
             questions, --label chooses one. Anything in them that does not fit the project is left out and counted. \
             --format csv or jsonl reads such a file as a plain table.
 
-            Timed transcripts (the JSON and TSV of Whisper, WhisperX and whisper.cpp, SRT, WebVTT, TextGrid, EAF, CTM, \
+            Timed transcripts (the JSON of Whisper and its relatives, Amazon Transcribe, Deepgram, AssemblyAI and \
+            Vosk, tables with start, end and text, SRT, WebVTT, ASS, TextGrid, EAF, CHAT, TRS, CTM, \
             STM and RTTM) go to the recording that they are named after, as drafts unless --as says otherwise. \
             They also answer a form's segments, as Lhotse's supervisions and AudioSet's strong labels do.
 

@@ -17,7 +17,15 @@ struct ImportRecordingOptions: ParsableArguments {
     @Option(help: "Mix a recording's channels, or cut each on its own, as for the two sides of a call.")
     var channels = Channels.mix
 
-    var cutting: Cutting { Cutting(whole ? .whole : .pauses, splitsChannels: channels == .split) }
+    @Option(help: ArgumentHelp("The audio track of a video, counted from 0 (default: the best).", valueName: "n"))
+    var stream: Int?
+
+    func validate() throws {
+        guard let stream, !Cutting.streams.contains(stream) else { return }
+        throw ValidationError("--stream must be from 0 to \(Cutting.streams.upperBound).")
+    }
+
+    var cutting: Cutting { Cutting(whole ? .whole : .pauses, splitsChannels: channels == .split).with(stream: stream) }
     var documentCutting: Cutting { Cutting(whole ? .whole : lines ? .lines : .pauses) }
 }
 

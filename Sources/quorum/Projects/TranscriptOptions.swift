@@ -12,7 +12,7 @@ struct TranscriptOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Who wrote the transcript, for --as annotations.", valueName: "name"))
     var author: String?
 
-    @Option(help: ArgumentHelp("A tier to read of a TextGrid or an EAF file; may be repeated.", valueName: "name"))
+    @Option(help: ArgumentHelp("A TextGrid or EAF tier, or an ASS style, to read; may be repeated.", valueName: "name"))
     var tier: [String] = []
 
     @Flag(help: "Take a text that is not in the recording's language.")

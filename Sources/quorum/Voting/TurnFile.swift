@@ -1,4 +1,5 @@
 import QuorumCore
+import TableIO
 import Transcripts
 
 /// The speaker turns in an RTTM file.
@@ -27,7 +28,7 @@ struct TurnFile {
 
 extension TurnFile {
     init(reading path: String, encoding: String?) throws {
-        let file = try TranscriptFile(path, format: .rttm, encoding: encoding)
+        let file = try TranscriptFile(path, format: .rttm, options: TableOptions(encoding: encoding))
         self.init(path: path, notes: (file.notes + file.losses).map(\.text))
         var (empty, unnamed, hasChannels) = (0, 0, false)
         for transcript in file.transcripts {

@@ -132,6 +132,79 @@ def eaf() -> str:
         + "</ANNOTATION_DOCUMENT>")
 
 
+def spoken_words() -> list[tuple[str, float, float, int]]:
+    """Each word with its times and the number of its speaker."""
+    return [(*word, number % 2) for number, segment in enumerate(SEGMENTS) for word in segment[3]]
+
+
+def amazon(by_channel: bool = False) -> str:
+    """Punctuation is an item without times, and the speakers have a list of their own."""
+    items = []
+    for word, start, end, who in spoken_words():
+        bare, times = word.rstrip(",.!"), {"start_time": str(start), "end_time": str(end)}
+        items.append((who, times | {"type": "pronunciation", "alternatives": [{"confidence": "0.9", "content": bare}]}))
+        if bare != word:
+            items.append((who, {"type": "punctuation", "alternatives": [{"confidence": "0.0", "content": word[-1]}]}))
+    turns = [{"start_time": str(a), "end_time": str(b), "speaker_label": f"spk_{n}"} for _, a, b, n in spoken_words()]
+    channels = [{"channel_label": f"ch_{n}", "items": [item for who, item in items if who == n]} for n in (1, 0)]
+    results = {"transcripts": [{"transcript": " ".join(WORDS)}], "items": [item for _, item in items]}
+    results |= {"channel_labels": {"channels": channels}} if by_channel else {"speaker_labels": {"segments": turns}}
+    return json.dumps({"jobName": "job", "results": results})
+
+
+def deepgram(by_channel: bool = False) -> str:
+    def channel(speakers):
+        words = [
+            {"word": word.lower(), "start": a, "end": b, "punctuated_word": word, "speaker": speakers.index(who)}
+            for word, a, b, who in spoken_words() if who in speakers]
+        return {"alternatives": [{"words": words}, {"words": [{"word": "unlikely", "start": 0, "end": 1}]}]}
+
+    return json.dumps({"results": {"channels": [channel([0]), channel([1])] if by_channel else [channel([0, 1])]}})
+
+
+def assemblyai(by_channel: bool = False) -> str:
+    words = [
+        {"text": word, "start": ms(a), "end": ms(b)} | ({"channel": str(n + 1)} if by_channel else {"speaker": "AB"[n]})
+        for word, a, b, n in spoken_words()]
+    return json.dumps({"status": "completed", "text": " ".join(WORDS), "words": words, "utterances": None})
+
+
+def vosk() -> str:
+    results = [
+        {"result": [{"conf": 1, "end": b, "start": a, "word": word} for word, a, b in words], "text": text}
+        for _, _, text, words in SEGMENTS]
+    return "\n".join(json.dumps(result, indent=1) for result in [{"partial": ""}, *results, {"text": ""}])
+
+
+def chat(body: str | None = None) -> str:
+    body = body or "".join(
+        f"*{who.upper()}:\t{text}\n\t•{ms(start)}_{ms(end)}•\n%com:\tslowly\n%wor:\t"
+        + " ".join(f"{word} •{ms(a)}_{ms(b)}•" for word, a, b in words) + "\n"
+        for (start, end, text, words), who in zip(SEGMENTS, SPEAKERS, strict=True))
+    head = "@UTF8\n@Begin\n@Participants:\tANN Ann_Lee Adult,\n\tBOB Child\n@Media:\ttalk, audio\n"
+    return head + body.replace("•", "\x15") + "@End\n"
+
+
+def trs(turns: str | None = None, encoding: str = "UTF-8") -> str:
+    turns = turns or "".join(
+        f'<Turn speaker="{who}" startTime="{start}" endTime="{end + 0.6:.1f}">\n<Sync time=" {start}"/>\n{words[0][0]}'
+        f'\n<Event desc="b" type="noise"/>\n{words[1][0]}\n<Sync time="{end}"/>\n</Turn>\n'
+        for (start, end, _, words), who in zip(SEGMENTS, SPEAKERS, strict=True))
+    return (
+        f'<?xml version="1.0" encoding="{encoding}"?>\n<!DOCTYPE Trans SYSTEM "trans-14.dtd">\n'
+        '<Trans audio_filename="talk"><Speakers><Speaker id="ann" name="Ann"/><Speaker id="bob" name="speaker#2"/>'
+        f'</Speakers><Episode><Section type="report" startTime="0" endTime="10.8">{turns}</Section></Episode></Trans>')
+
+
+def ass() -> str:
+    """Each cue is on two layers, and has a comment, an override and a drawing."""
+    return "[Script Info]\n\n[Events]\nFormat: Layer, Start, End, Style, Name, Effect, Text\n" + "".join(
+        f"{kind},0:00:{start:05.2f},0:00:{end:05.2f},Default,{who},,"
+        rf"{{check this}}{words[0][0]}\N{{\i1}}{words[1][0]}{{\p1}}m 0 0 l 9 9" + "\n"
+        for (start, end, _, words), who in zip(SEGMENTS, SPEAKERS, strict=True)
+        for kind in ("Comment: 0", "Dialogue: 0", "Dialogue: 1"))
+
+
 WORD_TIER = [(start, end, word) for word, (start, end) in zip(WORDS, TIMES, strict=True)]
 SENTENCE_TIER = [(start, end, text) for start, end, text, _ in SEGMENTS]
 TURNS = "".join(
@@ -149,11 +222,18 @@ WITH_WORD_TIMES = {
         short=True),
     "all.ctm": ";; A comment\n" + "".join(f"talk 1 {start} 1.2 {word} 0.9\n" for start, _, word in WORD_TIER),
     "interview.eaf": eaf(),
+    "talk.aws.json": amazon(),
+    "talk.deepgram.json": deepgram(),
+    "talk.assemblyai.json": assemblyai(),
+    "talk.vosk.json": vosk(),
+    "session.cha": chat(),
 }
 WITHOUT_WORD_TIMES = {
     "talk.tsv": "start\tend\ttext\n" + "".join(f"{ms(a)}\t{ms(b)}\t{text}\n" for a, b, text in SENTENCE_TIER),
     "talk.wav.csv": "".join('"{}",{},{:.2f}\n'.format(text.replace('"', '""'), a, b) for a, b, text in SENTENCE_TIER),
     "talk.segments.json": json.dumps([{"start": a, "end": b, "text": text} for a, b, text in SENTENCE_TIER]),
+    "session.trs": trs(),
+    "talk.ass": ass(),
     "talk.de.srt": srt(),
     "talk.vtt": "WEBVTT\n\n" + re.sub(r"(\d),", r"\1.", srt()),
     "all.stm": "".join(f"talk A ann {start} {end} <o,f0,female> {text}\n" for start, end, text in SENTENCE_TIER),

@@ -12,7 +12,7 @@ const PLAIN_TEXT = /\.(txt|text|md|markdown)$/i;
 /** Other texts are sent to the server for their preview, up to this size. */
 const MAX_PREVIEWED_BYTES = 10_000_000;
 /** The formats of transcripts that have only their file's name to find their recording by. */
-const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "textgrid", "audacity"];
+const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "ass", "textgrid", "audacity"];
 
 /**
  * @typedef {object} Question one that a file has answers to

@@ -14,7 +14,7 @@ import { languageOptions } from "../sources/languages.js";
  */
 export function uploadChoices(inputs) {
   const valueOf = (/** @type {HTMLInputElement=} */ input) => (input && !input.disabled ? input.value.trim() : "");
-  const entries = [...DETAILS, "cut", "as", "author"].map((name) => [name, valueOf(inputs[name])]);
+  const entries = [...DETAILS, "cut", "stream", "as", "author"].map((name) => [name, valueOf(inputs[name])]);
   return { ...Object.fromEntries(entries), channels: inputs.channels?.checked ? inputs.channels.value : "" };
 }
 

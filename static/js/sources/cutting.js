@@ -8,13 +8,15 @@ import { takesSegments } from "./form-sources.js";
 
 const POLL_INTERVAL_MS = 500;
 const TRANSCRIPT_CUTS = ["segments", "speakers"];
+/** Screen recorders such as OBS write up to six audio tracks. */
+const STREAMS = ["0", "1", "2", "3", "4", "5"];
 /** The optional facts about a file. */
 export const DETAILS = ["group", "language", "licence", "consent"];
 
 /** @typedef {{recordings: boolean, texts: boolean, transcripts: boolean}} Uploads what may be uploaded */
 
 /**
- * The fields `cut`, `channels`, `as` and `author`, as far as they apply.
+ * The fields `cut`, `stream`, `channels`, `as` and `author`, as far as they apply.
  *
  * @param {Uploads} uploads
  * @returns {HTMLElement[]}
@@ -26,9 +28,11 @@ export function cuttingFields({ recordings, texts, transcripts }) {
   const choice = (name, options) => select(name, /** @type {[string, string][]} */ (options), "");
   const cut = field(t("cut.label"), choice("cut", [["", usual], ...cuts.map((each) => [each, t(`cut.${each}`)])]));
   const split = element("input", { type: "checkbox", name: "channels", value: "split" });
+  const streams = [["", t("cut.stream.default")], ...STREAMS.map((each) => [each, t(`cut.stream.${each}`)])];
   return [
     cut,
     ...(transcripts ? [subjectField(t("cut.as")), authorField()] : []),
+    ...(recordings ? [field(t("cut.stream"), choice("stream", streams))] : []),
     ...(recordings ? [element("label", { class: "check" }, split, t("cut.channels"))] : []),
   ];
 }
@@ -78,12 +82,13 @@ export function subjectField(label) {
  * @param {import("./form-sources.js").Form | null} form with segments, a text may be Audacity's labels
  * @returns {Record<string, string>}
  */
-export function uploadOptions(file, { cut, channels, as, author, ...details }, isTranscribing, form) {
+export function uploadOptions(file, { cut, stream, channels, as, author, ...details }, isTranscribing, form) {
   const among = (/** @type {string[]} */ ...cuts) => (cuts.includes(cut) ? cut : "");
   const sort = sortOf(file);
   const forTranscript = sort === "text" && !takesSegments(form) ? {} : { as, author, cut: among(...TRANSCRIPT_CUTS) };
   const forText = { cut: among("whole", "lines") };
-  const options = sort === "recording" ? { cut: among("whole"), channels } : isTranscribing ? forTranscript : forText;
+  const forRecording = { cut: among("whole"), stream, channels };
+  const options = sort === "recording" ? forRecording : isTranscribing ? forTranscript : forText;
   return filled({ ...details, ...options });
 }
 

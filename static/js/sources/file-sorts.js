@@ -8,7 +8,7 @@ const SORTS = [
   ["table", /\.(conll|conllup?|iob2?|bio|train|dev|test[ab]?)$/i],
   ["archive", /\.(zip|tar|tgz|tbz2|txz|tar\.(gz|bz2|xz|zst))$/i],
   ["text", /\.(txt|text|md|markdown|x?html?|docx|pdf)$/i],
-  ["transcript", /\.(srt|vtt|sbv|textgrid|eaf|ctm|stm|rttm)$/i],
+  ["transcript", /\.(srt|vtt|sbv|textgrid|eaf|ctm|stm|rttm|cha|trs|ass|ssa)$/i],
   ["other", /\.(doc|odt|rtf|pptx?|xls|ods|epub|gz|7z|rar)$/i],
 ];
 
@@ -34,7 +34,7 @@ export function toImport(files) {
   const recordings = files.filter((file) => sortOf(file) === "recording");
   const names = new Set(recordings.flatMap(({ name }) => [stem(name), name.toLowerCase()]));
   const isTranscript = (/** @type {File} */ { name }) =>
-    /\.(json|tsv|csv)$/i.test(name) && (names.has(stem(name)) || names.has(stem(stem(name))));
+    /\.(json|tsv|csv|xlsx)$/i.test(name) && (names.has(stem(name)) || names.has(stem(stem(name))));
   return files.filter((file) => sortOf(file) === "archive" || (sortOf(file) === "table" && !isTranscript(file)));
 }
 

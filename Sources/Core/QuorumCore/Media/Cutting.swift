@@ -40,6 +40,11 @@ public struct Cutting: Sendable, Hashable {
     /// Each channel is then cut at its own pauses, without the stretches in which it is silent. A segment that names no
     /// channel gets the one on which its speaker is heard, or the mix if they are heard on all.
     public var splitsChannels: Bool
+    /// The zero-based audio stream of a file that has several, or nil for its default one.
+    public private(set) var stream: Int?
+
+    /// The streams that an upload or an import may choose.
+    package static let streams = 0...99
 
     public init(_ places: Places = .pauses, splitsChannels: Bool = false) {
         self.places = places
@@ -55,6 +60,13 @@ public struct Cutting: Sendable, Hashable {
         case .lines: places = .lines
         }
         self.splitsChannels = splitsChannels
+    }
+
+    /// The same cuts in another audio stream.
+    public func with(stream: Int?) -> Cutting {
+        var cutting = self
+        cutting.stream = stream
+        return cutting
     }
 
     public var kind: Kind {

@@ -62,11 +62,7 @@ package enum AudioManifest {
     /// - Returns: nil if the file is not in this format.
     package static func ljSpeech(_ path: String) throws(DatasetError) -> Table? {
         guard isLJSpeech(path) else { return nil }
-        return try ljSpeech(TextFile.lines(of: try TextFile.text(path)), of: path)
-    }
-
-    /// Reads the lines of such a file, whatever its name and wherever its recordings are.
-    package static func ljSpeech(_ lines: [Substring], of path: String) throws(DatasetError) -> Table? {
+        let lines = TextFile.lines(of: try TextFile.text(path))
         guard lines.first?.contains("|") == true else { return nil }
         var columns = [UTF8Column(), UTF8Column(), UTF8Column(), UTF8Column()]
         var hasNormalised = false

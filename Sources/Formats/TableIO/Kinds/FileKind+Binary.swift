@@ -50,6 +50,7 @@ extension FileKind {
         if has("%PDF-") || suffix == "pdf" && start.prefix(1024).contains("%PDF-".utf8) { return .pdf }
         // Its header is text, and µ-law samples can pass for more.
         if has("NIST_1A") { return .recording("NIST SPHERE") }
+        if has("STL25.01", at: 3) || has("STL30.01", at: 3) { return .otherTranscript("EBU STL") }
         if has("\u{D0}\u{CF}\u{11}\u{E0}") { return ofCompoundFile(suffix, isWord: has("\u{EC}\u{A5}", at: 512)) }
         switch Compression(start: start) {
         case .zip?: return .archive

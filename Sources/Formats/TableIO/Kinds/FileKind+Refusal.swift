@@ -20,7 +20,7 @@ extension FileKind {
     package func refusal(needing need: Need) -> (problem: Message, remedy: Message) {
         switch self {
         case .pointer: ("this is \(title), not the file itself", remedy(need))
-        case .otherDocument where need != .recording && need != .table, .otherArchive,
+        case .otherDocument where need != .recording && need != .table, .otherArchive, .otherTranscript,
             .otherSpreadsheet where need == .table:
             ("this is \(title), which Quorum does not read", remedy(need))
         default: ("this is \(title), not \(need.title)", remedy(need))
@@ -30,7 +30,7 @@ extension FileKind {
     /// The extensions of files that people take for data sets. A server reads them, to say what they are.
     package static let commonExtensions = [
         "7z", "db", "doc", "docx", "epub", "htm", "html", "jpeg", "jpg", "ods", "odt", "pdf", "png", "pptx", "rar",
-        "rtf", "sqlite", "xls",
+        "rtf", "sqlite", "xls", "dfxp", "exb", "flextext", "flk", "lrc", "scc", "smi", "srv3", "stl", "sub", "ttml",
     ]
 
     /// Whether a download or checkout left this in the place of the file that its name promises.
@@ -47,7 +47,7 @@ extension FileKind {
     /// Whether the file is text that the table readers can make sense of.
     var mayBeTable: Bool {
         switch self {
-        case .conll, .export, .transcript: true
+        case .conll, .export, .transcript, .otherTranscript: true
         default: false
         }
     }
@@ -68,7 +68,7 @@ extension FileKind {
         case .zeros: "a file that begins with nothing but zeros"
         case .conll: "a file of tagged tokens (CoNLL or token lists)"
         case .export(let tool): "an export of \(tool)"
-        case .transcript(let format): "a timed transcript (\(format))"
+        case .transcript(let format), .otherTranscript(let format): "a timed transcript (\(format))"
         case .otherDocument(let title), .binaryTable(let title), .otherSpreadsheet(let title), .otherData(let title),
             .pointer(let title, _):
             title
@@ -106,6 +106,7 @@ extension FileKind {
         case .pointer(_, let remedy): remedy
         case .zeros: "a download or copy was probably interrupted, so get the file again"
         case .conll, .export: "\(importing), which keeps its labels"
+        case .otherTranscript: "convert it to SRT, WebVTT or a table with start, end and text, and import that"
         case .transcript: "\(importing), which joins it with its recording"
         }
     }

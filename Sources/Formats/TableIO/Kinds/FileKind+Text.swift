@@ -16,6 +16,30 @@ extension FileKind {
         (["segments", "seek", "tokens"], .transcript("Whisper")),
         (["segments", "words", "word", "score"], .transcript("WhisperX")),
         (["systeminfo", "params"], .transcript("whisper.cpp")),
+        (["jobName", "results", "transcripts"], .transcript("Amazon Transcribe")),
+        (["request_id", "channels", "alternatives"], .transcript("Deepgram")),
+        (["acoustic_model", "audio_url"], .transcript("AssemblyAI")),
+        (["results", "alternatives", "startTime"], .otherTranscript("Google Cloud Speech-to-Text")),
+        (["results", "alternatives", "endOffset"], .otherTranscript("Google Cloud Speech-to-Text")),
+        (["result_index", "final"], .otherTranscript("IBM Watson")),
+        (["combinedRecognizedPhrases"], .otherTranscript("Azure Speech")),
+        (["combinedPhrases"], .otherTranscript("Azure Speech")),
+        (["monologues", "elements"], .otherTranscript("Rev")),
+        (["job", "transcription_config"], .otherTranscript("Speechmatics")),
+        (["job", "speakers", "time", "duration"], .otherTranscript("Speechmatics")),
+        (["events", "tStartMs"], .otherTranscript("YouTube json3")),
+    ]
+    /// Transcripts that are known by their extension. Under another name, they can still be cut as plain text.
+    private static let extensions: [String: FileKind] = [
+        "ctm": .transcript("CTM"), "stm": .transcript("STM"), "rttm": .transcript("RTTM"), "cha": .transcript("CHAT"),
+        "trs": .transcript("Transcriber"), "ass": .transcript("ASS"), "ssa": .transcript("SSA"),
+        "ttml": .otherTranscript("TTML"), "dfxp": .otherTranscript("TTML"), "flextext": .otherTranscript("FLEx"),
+        "lrc": .otherTranscript("LRC"), "scc": .otherTranscript("SCC"), "sub": .otherTranscript("MicroDVD, SubViewer"),
+    ]
+    /// The root elements of transcripts that Quorum does not read.
+    private static let otherRoots = [
+        "<tt xml": "TTML", "<tt:tt ": "TTML", "<sami>": "SAMI", "<timedtext": "YouTube srv3",
+        "<basic-transcription": "EXMARaLDA", "<folker-transcription": "FOLKER",
     ]
 
     static func ofText(_ start: [UInt8], suffix: String) -> FileKind? {
@@ -37,7 +61,7 @@ extension FileKind {
         if text.starts(with: #"File type = "ooTextFile"#.utf8) { return .transcript("Praat") }
         if text.first == UInt8(ascii: "<"), let kind = ofMarkup(text) { return kind }
         if let kind = ofRecords(text) { return kind }
-        if ["ctm", "stm", "rttm"].contains(suffix) { return .transcript(suffix.uppercased()) }
+        if let kind = extensions[suffix] { return kind }
         return ["conll", "conllu"].contains(suffix) || isCoNLL(text) ? .conll : nil
     }
 
@@ -52,6 +76,7 @@ extension FileKind {
         let tag = String(decoding: rest.prefix(32), as: UTF8.self).lowercased()
         if ["<!doctype html", "<html", "<head>", "<body>"].contains(where: tag.hasPrefix) { return .webPage }
         if tag.hasPrefix("<annotation_document") { return .transcript("ELAN") }
+        if let root = otherRoots.first(where: { tag.hasPrefix($0.key) }) { return .otherTranscript(root.value) }
         if tag.hasPrefix("<svg") || tag.hasPrefix("<!doctype svg") { return .image("SVG") }
         guard tag.hasPrefix("<error>"), rest.contains("<Code>".utf8) else { return nil }
         return .pointer("a storage service's error message", remedy: "download it again with a valid link")

@@ -32,8 +32,10 @@ package enum FileKind: Sendable, Hashable {
     case conll
     /// A labeling tool's export, with the tool's name.
     case export(String)
-    /// A timed transcript other than captions.
+    /// A timed transcript other than SRT, SBV and WebVTT.
     case transcript(String)
+    /// A format of transcripts or captions that Quorum does not read.
+    case otherTranscript(String)
 
     /// The number of leading bytes that decide a file's kind.
     package static let startLength = 1 << 12

@@ -5,6 +5,8 @@ struct CueMarkup {
     private(set) var rows: [CaptionCue.Row] = []
 
     private let isWebVTT: Bool
+    /// In ASS itself, whatever is in braces is hidden, and a backslash is never part of a path.
+    private let isSubStation: Bool
     private var row = CaptionCue.Row(text: [], range: 0..<0)
     private var speaker: String?
     /// Inside a ruby reading.
@@ -20,7 +22,8 @@ struct CueMarkup {
         "small", "span", "strike", "strong", "sub", "sup", "u", "v",
     ]
 
-    init(isWebVTT: Bool) {
+    init(isWebVTT: Bool, isSubStation: Bool = false) {
+        self.isSubStation = isSubStation
         self.isWebVTT = isWebVTT
     }
 
@@ -97,7 +100,8 @@ struct CueMarkup {
     /// Reads `{\an8}`, and MicroDVD's `{y:i}`.
     private mutating func readOverride(_ text: ArraySlice<UInt8>) -> Int? {
         guard let codes = enclosed(text, "}"),
-            codes.first == UInt8(ascii: "\\") || codes.starts(with: "y:".utf8) || codes.starts(with: "Y:".utf8)
+            isSubStation || codes.first == UInt8(ascii: "\\") || codes.starts(with: "y:".utf8)
+                || codes.starts(with: "Y:".utf8)
         else { return nil }
         hasOverrides = true
         for code in codes.split(separator: UInt8(ascii: "\\")) where code.count == 2 && code.first == UInt8(ascii: "p")
@@ -109,11 +113,11 @@ struct CueMarkup {
 
     private mutating func readEscape(_ text: ArraySlice<UInt8>) -> Int? {
         // A path such as C:\Notes has no escapes.
-        let word = row.text.suffix(260).reversed().prefix { !$0.isBlank }
+        let word = row.text.suffix(isSubStation ? 0 : 260).reversed().prefix { !$0.isBlank }
         if word.contains(UInt8(ascii: "\\")) || word.count == 2 && word.first == UInt8(ascii: ":") { return nil }
         switch text.dropFirst().first {
         case UInt8(ascii: "N"): endRow()
-        case UInt8(ascii: "n") where hasOverrides: endRow()
+        case UInt8(ascii: "n") where hasOverrides || isSubStation: endRow()
         case UInt8(ascii: "h"): append(0x20)
         default: return nil
         }

@@ -13,7 +13,7 @@ struct NISTLines {
     static func ctm(_ text: TranscriptText) throws(TranscriptError) -> TranscriptContent {
         var lines = NISTLines()
         var alternative = 0
-        for (line, fields) in fields(of: text) {
+        for (line, fields) in fields(of: text, timesAt: 2) {
             // A reference may list alternatives, of which the first is taken.
             if fields.count >= 5, let step = ["<ALT_BEGIN>": 1, "<ALT>": 2, "<ALT_END>": 0][fields[4]] {
                 alternative = step
@@ -38,7 +38,7 @@ struct NISTLines {
     static func stm(_ text: TranscriptText) throws(TranscriptError) -> TranscriptContent {
         var lines = NISTLines()
         var hasAlternatives = false
-        for (line, fields) in fields(of: text) {
+        for (line, fields) in fields(of: text, timesAt: 3) {
             guard fields.count >= 5, let time = TimedTranscript.time(from: Double(fields[3]), to: Double(fields[4]))
             else {
                 throw text.error(
@@ -88,7 +88,13 @@ struct NISTLines {
     static func rttm(_ text: TranscriptText) throws(TranscriptError) -> TranscriptContent {
         var lines = NISTLines()
         var otherTypes: Set<String> = []
-        for (line, fields) in fields(of: text) {
+        for (line, var fields) in fields(of: text) {
+            // The recording's name may have spaces. The channel and the times are the last fields before an empty one.
+            if let empty = fields.dropFirst(5).firstIndex(where: ["<NA>", "NA"].contains),
+                time(from: fields[empty - 2], lasting: fields[empty - 1]) != nil
+            {
+                fields[1..<empty - 3] = [fields[1..<empty - 3].joined(separator: " ")]
+            }
             guard fields.count >= 8, fields[0] != "SPEAKER" || time(from: fields[3], lasting: fields[4]) != nil else {
                 throw text.error(
                     line: line, "it is not a line of RTTM; write SPEAKER call 1 0.40 2.99 <NA> <NA> ann <NA> <NA>")
@@ -114,6 +120,30 @@ struct NISTLines {
             let line = text.utf8[range].trimmed
             guard !line.isEmpty, !line.starts(with: ";;".utf8), !line.starts(with: "# ".utf8) else { return nil }
             return (index + 1, line.split(whereSeparator: \.isBlank).map { String(decoding: $0, as: UTF8.self) })
+        }
+    }
+
+    /// Joins the names of recordings and speakers that have spaces, which push the times beyond their `usual` field.
+    private static func fields(of text: TranscriptText, timesAt usual: Int) -> some Sequence<
+        (line: Int, fields: [String])
+    > {
+        func position(ofTimesIn fields: [String]) -> Int {
+            fields.indices.dropFirst(usual).dropLast().first { index in
+                fields[index...index + 1].allSatisfy { $0.utf8.contains(UInt8(ascii: ".")) && Double($0) != nil }
+            } ?? usual
+        }
+        // Beside regular lines, decimals in other fields are something that was said.
+        let regular = Set(
+            fields(of: text).lazy.filter { position(ofTimesIn: $0.fields) == usual }.map {
+                Array($0.fields.prefix(usual))
+            })
+        return fields(of: text).lazy.map { line, fields in
+            let times = position(ofTimesIn: fields)
+            guard times > usual, !regular.contains(Array(fields.prefix(usual))),
+                let channel = usual == 2 ? times - 1 : fields[1..<times - 1].lastIndex(where: { $0.utf8.count == 1 })
+            else { return (line: line, fields: fields) }
+            let names = [fields[..<channel], fields[channel...channel], fields[channel + 1..<times]].prefix(usual)
+            return (line: line, fields: names.map { $0.joined(separator: " ") } + fields[times...])
         }
     }
 

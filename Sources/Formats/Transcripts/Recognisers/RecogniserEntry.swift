@@ -10,6 +10,9 @@ struct RecogniserEntry {
     var text: String?
     var score: Double?
     var speaker: String?
+    /// As the recogniser numbers it.
+    var channel: Int?
+    var isPunctuation = false
     var words: [RecogniserEntry] = []
     var tokens: [RecogniserEntry] = []
     /// Whether it has a field by which a row of a manifest names its recording or its label.
@@ -26,17 +29,38 @@ struct RecogniserEntry {
         .contains(name) || name.hasPrefix("recording")
     }
 
+    /// Reads `1` and `ch_1`.
+    static func channel(_ label: String) -> Int? { UInt8(label.trimmingPrefix("ch_")).map(Int.init) }
+
+    /// With all its times in seconds.
+    func converted(from unit: TimeUnit) -> RecogniserEntry {
+        var entry = self
+        (entry.start, entry.end) = (start.map { $0 / unit.rawValue }, end.map { $0 / unit.rawValue })
+        entry.words = words.map { $0.converted(from: unit) }
+        return entry
+    }
+
     /// Reads the object at the cursor. After an error, it has the fields so far.
     mutating func read(_ cursor: inout JSONCursor, withParts: Bool = true) throws(JSONError) {
         var logProbability: Double?
+        var punctuated: String?
         try cursor.forEachMember { (cursor, key) throws(JSONError) in
             switch String(decoding: key, as: UTF8.self) {
             case "start": start = try cursor.readNumber()
             case "end": end = try cursor.readNumber()
+            case "start_time" where start == nil: start = try cursor.readNumber()
+            case "end_time" where end == nil: end = try cursor.readNumber()
             case "text", "word": text = try cursor.readText()
+            case "content" where text == nil, "transcript" where text == nil: text = try cursor.readText()
+            case "punctuated_word": punctuated = try cursor.readText()
+            case "type": isPunctuation = try cursor.readText() == "punctuation"
+            case "channel": channel = try cursor.readText().flatMap(Self.channel)
+            case "alternatives" where withParts && text == nil:
+                if let best = try cursor.readEntries(withParts: false).first { (text, score) = (best.text, best.score) }
             case "probability", "score", "confidence", "conf", "p": score = try cursor.readNumber()
             case "avg_logprob": logProbability = try cursor.readNumber()
-            case "speaker": speaker = try cursor.readText().flatMap { $0 == "?" ? nil : $0 }
+            case "speaker", "speaker_label":
+                speaker = try cursor.readText().flatMap { $0 == "?" || $0.isEmpty ? nil : $0 }
             case "words" where withParts: words = try cursor.readEntries(withParts: false)
             case "tokens" where withParts: tokens = try cursor.readEntries(withParts: false)
             case "offsets" where cursor.peek == UInt8(ascii: "{"):
@@ -54,7 +78,31 @@ struct RecogniserEntry {
                 try cursor.skipValue()
             }
         }
+        text = punctuated ?? text
         score = (score ?? logProbability.map { exp($0) }).flatMap { (0...1).contains($0) ? $0 : nil }
+    }
+}
+
+extension TimeUnit {
+    init(of entries: [RecogniserEntry]) {
+        self.init(
+            of: entries.compactMap { entry in
+                entry.start.map { (start: $0, end: entry.end ?? $0, text: entry.text ?? "") }
+            })
+    }
+}
+
+extension JSONCursor {
+    /// Whether it is at a list that begins with a timed text. The list may be cut off.
+    var startsWithSegment: Bool {
+        var cursor = self
+        guard cursor.peek == UInt8(ascii: "[") else { return false }
+        cursor.position += 1
+        cursor.skipWhitespace()
+        guard cursor.peek == UInt8(ascii: "{") else { return false }
+        var entry = RecogniserEntry(offset: 0)
+        try? entry.read(&cursor)
+        return entry.start != nil && entry.end != nil && entry.text != nil && !entry.isRow
     }
 }
 

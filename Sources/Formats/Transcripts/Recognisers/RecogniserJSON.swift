@@ -22,14 +22,14 @@ struct RecogniserJSON {
         start.withUnsafeBufferPointer { bytes in
             var cursor = JSONCursor(bytes)
             cursor.skipWhitespace()
-            if cursor.peek == UInt8(ascii: "[") { return startsWithSegment(cursor) }
+            if cursor.peek == UInt8(ascii: "[") { return cursor.startsWithSegment }
             guard cursor.peek == UInt8(ascii: "{") else { return false }
             var (names, hasSegments, hasWords): ([String], Bool, Bool) = ([], false, false)
             let end: Void? = try? cursor.forEachMember { (cursor, key) throws(JSONError) in
                 let name = String(decoding: key, as: UTF8.self)
                 names.append(name)
-                if lists.contains(name), startsWithSegment(cursor) { hasSegments = true }
-                if name == "words" || name == "word_segments", startsWithSegment(cursor) { hasWords = true }
+                if lists.contains(name), cursor.startsWithSegment { hasSegments = true }
+                if name == "words" || name == "word_segments", cursor.startsWithSegment { hasWords = true }
                 try cursor.skipValue()
             }
             cursor.skipWhitespace()
@@ -41,17 +41,6 @@ struct RecogniserJSON {
             return hasWords || end == nil && names.last == "text" && bytes.count > 30_000
                 || Set(names).isSuperset(of: ["segments", "language"])
         }
-    }
-
-    private static func startsWithSegment(_ cursor: JSONCursor) -> Bool {
-        var cursor = cursor
-        guard cursor.peek == UInt8(ascii: "[") else { return false }
-        cursor.position += 1
-        cursor.skipWhitespace()
-        guard cursor.peek == UInt8(ascii: "{") else { return false }
-        var entry = RecogniserEntry(offset: 0)
-        try? entry.read(&cursor)
-        return entry.start != nil && entry.end != nil && entry.text != nil && !entry.isRow
     }
 
     static func isFromWhisperCPP(_ path: String) -> Bool {
@@ -70,14 +59,24 @@ struct RecogniserJSON {
             }
         }
         if let failure { throw failure }
-        let segments = try json.segments(in: text)
+        // Whisper's own files, which state their language, are always in seconds.
+        let unit = json.members.contains("language") ? .seconds : TimeUnit(of: Array(json.entries.values.joined()))
+        if unit != .seconds { json.entries = json.entries.mapValues { $0.map { $0.converted(from: unit) } } }
+        var segments = try json.segments(in: text)
+        // whisper.cpp numbers its speakers, and OpenAI's API gives them letters.
+        if !json.members.isDisjoint(with: ["transcription", "task"]) {
+            for index in segments.indices {
+                segments[index].speaker = segments[index].speaker.map(RecogniserMarks.speaker)
+            }
+        }
         let language = json.values["language"]
         let isTranslation =
             json.values["task"] == "translate" || json.values["translate"] != nil
             || language.flatMap(LanguageCode.primary).map { $0 != "en" && isEnglish(segments) } ?? false
         return TranscriptContent(
             tool: json.tool, transcripts: [TimedTranscript(language: language, segments: segments)],
-            isTranslation: isTranslation)
+            isTranslation: isTranslation,
+            notes: unit == .seconds ? [] : ["its times were read as \(Message("milliseconds"))"])
     }
 
     private mutating func read(_ cursor: inout JSONCursor) throws(JSONError) {

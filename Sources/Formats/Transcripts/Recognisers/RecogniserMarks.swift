@@ -11,6 +11,11 @@ enum RecogniserMarks {
     /// Whether an aligner's word stands for a pause.
     static func isPause(_ word: String) -> Bool { pauses.contains(word.lowercased()) || word == "sp" || word == "sil" }
 
+    /// Makes `Speaker 0` or `Speaker A` of a bare number or letter, which would pass for a corpus's ID of a person.
+    static func speaker(_ label: String) -> String {
+        label.utf8.count == 1 || UInt8(label) != nil ? "Speaker \(label)" : label
+    }
+
     /// The segment without such marks, and with the speaker that whisper.cpp writes before its text. nil if no text is
     /// left.
     static func removed(from segment: TimedTranscript.Segment) -> TimedTranscript.Segment? {
@@ -22,7 +27,7 @@ enum RecogniserMarks {
         segment.text = segment.text.singleSpaced
         if segment.text.hasPrefix("(speaker "), let close = segment.text.prefix(12).firstIndex(of: ")") {
             let name = segment.text[..<close].dropFirst("(speaker ".count)
-            segment.speaker = name == "?" ? nil : String(name)
+            segment.speaker = name == "?" ? nil : speaker(String(name))
             segment.text = String(segment.text[close...].dropFirst()).singleSpaced
         }
         if segment.text != original, !segment.words.isEmpty {

@@ -13,8 +13,7 @@ final class ELANDocument: XMLHandler {
 
     private struct TierElement {
         let name: String
-        let type, participant, language: String?
-        let isDependent: Bool
+        let type, participant, language, parent: String?
         var annotations: [Int] = []
     }
 
@@ -44,8 +43,23 @@ final class ELANDocument: XMLHandler {
         guard !document.tiers.isEmpty else { throw text.error("it has no tiers; give a document that ELAN saved") }
         let medium = document.media.first(where: \.isAudio) ?? document.media.first
         var (tiers, untimed): ([Tier], [String: Int]) = ([], [:])
-        for element in document.tiers {
-            let (tier, lost) = document.tier(element, origin: medium?.origin ?? 0)
+        let read = document.tiers.map { document.tier($0, origin: medium?.origin ?? 0) }
+        let byName = Dictionary(read.map { ($0.tier.name, $0.tier) }) { first, _ in first }
+        // A top tier may only divide the recording, and leave the text to those below it.
+        let frames = Set(
+            zip(document.tiers, read).filter { $0.parent == nil && ($1.tier.intervals.isEmpty || $1.tier.holdsCodes) }
+                .map(\.0.name))
+        for (element, (own, lost)) in zip(document.tiers, read) {
+            var tier = own
+            if let name = element.parent {
+                if tier.content == .unknown, !frames.contains(name) { tier.content = .other }
+                if let parent = byName[name], !tier.namesSpeaker,
+                    parent.namesSpeaker && tier.content != .unknown
+                        || parent.content == .utterances && !frames.contains(name)
+                {
+                    (tier.speaker, tier.namesSpeaker) = (parent.speaker, parent.namesSpeaker)
+                }
+            }
             tiers.append(tier)
             if lost > 0, wanted.isEmpty ? tier.content != .other : wanted.contains(tier.name) {
                 untimed[tier.name] = lost
@@ -92,10 +106,9 @@ final class ELANDocument: XMLHandler {
         }
         var tier = Tier(name: element.name, intervals: intervals)
         if tier.content == .unknown { tier.content = Tier.content(named: element.type ?? "") }
-        if tier.content == .unknown, element.isDependent { tier.content = .other }
         if tier.content == .words, refers { tier.content = .utterances }
-        tier.speaker = element.participant.flatMap { $0.isEmpty ? nil : $0 } ?? tier.speaker
-        for span in spans where span.text.isEmpty && !element.isDependent {
+        if let name = element.participant, !name.isEmpty { (tier.speaker, tier.namesSpeaker) = (name, true) }
+        for span in spans where span.text.isEmpty && element.parent == nil {
             let (start, end) = (slots[span.start].map { $0 + origin }, slots[span.end].map { $0 + origin })
             if let time = TimedTranscript.time(from: start, to: end) { tier.blanks.append(time) }
         }
@@ -124,7 +137,7 @@ final class ELANDocument: XMLHandler {
                 TierElement(
                     name: element.text("TIER_ID") ?? "", type: element.text("LINGUISTIC_TYPE_REF"),
                     participant: element.text("PARTICIPANT"), language: element.text("LANG_REF"),
-                    isDependent: element.text("PARENT_REF") != nil))
+                    parent: element.text("PARENT_REF")))
         } else if element.name == "ALIGNABLE_ANNOTATION" || element.name == "REF_ANNOTATION", !tiers.isEmpty {
             let slots = element.text("TIME_SLOT_REF1").flatMap { start in
                 element.text("TIME_SLOT_REF2").map { (start, $0) }

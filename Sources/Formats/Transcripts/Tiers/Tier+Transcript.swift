@@ -8,9 +8,7 @@ extension [Tier] {
         tool: String, recording: String? = nil, choosing wanted: [String], for use: TranscriptUse,
         in text: TranscriptText
     ) throws(TranscriptError) -> TranscriptContent {
-        if let missing = wanted.first(where: { name in !contains { $0.name == name } }) {
-            throw text.error("it has no tier \"\(missing)\"; choose among \(names)")
-        }
+        try checkNames(wanted, in: text)
         if use != .words, case let tracks = tracks(choosing: wanted, for: use), !tracks.isEmpty {
             let transcript = TimedTranscript(recording: recording, segments: tracks.flatMap { $0.segments(for: use) })
             return TranscriptContent(
@@ -25,6 +23,7 @@ extension [Tier] {
         let speakers = filled.first { tier in tier.content == .speakers && !spoken.contains { $0.name == tier.name } }
         var (segments, read): ([TimedTranscript.Segment], [Tier]) = ([], [])
         let voices = spoken.voices
+        if wanted.isEmpty { try voices.compactMap { $0.utterances ?? $0.words }.checkThatSpeakersTakeTurns(in: text) }
         for (words, utterances) in voices {
             let tiers = [utterances, words].compactMap { $0 }
             // The only tier of a file is not named after a speaker, but by default.
@@ -44,11 +43,23 @@ extension [Tier] {
         }
         let languages = Set(read.compactMap(\.language))
         let transcript = TimedTranscript(
-            recording: recording, language: languages.count == 1 ? languages.first : nil, segments: segments)
-        return TranscriptContent(tool: tool, transcripts: [transcript], notes: filled.notes(reading: read))
+            recording: recording, language: languages.count == 1 ? languages.first : nil, segments: segments,
+            exclusions: read.flatMap(\.exclusions))
+        var notes: [Message] = filled.notes(reading: read)
+        if !transcript.exclusions.isEmpty {
+            notes.append(
+                "\(transcript.exclusions.count) of the segments are marked to be ignored, and have no transcript")
+        }
+        return TranscriptContent(tool: tool, transcripts: [transcript], notes: notes)
     }
 
-    private func notes(reading read: [Tier]) -> [Message] {
+    func checkNames(_ wanted: [String], in text: TranscriptText) throws(TranscriptError) {
+        if let missing = wanted.first(where: { name in !contains { $0.name == name } }) {
+            throw text.error("it has no tier \"\(missing)\"; choose among \(names)")
+        }
+    }
+
+    func notes(reading read: [Tier]) -> [Message] {
         guard count > 1 else { return [] }
         var unread = self
         for tier in read {
@@ -71,14 +82,16 @@ extension [Tier] {
         return spoken.allSatisfy { $0.content == .speakers } ? spoken : []
     }
 
-    private var names: String {
-        prefix(20).map { "\"\($0.name.prefix(60))\"" }.joined(separator: ", ") + (count > 20 ? ", …" : "")
-    }
+    private var names: String { map(\.name).quoted }
 
     /// Tiers with unknown names count only if none says that it holds the text. Of each speaker, the first counts.
     private var likelySpoken: [Tier] {
         let choices: [[Tier.Content]] = [[.words, .utterances], [.unknown], [.speakers]]
-        let tiers = choices.lazy.map { choice in filter { choice.contains($0.content) } }.first { !$0.isEmpty } ?? []
+        // Somebody may count aloud, so numbers give way only to a tier with words.
+        let worded = filter { $0.content != .other && !$0.holdsCodes }
+        let candidates = worded.contains { $0.content != .speakers } ? worded : self
+        let tiers =
+            choices.lazy.map { choice in candidates.filter { choice.contains($0.content) } }.first { !$0.isEmpty } ?? []
         var seen: Set<[String?]> = []
         return tiers.filter { seen.insert([$0.speaker, "\($0.content)"]).inserted }
     }

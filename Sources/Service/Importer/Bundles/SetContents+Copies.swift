@@ -1,3 +1,4 @@
+internal import TableIO
 internal import Transcripts
 
 extension SetContents {
@@ -26,7 +27,8 @@ extension SetContents {
             // WhisperX begins each line with its speaker.
             return (file.member, text.replacing(/\[SPEAKER_\d+\]:/, with: ""), 0)
         }
-        guard let read = try? TranscriptFile(file.path, format: format, tiers: [], encoding: encoding) else {
+        guard let read = try? TranscriptFile(file.path, format: format, options: TableOptions(encoding: encoding))
+        else {
             return nil
         }
         let segments = read.transcripts.flatMap(\.segments)

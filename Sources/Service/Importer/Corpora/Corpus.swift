@@ -8,6 +8,7 @@ struct Corpus {
     /// A way of laying out a corpus.
     enum Layout: String {
         case nemo, kaldi, lhotse, librispeech, ljspeech, audiofolder, webdataset, quorum, events
+        case list = "clip-list"
         case commonVoice = "common-voice"
         case embedded = "embedded-audio"
         case textPairs = "text-pairs"
@@ -27,6 +28,7 @@ struct Corpus {
             case .librispeech: "a LibriSpeech corpus"
             case .ljspeech: "an LJSpeech corpus"
             case .audiofolder: "a table of clips"
+            case .list: "a list of clips"
             case .events: "a table of sound events"
             case .webdataset: "a WebDataset of clips"
             case .quorum: "an export of Quorum"
@@ -60,9 +62,10 @@ struct Corpus {
         } else {
             try reader.readManifests(among: set.members)
         }
-        let hasManifests = reader.layout != nil
+        var hasManifests = reader.layout != nil
         if !hasManifests, export == nil { try reader.readFolders() }
         guard let layout = reader.layout else { return nil }
+        if layout == .list { hasManifests = true }
         try reader.checkFields()
         var clips = reader.clips
         var locator = RecordingLocator(in: set)

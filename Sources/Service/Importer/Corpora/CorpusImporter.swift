@@ -112,7 +112,9 @@ struct CorpusImporter {
     private mutating func tasks(
         of entries: [CorpusPlan.Entry], details: SourceDetails, by actor: UserID?
     ) async throws -> [[TaskID?]] {
-        let recordings = entries.compactMap { Self.recording(of: $0, details) }
+        let recordings = entries.compactMap {
+            Self.recording(of: $0, details, stream: importer.settings.cutting.stream)
+        }
         let files = entries.flatMap(\.examples).flatMap(\.clip.files)
         // Adding the recordings takes the same locks, so these cannot be held meanwhile.
         _ = try await importer.keep(files) { ImportCounts() }
@@ -183,14 +185,16 @@ struct CorpusImporter {
         }
     }
 
-    private static func recording(of entry: CorpusPlan.Entry, _ defaults: SourceDetails) -> NewRecording? {
+    private static func recording(of entry: CorpusPlan.Entry, _ defaults: SourceDetails, stream: Int?) -> NewRecording?
+    {
         guard case .file(let path) = entry.origin else { return nil }
         func shared(_ values: [String?]) -> String? { Set(values).count == 1 ? values[0] : nil }
         var details = defaults
         details.group = shared(entry.examples.map(\.details.group)) ?? defaults.group
         details.language = shared(entry.examples.map(\.clip.language)) ?? defaults.language
         return NewRecording(
-            path: path, name: entry.name, cutting: entry.isWhole ? .whole : Cutting(.segments(segments(of: entry))),
+            path: path, name: entry.name,
+            cutting: Cutting(entry.isWhole ? .whole : .segments(segments(of: entry))).with(stream: stream),
             details: details, clip: entry.isWhole ? entry.examples[0].details : ClipDetails())
     }
 

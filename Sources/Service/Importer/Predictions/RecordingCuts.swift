@@ -43,6 +43,7 @@ enum RecordingCuts {
     ///   - undividable: The times of the utterances without word times.
     ///   - untranscribed: Stretches that get tasks of their own.
     ///   - maxLength: Longer tasks are cut between two utterances.
+    ///   - limit: A longer utterance keeps the cuts inside it, and gets one at each end to part it from its neighbours.
     ///   - tolerance: How far inside an utterance a cut may stay.
     /// - Returns: nil if no cut has to change.
     static func adjusted(
@@ -70,12 +71,13 @@ enum RecordingCuts {
         }
         let old = tasks.chunks.dropFirst().map(\.time.lowerBound)
         var index = 0
-        let moved = (old + untranscribed.flatMap { [$0.lowerBound, $0.upperBound] }).sorted().map { cut in
+        let moved = (old + untranscribed.flatMap { [$0.lowerBound, $0.upperBound] }).sorted().flatMap {
+            cut -> [Double] in
             while index < blocks.count, blocks[index].upperBound - tolerance <= cut { index += 1 }
-            guard index < blocks.count, blocks[index].lowerBound + tolerance < cut, blocks[index].length <= limit else {
-                return cut
-            }
-            return cut - padded[index].start < padded[index].end - cut ? padded[index].start : padded[index].end
+            guard index < blocks.count, blocks[index].lowerBound + tolerance < cut else { return [cut] }
+            let (start, end) = padded[index]
+            guard blocks[index].length > limit else { return [cut - start < end - cut ? start : end] }
+            return min(cut - start, end - cut) < minLength ? [start, end] : [start, cut, end]
         }
         guard moved != old else { return nil }
         var cuts = [whole.lowerBound]

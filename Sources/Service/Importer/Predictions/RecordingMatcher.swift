@@ -95,7 +95,8 @@ struct RecordingMatcher {
                 guard let row = share.parts.first?.row ?? share.undividedRow else { continue }
                 if let (row, reason) = problem(of: share, at: row, contribution, isComplete: incomplete[index] == nil) {
                     leaveOut(contribution, row, reason)
-                    continue
+                    // People complete a transcript's draft, so it keeps the segments that do fit.
+                    guard !contribution.mayBePartial, contribution.isDraft, !share.parts.isEmpty else { continue }
                 }
                 var item = items[index] ?? ImportedItem(row: row, reference: .task(task), content: nil)
                 var given = share.parts.joined
@@ -175,6 +176,12 @@ struct RecordingMatcher {
         if let row = share.undividedRow {
             if contribution.isWhole {
                 return (row, "it has no timestamps, but the recording was cut into several tasks")
+            }
+            if work.answers.isEmpty, !(contribution.isDraft && contribution.mayBePartial) {
+                return (
+                    row,
+                    "a segment without word times spans several tasks; give \(option: .cut, "segments") to make it one"
+                )
             }
             return contribution.isDraft
                 ? (row, "it spans several tasks and has no word times; predict with \(option: .project)")

@@ -8,8 +8,11 @@ extension ImportFormat {
         ImportFormat(
             name: format.rawValue, title: format.title,
             resemblesTable: [.whisper, .whisperTable, .audacity].contains(format)
-        ) { input, _ in
-            TranscriptFormat(extension: input.fileExtension, start: input.start) == format
+        ) { input, subject in
+            let detected = TranscriptFormat(extension: input.fileExtension, start: input.start) {
+                format == .whisperTable && input.isTimedTable(holding: subject)
+            }
+            return detected == format
         } open: { input, context in
             try TranscriptReader(input, format, context)
         }
@@ -36,7 +39,7 @@ final class TranscriptReader: ItemReader {
         do {
             file = try TranscriptFile(
                 input.path, format: format, tiers: context.settings.transcripts.tiers,
-                encoding: context.settings.tables.encoding,
+                options: context.settings.tables, textColumn: context.settings.columns.specified(.text),
                 use: context.project.asksForSegments ? .segments(labels: Set(labels.map { $0.lowercased() })) : .words)
         } catch {
             throw ImportError(

@@ -40,6 +40,12 @@ package enum FieldRules {
         throw DomainError.notInteger(field, in: range)
     }
 
+    /// Parses a whole number.
+    package static func integer(parsing text: String, field: String, in range: ClosedRange<Int>) throws -> Int {
+        guard let number = Int(text), range.contains(number) else { throw DomainError.notInteger(field, in: range) }
+        return number
+    }
+
     /// Parses a case of an enumeration.
     package static func choice<Value: CaseIterable & RawRepresentable<String>>(
         _ text: String, field: String, of type: Value.Type = Value.self

@@ -11,6 +11,7 @@ package struct ImportRequest: Sendable {
         package enum Value: Sendable {
             case text
             case choice([String])
+            case integer(ClosedRange<Int>)
             /// `true` or `false`. The argument is given only for `true`.
             case flag
             /// The same, with `--no-` for `false`.
@@ -41,7 +42,7 @@ package struct ImportRequest: Sendable {
         "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
         "squad",
         "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "audacity",
-        "csv", "tsv", "jsonl", "untimed-text",
+        "chat", "trs", "ass", "csv", "tsv", "jsonl", "untimed-text",
     ]
     private static let maxLength = 255
     /// These are stored with the file or its predictions.
@@ -62,7 +63,8 @@ package struct ImportRequest: Sendable {
             Option("cut", .choice(["pauses", "whole", "lines", "segments", "speakers"])), Option("recording"),
             Option("author"),
             Option("tiers", .list(choices: nil), argument: "tier"), Option("translation", .flag),
-            Option("channels", .choice(["mix", "split"])), Option("group", argument: "file-group"), Option("language"),
+            Option("channels", .choice(["mix", "split"])), Option("stream", .integer(Cutting.streams)),
+            Option("group", argument: "file-group"), Option("language"),
             Option("licence"), Option("consent"), Option("form_columns", .pairs, argument: "column"),
             Option("users", .pairs, argument: "user"), Option("dry_run", .flag),
         ] + fileOptions
@@ -103,6 +105,8 @@ package struct ImportRequest: Sendable {
             // The command has flags for the ways to cut that need no transcript.
             let flags = field == "cut" ? ["pauses": [], "whole": ["--whole"], "lines": ["--lines"]] : [:]
             return flags[choice] ?? ["\(argument)=\(choice)"]
+        case .integer(let range):
+            return ["\(argument)=\(try FieldRules.integer(parsing: text, field: field, in: range))"]
         case .flag: return try checked(text, among: ["true", "false"]) == "true" ? [argument] : []
         case .invertibleFlag:
             return try checked(text, among: ["true", "false"]) == "true" ? [argument] : ["--no-" + option.argument]

@@ -100,6 +100,7 @@ struct ChunkJobHandler: Sendable {
         ]
         arguments += settings.childLimits + ["--limit-file-size=\(settings.jobFileSize)"]
         if let medium = project.medium { arguments.append("--kind=\(medium.rawValue)") }
+        if let stream = source.cutting.stream { arguments.append("--stream=\(stream)") }
         if project.form.hasPair { arguments.append("--pairs") }
         if let language = source.details.language { arguments.append("--language=\(language)") }
         return arguments

@@ -47,7 +47,7 @@ struct CompanionJobHandler: Sendable {
             let values = [
                 "as": options.subject, "cut": options.cut, "model": options.model, "author": options.author,
                 "channels": cutting.splitsChannels ? "split" : nil, "group": details.group,
-                "language": details.language,
+                "stream": cutting.stream.map { String($0) }, "language": details.language,
                 "licence": details.licence, "consent": details.consent,
             ]
             let request = try ImportRequest(filename: source.filename, values.compactMapValues(\.self))

@@ -33,7 +33,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v64ToneLetters(db) },
         sql(v65FollowUps), sql(v66Operations), sql(v67Erasure), sql(v68ChunkHashes), sql(v69CommittedAnswers),
         sql(v70Voices), sql(v71ContestedCount), sql(v72TeamLinks), sql(v73FrozenBlindness),
-        sql(v74RandomSample), sql(v75Offers), sql(v76BuiltInModel),
+        sql(v74RandomSample), sql(v75Offers), sql(v76BuiltInModel), sql(v77AudioStream),
     ]
 
     /// A migration that only runs statements.

@@ -132,7 +132,7 @@ extension ProjectStore.Transaction {
     fileprivate func copySources(of original: ProjectID, to copy: ProjectID, at: Timestamp) throws(StoreError) {
         let columns = """
             filename, sha256, bytes, kind, group_name, language, licence, consent, uploader, origin, media_erased_at,
-            cutting, splits_channels, warnings, import_as, import_cut, import_model, blob_erased_at
+            cutting, splits_channels, audio_stream, warnings, import_as, import_cut, import_model, blob_erased_at
             """
         try run(
             """

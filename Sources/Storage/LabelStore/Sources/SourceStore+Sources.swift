@@ -85,7 +85,7 @@ extension SourceStore.Transaction {
 
     /// Adds a source and queues its chunking job. The caller must have checked the quota.
     func addSource(_ new: NewSource, by uploader: UserID, at: Timestamp) throws(StoreError) -> SourceID {
-        let existing = try rejectDuplicate(new.sha256, in: new.project)
+        let existing = try rejectDuplicate(new.sha256, stream: new.cutting.stream, in: new.project)
         let id: SourceID
         if let existing {
             try retry(existing, with: new, by: uploader)
@@ -104,13 +104,18 @@ extension SourceStore.Transaction {
     /// - Returns: The failed source with the same content, if any.
     /// - Throws: `.conflict` if a source with the same content exists and has not failed.
     @discardableResult
-    func rejectDuplicate(_ sha256: String, in project: ProjectID) throws(StoreError) -> SourceID? {
+    func rejectDuplicate(_ sha256: String, stream: Int?, in project: ProjectID) throws(StoreError) -> SourceID? {
         guard
             let existing = try first(
                 "SELECT id, filename, state FROM source WHERE project = $1 AND sha256 = $2 \(dialect.forUpdate)",
                 project, sha256)
         else { return nil }
         let (id, filename, state) = try existing.decode(SourceID.self, String.self, SourceState.self)
+        if state != .failed, stream != nil, try source(id).cutting.stream != stream {
+            throw StoreError(
+                .conflict,
+                "The project already has this file as \"\(filename)\"; erase it to choose another audio track.")
+        }
         guard state == .failed else {
             throw StoreError(.conflict, "The project already has this file as \"\(filename)\"; there is nothing to do.")
         }
@@ -121,12 +126,12 @@ extension SourceStore.Transaction {
         try fetchOne(
             """
             INSERT INTO source (project, filename, sha256, bytes, state, group_name, language, licence, consent,
-                                created_at, uploader, cutting, splits_channels)
-            VALUES ($1, $2, $3, $4, 'queued', $5, $6, $7, $8, $9, $10, $11, $12) RETURNING id
+                                created_at, uploader, cutting, splits_channels, audio_stream)
+            VALUES ($1, $2, $3, $4, 'queued', $5, $6, $7, $8, $9, $10, $11, $12, $13) RETURNING id
             """,
             new.project, new.filename, new.sha256, new.bytes, new.details.group, new.details.language,
             new.details.licence, new.details.consent, at, uploader, new.cutting.kind.rawValue,
-            new.cutting.splitsChannels)
+            new.cutting.splitsChannels, new.cutting.stream)
     }
 
     /// Queues a source without chunks again, under the name and details of another upload of its file.
@@ -135,11 +140,12 @@ extension SourceStore.Transaction {
         try run(
             """
             UPDATE source SET state = 'queued', failure = NULL, filename = $2, group_name = $3, language = $4,
-                              licence = $5, consent = $6, uploader = $7, cutting = $8, splits_channels = $9
+                              licence = $5, consent = $6, uploader = $7, cutting = $8, splits_channels = $9,
+                              audio_stream = $10
             WHERE id = $1
             """,
             id, new.filename, new.details.group, new.details.language, new.details.licence, new.details.consent,
-            uploader, new.cutting.kind.rawValue, new.cutting.splitsChannels)
+            uploader, new.cutting.kind.rawValue, new.cutting.splitsChannels, new.cutting.stream)
     }
 }
 
@@ -173,10 +179,10 @@ extension Source: RowRecord {
 
 extension Cutting: RowRecord {
     /// Columns of `source s` or `upload s`.
-    static let columns: ColumnList = "s.cutting, s.splits_channels"
+    static let columns: ColumnList = "s.cutting, s.splits_channels, s.audio_stream"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(kind: row.next(), splitsChannels: row.next())
+        self = try Cutting(kind: row.next(), splitsChannels: row.next()).with(stream: row.next())
     }
 }
 

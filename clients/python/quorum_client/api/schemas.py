@@ -1651,7 +1651,7 @@ class SkilledMember(TypedDict):
     skills: list[str]
 
 
-class Source(TypedDict):
+class _SourceRequired(TypedDict):
     id: int
     bytes: int
     channels: SourceChannels
@@ -1669,6 +1669,10 @@ class Source(TypedDict):
     sha256: str
     state: SourceState
     warnings: list[str]
+
+
+class Source(_SourceRequired, total=False):
+    stream: int | None
 
 
 class SplitMove(TypedDict):

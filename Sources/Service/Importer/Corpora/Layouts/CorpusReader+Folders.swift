@@ -14,6 +14,7 @@ extension CorpusReader {
 
     func readFolders() throws {
         if project?.medium != .text { try readSamples(among: set.members) }
+        if layout == nil { try readLists() }
         let takesClasses = project.map { $0.form.plainQuestion != nil && $0.form.plainKind.medium == nil } ?? true
         if layout == nil, takesClasses { try readClassFolders() }
     }
@@ -22,6 +23,7 @@ extension CorpusReader {
     func readSamples(among members: [String]) throws {
         var samples: [(recording: String, record: Record, files: [String])] = []
         var alignments: [String] = []
+        let parallel = parallelTexts(among: members)
         for recording in members where Recording.isRecording(recording) {
             let stem = MemberPath.stem(of: recording)
             let isInShard = recording.contains(".tar/")
@@ -33,7 +35,8 @@ extension CorpusReader {
             {
                 (record, files) = (fields, [stem + ".json"])
             }
-            let texts = Self.textSuffixes.map { stem + $0 }.filter(set.contains)
+            let beside = Self.textSuffixes.map { stem + $0 }.filter(set.contains)
+            let texts = beside.isEmpty ? [parallel[stem]].compactMap(\.self) : beside
             if let file = texts.first, isInShard || set.size(of: file) <= Self.maxTranscriptBytes {
                 // A text file may be wrapped, whereas a shard holds the transcript as it was written.
                 let lines = try text(of: file).split(whereSeparator: \.isNewline).map(\.withoutOuterSpace)
@@ -60,6 +63,33 @@ extension CorpusReader {
             }
             add(record, row: index, of: sample.files[0], content: file(sample.recording))
         }
+    }
+
+    /// The texts that have a tree of their own, by the stems of their recordings. VCTK has `txt/p225/p225_001.txt` for
+    /// `wav48/p225/p225_001_mic1.flac`: the paths differ in one folder, and perhaps in the microphone.
+    private func parallelTexts(among members: [String]) -> [String: String] {
+        guard project?.form.plainKind ?? .transcription == .transcription else { return [:] }
+        func patterns(_ stem: String) -> [[String]] {
+            let parts = MemberPath.components(of: stem)
+            return parts.indices.dropLast().suffix(4).map { index in parts.indices.map { $0 == index ? "" : parts[$0] }
+            }
+        }
+        let recorded = Set(set.recordingStems.map(MemberPath.folder))
+        var texts: [[String]: [String]] = [:]
+        for member in members
+        where Self.textSuffixes.contains(where: member.hasSuffix) && !recorded.contains(MemberPath.folder(of: member)) {
+            for pattern in patterns(MemberPath.stem(of: member)) { texts[pattern, default: []].append(member) }
+        }
+        var claims: [String: [String]] = [:]
+        for stem in set.recordingStems where !texts.isEmpty {
+            let take = String(stem.dropLast(["_mic1", "_mic2"].contains(where: stem.hasSuffix) ? 5 : 0))
+            let found = Set([stem, take]).flatMap(patterns).flatMap { texts[$0]?.prefix(2) ?? [] }
+            if found.count == 1 { claims[found[0], default: []].append(stem) }
+        }
+        let certain = claims.filter {
+            Set($1.map(MemberPath.folder)).count == 1 && !hasRecognisersOutput(MemberPath.stem(of: $0))
+        }
+        return Dictionary(uniqueKeysWithValues: certain.flatMap { text, stems in stems.map { ($0, text) } })
     }
 
     /// Such a recording is no clip, however short the text that the recogniser wrote beside its timed files.

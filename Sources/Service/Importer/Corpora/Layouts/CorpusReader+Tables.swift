@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
-/// Tables with a row for each clip: NeMo, AudioFolder, Common Voice, LJSpeech, and the Hub's Parquet files.
+/// Tables with a row for each clip: NeMo, AudioFolder, Common Voice, and the Hub's Parquet files.
 extension CorpusReader {
     /// A Common Voice release repeats the clips of these lists in `validated.tsv`, without their split.
     private static let commonVoiceLists = ["train.tsv", "dev.tsv", "test.tsv", "validated.tsv"]
@@ -187,58 +187,12 @@ extension CorpusReader {
     }
 
     /// Some releases went through a CSV writer, which wraps a sentence with quotes in quotes and doubles its own.
-    private static func unquoted(_ cell: Substring) -> String {
+    static func unquoted(_ cell: Substring) -> String {
         let inner = cell.dropFirst().dropLast()
         guard cell.first == "\"", cell.last == "\"", inner.contains("\"\""),
             !inner.replacing("\"\"", with: "").contains("\"")
         else { return String(cell) }
         return String(inner.replacing("\"\"", with: "\""))
-    }
-
-    /// The names of the two columns after the ID. Speakers are single words beside sentences, or repeat as texts do not.
-    private func columnNames(_ second: [String], _ third: [String]) -> (second: String, third: String) {
-        func areNames(_ cells: [String], beside texts: [String]) -> Bool {
-            !cells.contains { $0.contains(" ") } && texts.count { $0.contains(" ") } * 2 > texts.count
-        }
-        guard layout != .quorum else { return ("text", "normalized_text") }
-        if areNames(second, beside: third) { return ("speaker", "text") }
-        let repeats = Set(third).count * 3 <= Set(second).count * 2
-        let hasSpeakers =
-            (repeats || areNames(third, beside: second))
-            && !zip(second, third).contains { $1.isEmpty || $0.lowercased().filter(\.isLetter) == $1.lowercased() }
-        return ("text", hasSpeakers ? "speaker" : "normalized_text")
-    }
-
-    /// LJSpeech's `ID|text|normalised text`, and its trainers' `PATH|text`, with a speaker before or after the text.
-    private func readPipeSeparated(_ member: String) throws {
-        let path = set.path(of: member)
-        guard ["csv", "txt"].contains(MemberPath.fileExtension(of: path)) else { return }
-        let first = ImportInput(path, options: settings.tables).start.prefix { !$0.isNewline }
-        guard let bar = first.firstIndex(of: "|"),
-            MemberPath.name(of: member).hasPrefix("metadata") || Recording.isRecording(String(first[..<bar])),
-            // Trainers also keep lists of each clip's features.
-            !first.hasSuffix(".npy"), !first.hasSuffix(".pt")
-        else { return }
-        let lines = try lines(of: member)
-        let table: Table?
-        do {
-            table = try AudioManifest.ljSpeech(lines, of: path)
-        } catch {
-            throw set.failure(error.code, in: member, error.reason)
-        }
-        guard let table, let ids = table["id"], let texts = table["text"] else { return }
-        use(member, as: .ljspeech)
-        let (rows, last) = (0..<table.rowCount, table["normalised_text"])
-        let seconds = rows.map { texts.cell($0) ?? "" }
-        let names = columnNames(seconds, rows.map { last?.cell($0) ?? "" })
-        for (index, row) in lines.indices.filter({ !lines[$0].isEmpty }).enumerated() {
-            let id = ids.cell(index) ?? ""
-            var record: Record = [names.second: .string(seconds[index])]
-            record[names.third] = last?.typedCell(index)
-            let isPath = Recording.isRecording(id)
-            if !isPath { record["id"] = .string(id) }
-            add(record, row: row, of: member, content: .named(isPath ? id : table["audio"]?.cell(index) ?? id))
-        }
     }
 }
 

@@ -15,6 +15,7 @@ package struct CompanionOptions: Sendable, Equatable {
         "zip", "tar", "tgz", "tbz2", "txz", "tar.gz", "tar.bz2", "tar.xz", "tar.zst",
     ]
     private static let recordingExtensions = [
+        "cha", "trs", "ass", "ssa", "xlsx",
         "json", "jsonl", "tsv", "csv", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
         "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "pdf",
     ]

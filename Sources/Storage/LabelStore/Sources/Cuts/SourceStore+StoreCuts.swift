@@ -211,6 +211,7 @@ extension SourceStore.Transaction {
             "group_name": details.group, "language": details.language, "licence": details.licence,
             "consent": details.consent, "duration": change.duration, "created_at": at, "uploader": actor,
             "cutting": file.cutting.kind.rawValue, "splits_channels": file.cutting.splitsChannels,
+            "audio_stream": file.cutting.stream,
         ]
         // Unlike INSERT, PostgreSQL's COPY takes a value for an identity column.
         try insert([values.map(\.value.sql)], into: "source", values.map(\.key))

@@ -10,6 +10,7 @@ package struct FileLocation: Sendable {
         "aligned", "alignment", "asr", "auto", "captions", "cc", "corrected", "diarization", "diarized", "final",
         "fixed", "phones", "script", "sdh", "segments", "speakers", "subs", "subtitles", "text", "timestamped",
         "transcript", "transcription", "whisper", "whispercpp", "whisperx", "word", "words",
+        "amazon", "assemblyai", "aws", "deepgram", "vosk",
     ]
     private static let whisperSizes = ["tiny", "base", "small", "medium", "large", "turbo"]
     /// ISO 639-2 codes, which video tools put in the names of subtitles, for the most widely spoken languages.
