@@ -1684,7 +1684,7 @@ class SkilledMember(TypedDict):
     skills: list[str]
 
 
-class Source(TypedDict):
+class _SourceRequired(TypedDict):
     id: int
     bytes: int
     channels: SourceChannels
@@ -1702,6 +1702,10 @@ class Source(TypedDict):
     sha256: str
     state: SourceState
     warnings: list[str]
+
+
+class Source(_SourceRequired, total=False):
+    stream: int | None
 
 
 class SplitMove(TypedDict):
