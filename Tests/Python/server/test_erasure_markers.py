@@ -169,6 +169,19 @@ def fill_in(service: Deployment) -> str:
     return root
 
 
+def disagree(service: Deployment) -> str:
+    """A version that is frozen while the speaker's task is contested."""
+    form = {"fields": [{"name": "text"}], "questions": [{"name": "who", "kind": "text", "match": "answer"}]}
+    people = {"ann": "annotator", "bob": "annotator"}
+    root = service.project(f"{PROJECT} names", people, kind="form", labels=[], form=form, policy="2/2")
+    service.load(root, [{"text": "Who is first?", "group": SPEAKER}, {"text": "Who is next?", "group": "Other"}])
+    for name in people:
+        service.answer(root, name, {"who": f"{SPEAKER} says {name}"})
+        service.answer(root, name, {"who": "nobody"})
+    service.freeze(root)
+    return root
+
+
 def ask_for_offer(service: Deployment) -> str:
     root = service.project(f"{PROJECT} budget", labels=[PROJECT, "dog"])
     service.load(root, [{"text": f"Pet {n}", "prediction": PROJECT, "score": 1} for n in range(30)], model=PROJECT)
@@ -205,7 +218,7 @@ def test_no_marker_outlives_its_erasure(service):
     declared = inventory()
     with ModelServer(lambda _: (400, {"error": {"message": f"{SPEAKER}?"}})) as model, Receiver() as receiver:
         talks, notes, pairs, ratings, call = write_everywhere(service, model.url, receiver.url)
-    form, budget = fill_in(service), ask_for_offer(service)
+    form, budget, names = fill_in(service), ask_for_offer(service), disagree(service)
 
     # The declaration is complete and true, and the markers are wherever it expects anything personal.
     columns = {place for place, entry in declared.items() if entry["kind"] == "column"}
@@ -222,7 +235,7 @@ def test_no_marker_outlives_its_erasure(service):
         assert name not in marked or entry["holds"] != "nothing personal"
     backup = service.back_up("backup")
 
-    for root in (talks, notes, pairs, call):
+    for root in (talks, notes, pairs, call, names):
         service.erase(root, speaker=SPEAKER)
     for source in service.call("GET", f"{notes}/sources")["sources"]:
         if FILE in source["filename"]:
@@ -245,7 +258,7 @@ def test_no_marker_outlives_its_erasure(service):
     check_people()
     service.restore(backup)
     check_people()
-    for root in (talks, notes, pairs, ratings, call, form, budget):
+    for root in (talks, notes, pairs, ratings, call, form, budget, names):
         service.purge(root)
     service.assert_erased("|".join([*MARKERS, KEPT]))
 
