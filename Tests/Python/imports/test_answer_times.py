@@ -19,7 +19,7 @@ def answers(folder, *times: str):
 def test_dates_are_read_in_the_order_that_their_column_shows(site, tmp_path, times):
     project = Project(site, "classification", labels=["good", "bad"])
     project.load(answers(tmp_path, *times), "--as=annotations")
-    found = sorted(task["annotations"][0]["at"][:16] for task in project.tasks())
+    found = sorted(task["annotations"][0]["submitted_at"][:16] for task in project.tasks())
     assert found == ["2025-03-04T10:30"] * (len(times) - 1) + ["2025-03-14T10:30"]
 
 

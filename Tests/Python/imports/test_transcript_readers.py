@@ -60,6 +60,7 @@ SAME_SPEECH = {
     "pauses.TextGrid": beside_speech("Mary", "sounding", "silent"),
     "emotion.TextGrid": beside_speech("emotion", "happy", "sad"),
     "ids.TextGrid": beside_speech("utterance", "story.001", "story.002"),
+    "layers.TextGrid": talk.textgrid({"utterance - Ann": SAID, "word - Ann": [(0.5, 2, "well"), (4, 6, "good")]}),
     "ignored.TextGrid": talk.textgrid({"Ann": [*SAID, (7, 8, "%ignore%")]}),
 }
 
@@ -75,6 +76,7 @@ def test_only_the_speech_is_read_and_at_its_times(project, name):
     ("a.csv", 'start,end,text\n0,900," Say \\"hi\\", Bo"\n', ['Say "hi", Bo']),
     ("a.csv", 'start,end,text\n0,900," Say "hi", Bo"\n', ['Say "hi", Bo']),
     ("a.csv", "Hello there,0.5,2.0\n", ["Hello there"]),
+    ("a.csv", "start;end;text\n999,5;1.001,5;Late\n", ["Late"]),
     ("a.stm", "talk 1 ann 0 2 a 1.5 2.5\ntalk 1 ann 2 4 yes\n", ["a 1.5 2.5", "yes"]),
     ("a.TextGrid", talk.textgrid({"Ann": [(0, 1, "1"), (2, 3, "2")]}), ["1", "2"]),
     ("a.eaf",
@@ -83,7 +85,7 @@ def test_only_the_speech_is_read_and_at_its_times(project, name):
     ("a.cha", talk.chat("*BOB:\t+< <I want> [/] &-uh (be)cause (1.5) 0is no:t ice+cream@c xxx &=laughs +//? •0_900•\n"),
      ["I want uh because not ice cream [unintelligible]?"]),
     ("a.trs", talk.trs('<Turn startTime="0" endTime="1">śą</Turn>', "ISO-8859-2").encode("iso-8859-2"), ["śą"]),
-], ids=range(9))
+], ids=range(10))
 def test_texts_arrive_as_they_were_said(project, name, content, texts):
     assert [segment[2] for segment in segments(project, name, content)] == texts
 
@@ -145,9 +147,10 @@ def test_an_unclear_role_is_asked_about(project, tmp_path, name, content, option
     ("talk.csv", "episode,start,end,text\n1,0,2,a\n2,0,2,b\n", "several transcripts"),
     ("talk.json", talk.deepgram()[:-9], "not valid JSON"),
     ("talk.json", talk.amazon().replace('"1.2"', '"soon"'), '"Grüße," has no valid times'),
+    ("talk.json", talk.assemblyai().replace("1200", "null"), '"Grüße," has no valid times'),
     ("talk.cha", talk.chat("*BOB:\thello .\n"), "have no times"),
     ("talk.trs", talk.trs().replace('time="3.0"', 'time="x"'), "has no valid times"),
-], ids=range(7))
+], ids=range(8))
 def test_a_refusal_names_its_cause(project, tmp_path, name, content, problem):
     assert problem in project.run(write_folder(tmp_path, {name: content}) / name, "--dry-run").stderr
 

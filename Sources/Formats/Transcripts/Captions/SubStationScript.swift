@@ -18,8 +18,8 @@ enum SubStationScript {
         for (index, range) in TextLines.ranges(in: text.utf8).enumerated() {
             let line = String(decoding: text.utf8[range].trimmed, as: UTF8.self)
             let content = line.drop { $0 != ":" }.dropFirst()
-            if line.hasPrefix("Format:"), content.lowercased().hasSuffix("text") {
-                names = content.split(separator: ",").map { $0.lowercased().singleSpaced }
+            if line.hasPrefix("Format:"), content.lowercased().contains("start") {
+                names = content.split(separator: ",").dropLast().map { $0.lowercased().singleSpaced } + ["text"]
             }
             guard line.hasPrefix("Dialogue:") else { continue }
             let values = content.split(separator: ",", maxSplits: names.count - 1, omittingEmptySubsequences: false)

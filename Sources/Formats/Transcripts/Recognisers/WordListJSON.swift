@@ -30,7 +30,7 @@ struct WordListJSON {
     private static let valuePaths = Set(services.compactMap(\.language) + [channelLabels])
 
     private var paths: Set<String> = []
-    /// The lists that begin with a timed text, even if they are cut off.
+    /// The lists that have a timed text, even if they are cut off.
     private var timedPaths: Set<String> = []
     private var lists: [String: [[RecogniserEntry]]] = [:]
     private var values: [String: [String]] = [:]
@@ -169,6 +169,9 @@ struct WordListJSON {
             if Self.listPaths.contains(path), cursor.peek == UInt8(ascii: "[") {
                 if cursor.startsWithSegment { timedPaths.insert(path) }
                 let entries = try cursor.readEntries()
+                if entries.contains(where: { $0.time != nil && $0.text != nil && !$0.isRow }) {
+                    timedPaths.insert(path)
+                }
                 lists[path, default: []].append(entries)
             } else if Self.valuePaths.contains(path) {
                 if let value = try cursor.readText() { values[path, default: []].append(value) }

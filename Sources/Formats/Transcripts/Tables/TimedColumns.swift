@@ -82,9 +82,11 @@ package struct TimedColumns {
         others = columns.filter { !used.contains($0.name) }
     }
 
-    /// A number such as `62.5` or `62,5 s`, or a time such as `01:02.5` in seconds.
+    /// A number such as `62.5`, `62,5 s` or `1,062.5`, or a time such as `01:02.5` in seconds.
     static func number(_ cell: String) -> Double? {
-        let digits = cell.filter { !$0.isWhitespace }.replacing(",", with: ".")
+        let marks = cell.filter(".,".contains)
+        let thousands = marks.first == marks.last ? nil : marks.first
+        let digits = cell.filter { !$0.isWhitespace && $0 != thousands }.replacing(",", with: ".")
         let parts = digits.dropLast(digits.hasSuffix("s") ? 1 : 0).split(
             separator: ":", omittingEmptySubsequences: false)
         let total = parts.reduce(0.0) { $0 * 60 + (Double($1) ?? .nan) }

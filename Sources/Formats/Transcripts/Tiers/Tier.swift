@@ -49,7 +49,7 @@ struct Tier {
     var namesSpeaker: Bool
     var language: String?
 
-    /// Reads names such as `words`, `Ann - phones` and `tx@Ann`.
+    /// Reads names such as `words`, `Ann - phones`, `word - Ann` and `tx@Ann`.
     init(name: String, intervals: [Interval]) {
         self.name = name
         self.intervals = intervals.filter { !$0.text.isEmpty && $0.text != Self.ignoreMark }
@@ -62,6 +62,10 @@ struct Tier {
         speaker =
             content == .unknown
             ? name : parts.count > 1 ? String(parts[0]) : others.isEmpty ? nil : others.joined(separator: " ")
+        if content == .unknown, parts.count == 2, !name.contains("@"), let first = Self.contents[parts[0].lowercased()]
+        {
+            (content, speaker) = (first, String(parts[1]))
+        }
     }
 
     /// The tiers of a file that names one for each segment, in the order in which they begin.
