@@ -167,7 +167,9 @@ def test_an_uploaded_transcript_is_imported_or_named(site):
     ("predictions", talk.drafts), pytest.param("annotations", talk.labels, marks=pytest.mark.slow)])
 def test_an_overlong_segment_leaves_its_neighbours(site, tmp_path, subject, texts):
     project = talk.talk_project(site, {"min": 6, "max": 12, "pause": 0.2}, recording=None)
-    site.upload(project, "talk.wav", bursts(37))
+    import_file(site, project, write_folder(tmp_path, {"talk.wav": bursts(37)}) / "talk.wav", "--whole")
+    (tmp_path / "talk.rttm").write_text("".join(f"SPEAKER talk 1 {11 * n} 11 <NA> <NA> ann\n" for n in range(6)))
+    assert import_file(site, project, tmp_path / "talk.rttm")["items"] == 6
     (tmp_path / "talk.csv").write_text("start,end,text\n0,1.2,Before\n1.8,64.2,and so on\n64.8,66,After\n")
     result = import_file(site, project, tmp_path / "talk.csv", f"--as={subject}")
     assert list(filter(None, texts(site, project))) == ["Before", "After"]
