@@ -18,7 +18,7 @@ def test_nothing_stops_the_training_and_everything_is_counted(site, python_in, t
         return done.stdout
 
     rows = [
-        {"text": "ఈ రోజు వాతావరణం చాలా బాగుంది. " * 8, "language": "Telugu"},
+        {"text": "ఈ రోజు వాతావరణం చాలా బాగుంది. " * 12, "language": "Telugu"},
         {"text": "Mba'éichapa reiko", "language": "gn"},
         {"text": "rows[0]"},
         {"text": "a long one", "language": "en", "audio": tones(17)},
