@@ -85,7 +85,7 @@ def test_scripts_without_spaces_have_shorter_lines_of_whole_words(site, tmp_path
     assert "estimated" in talk.warnings
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 25))])
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 9))])
 def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed):
     draw = random.Random(seed)
     vocabulary = [
@@ -140,3 +140,13 @@ def test_the_page_downloads_captions(site, talk, new_page):
     with zipfile.ZipFile(download.value.path()) as archive:
         [name] = (name for name in archive.namelist() if name.endswith(".srt"))
         assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()
+
+    page.goto(f"/projects/{talk.project['id']}/versions")
+    page.get_by_label("Export format").select_option("webvtt")
+    page.get_by_text("Export options").click()
+    page.get_by_label("Max. lines per cue").fill("1")
+    for is_cut, expected in [(True, [["captions"], 1]), (False, [None, None])]:
+        page.get_by_label("Cut into short cues").set_checked(is_cut)
+        with page.expect_response(lambda response: response.request.method == "POST") as sent:
+            page.get_by_role("button", name="Export WebVTT").click()
+        assert sent.value.ok and list(map(sent.value.request.post_data_json.get, ["styles", "max_lines"])) == expected

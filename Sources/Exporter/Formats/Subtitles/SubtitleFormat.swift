@@ -29,7 +29,7 @@ extension SubtitleFormat {
                 var part = TimedWords.Word(
                     text, followsSpace: number > 0 || word.followsSpace, start: word.start,
                     end: number + 1 == parts.count ? word.end : word.start)
-                part.cue = word.cue
+                (part.cue, part.isEstimated) = (word.cue, word.isEstimated)
                 return part
             }
         }
