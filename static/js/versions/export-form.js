@@ -93,7 +93,7 @@ export class ExportForm {
   #request() {
     const text = (name) => this.#form.text(name) || undefined;
     const lines = (name) => text(name)?.split(/\s*\n\s*/);
-    const limits = Object.fromEntries(LIMITS.map(([name]) => [name, this.#form.number(name)]));
+    const limits = Object.fromEntries(LIMITS.map(([name]) => [name, text(name) && this.#form.number(name)]));
     return {
       ...(new FormData(this.element).has("captions") && { styles: ["captions"], ...limits }),
       align: text("align"),
