@@ -107,7 +107,8 @@ def test_a_models_times_follow_a_moved_cut(tmp_path, database):
         heard = transcribe_tones(server.requests[0])["words"]
         move_end(site.lead, talk.tasks[0], 800)
         words = talk.correct(*(word["word"].strip() for word in heard)).words()
-    assert sorted(words) == [(word["word"].strip(), word["start"], word["end"], False) for word in heard]
+    # The start of a chunk is stored in microseconds.
+    assert words == [pytest.approx((w["word"].strip(), w["start"], w["end"], False), abs=2e-6) for w in heard]
 
 
 @pytest.mark.parametrize("by_task", [False, True])
