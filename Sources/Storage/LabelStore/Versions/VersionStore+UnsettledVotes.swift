@@ -16,8 +16,10 @@ extension VersionStore {
     /// Copies them from the snapshot `db`, in batches. A task with a single answer says nothing about agreement.
     func copyUnsettledVotes(in project: ProjectID, to version: VersionID, from db: Transaction) throws(StoreError) {
         let tasks: [TaskID] = try db.fetchAll(
-            "SELECT id FROM task WHERE project = $1 AND state IN ('open', 'contested') AND answers > 1 AND gold = 0",
-            project)
+            """
+            SELECT t.id FROM task t WHERE t.project = $1 AND t.state IN ('open', 'contested') AND t.answers > 1
+                AND t.gold = 0 AND NOT \(Privacy.isPrivate)
+            """, project)
         for batch in tasks.batches(of: SettledTasks.pageSize) {
             let votes = try db.query(Array(batch)) {
                 "SELECT task, id, annotator, answer_key FROM annotation WHERE task IN \($0) AND pause IS NULL"
