@@ -292,7 +292,8 @@ def test_a_folder_captions_a_recording_and_none_of_its_code_runs(tmp_path, weigh
 @pytest.mark.slow
 def test_whisper_times_a_typed_transcript_on_request(tmp_path, weights):
     audio, sentences = recording(list(SENTENCES)[:4], seed=1), list(SENTENCES.values())[:4]
-    with running_site(tmp_path / "data", ["--whisper-models", str(weights)], {"QUORUM_PYTHON": sys.executable}) as site:
+    environment = {"QUORUM_PYTHON": sys.executable, "QUORUM_WHISPER_MODELS": str(weights)}
+    with running_site(tmp_path / "data", [], environment) as site:
         chunks = [task["chunk"] for task in Talk(site, tmp_path, audio, chunking=ONE_SENTENCE_A_CHUNK).tasks]
         talk, other = (Talk(site, tmp_path, audio).correct(" ".join(sentences)) for _ in range(2))
         digest = talk.freeze()["digest"]
