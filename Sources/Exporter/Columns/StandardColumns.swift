@@ -75,11 +75,12 @@ struct StandardColumns {
     }
 
     var agreement: [ExportColumn] {
-        [
+        let tolerant = project.form.bareQuestion?.tolerantSupport(of: "the label")
+        return [
             ExportColumn("agreement", .float64, "`support` divided by `votes`") {
                 .float64($0.example.label.agreement)
             },
-            ExportColumn("support", .int64, "the number of answers that match the label") {
+            ExportColumn("support", .int64, tolerant ?? "the number of answers that match the label") {
                 ColumnValue($0.example.label.support)
             },
             ExportColumn("votes", .int64, "the number of answers when the label was decided") {

@@ -64,11 +64,12 @@ struct FormColumns {
 
     private func voted(_ question: QuestionSettings) -> [ExportColumn] {
         let (type, name) = (ColumnType(question.question.valueType), Markdown.code(question.name))
+        let support = question.tolerantSupport(of: name) ?? "the votes for \(name), or for its weakest part"
         let columns = [
             column("", of: question, type, question.meaning) { task in
                 task.standings(of: question).map { $0?.label.map { ColumnValue(answer: $0, as: type) } }
             },
-            column("_support", of: question, .int64, "the votes for \(name), or for its weakest part") { task in
+            column("_support", of: question, .int64, support) { task in
                 task.standings(of: question).map { $0.map { ColumnValue($0.support) } }
             },
             column("_votes", of: question, .int64, "the number of answers when \(name) was decided") { task in

@@ -62,6 +62,8 @@ def test_each_field_and_question_is_a_typed_column(replies, format, tmp_path):
     assert "dialog" not in first["metadata"]
     card = (out / "README.md").read_text()
     assert "`best` were not written blind" in card and "safe: Krippendorff" in card and "best: Kripp" not in card
+    assert "ratings that match `clarity`, from which they may differ by up to 1" in card
+    assert "Quality gate: passed (it ran only `leakage` checks)" in card
     assert [each["name"] for each in lineage_of(out)[1]["questions"]] == ["safe", "clarity", "clarity", "best"]
     assert len(list(mlcroissant.Dataset(out / "croissant.json").records("train"))) == 4
     assert manifest_of(out)["gate"]["verdict"] == "pass"

@@ -23,7 +23,9 @@ extension DatasetCard {
         if let features = export.options.features {
             facts.append("Precomputed features: `\(features.kind.rawValue)`, as \(features.dtype.rawValue)")
         }
-        facts.append("Quality gate: \(export.gate.summary)")
+        let areas = Set(export.gate.checks.filter { $0.verdict != .skipped }.map { String($0.id.prefix { $0 != "." }) })
+        let scope = areas.isEmpty ? "" : " (it ran only \(listed(areas.sorted().map { Markdown.code($0) })) checks)"
+        facts.append("Quality gate: \(export.gate.summary)\(scope)")
         return [
             "# \(Markdown.escaped(project.name)), version \(export.version.name)",
             "This dataset has \(counted(survey.rows, "labeled example")).", Markdown.bullets(facts),

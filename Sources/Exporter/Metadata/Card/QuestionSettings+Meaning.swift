@@ -25,6 +25,13 @@ extension QuestionSettings {
         }
     }
 
+    /// What the support of a rating counts, or nil unless ratings match within a tolerance.
+    func tolerantSupport(of label: String) -> String? {
+        guard matching.match == .median, case let points = matching.tolerance, points > 0 else { return nil }
+        return
+            "the number of ratings that match \(label), from which they may differ by up to \(points)"
+    }
+
     private var linkNoun: String {
         matching.isTransitive ? "groups, as chains of links" : matching.isSymmetric ? "undirected links" : "links"
     }
