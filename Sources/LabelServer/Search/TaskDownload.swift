@@ -50,7 +50,7 @@ struct TaskDownload: Sendable {
         return Array("\u{FEFF}".utf8) + csvLine(names.map(JSONValue.string))
     }
 
-    func lines(of tasks: [FoundTask], names: UserNames) throws -> [UInt8] {
+    func lines(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [UInt8] {
         let (encoder, ownNames) = (JSONEncoder.api, self.ownNames)
         func line(_ cells: [JSONValue]) throws -> [UInt8] {
             csvLine(
@@ -66,7 +66,7 @@ struct TaskDownload: Sendable {
             let row = TaskRowJSON(task, of: form, names: names)
             let values = Self.values(of: row) + [Self.answers(to: task, names: names)]
             var own = values
-            let labels = row.labels(in: form, of: task)
+            let labels = row.labels(in: form, of: task, partial: partialLabels[row.id])
             if !labels.isEmpty {
                 let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
                 own.replaceSubrange(Self.content, with: fields + labels)

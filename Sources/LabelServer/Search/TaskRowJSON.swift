@@ -158,8 +158,10 @@ extension TaskRowJSON {
     }
 
     /// The label's value for each question that is voted on.
-    func labels(in form: Form, of task: FoundTask) -> [JSONValue] {
-        let label = consensus.map { form.values(in: $0.label) }
+    ///
+    /// - Parameter partial: What is decided so far, for a task without a label.
+    func labels(in form: Form, of task: FoundTask, partial: String?) -> [JSONValue] {
+        let label = (consensus?.label ?? partial).map { form.values(in: $0) }
         let given = hidden ? [] : task.detail.annotations.filter { !$0.isSetAside }
         return form.columnQuestions.map { question in
             guard !question.isVoted else { return JSONValue(label?.members[question.name] ?? .null) }

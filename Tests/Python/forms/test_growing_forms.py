@@ -1,7 +1,9 @@
 """Adding questions and fields to a project that has answers, and retiring questions."""
 
+import csv
 import json
 import random
+import urllib.request
 
 import pytest
 
@@ -55,6 +57,13 @@ def exported(team, version: str, out) -> list[dict]:
     return [json.loads(line) for file in sorted(out.glob("data/*.jsonl")) for line in file.read_text().splitlines()]
 
 
+def spreadsheet(team) -> list[tuple[str, str]]:
+    url = f"{team.site.base}/api/v1{team.path}/task-search/download?format=table"
+    request = urllib.request.Request(url, headers={"Authorization": f"Bearer {team.site.lead.token}"})
+    with urllib.request.urlopen(request) as response:
+        return [(row["safe"], row["stars"]) for row in csv.DictReader(response.read().decode().splitlines())]
+
+
 def freeze(team) -> dict:
     return team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
 
@@ -87,6 +96,16 @@ def test_earlier_tasks_are_asked_only_the_new_question_with_its_own_quorum(pilot
         "ann": YES | {"stars": 5}, "bob": YES, "cy": {"stars": 2}, "dee": {"stars": 5}}
 
 
+def test_the_spreadsheet_keeps_what_is_settled_and_reveals_nothing_that_is_still_asked(pilot):
+    pilot.change_form(questions=[SAFE, ASKED])
+    assert pilot.desk("ann")["answers_today"] == 1
+    for name, stars in [("ann", 1), ("bob", 5)]:
+        follow_up(pilot, name, {"stars": stars})
+        pilot.answer(name, NO | {"stars": stars})
+    assert pilot.desk("ann")["answers_today"] == 3
+    assert spreadsheet(pilot) == [("yes", ""), ("", "")]
+
+
 def test_a_follow_up_cannot_change_an_earlier_vote(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     for name in PEOPLE[:2]:
@@ -100,6 +119,7 @@ def test_a_follow_up_without_agreement_goes_to_an_expert(pilot):
         follow_up(pilot, name, {"stars": stars})
     task = pilot.tasks()[0]
     assert (task["state"], task["questions"]["safe"]["state"]) == ("contested", "settled")
+    assert spreadsheet(pilot)[0] == ("yes", "")
 
 
 def test_an_experts_label_is_completed_by_the_follow_up(site_on_each_database):
@@ -211,6 +231,7 @@ def test_undoing_an_earlier_decision_keeps_the_follow_up(pilot):
     correction = {"label": NO, "replaces": pilot.tasks()[0]["consensus"]["label"]}
     done = pilot.call("lead", "POST", f"/tasks/{pilot.tasks()[0]['id']}/corrections", correction)
     pilot.change_form(questions=[SAFE, ASKED])
+    assert spreadsheet(pilot)[0] == ("no", "")
     for name in PEOPLE[:2]:
         follow_up(pilot, name, {"stars": 3})
     assert labels(pilot)[0] == NO | {"stars": 3}

@@ -94,6 +94,10 @@ extension Form {
     }
 }
 
+extension QuestionSettings {
+    fileprivate var round: Timestamp? { isFollowUp ? addedAt : nil }
+}
+
 extension FormQuestion {
     /// The questions that an open task is served for.
     ///
@@ -108,15 +112,31 @@ extension FormQuestion {
     )
         -> [QuestionSettings]
     {
+        let needed = form.neededQuestions(after: answers.first.map { FormAnswer($0.answer) })
+        let ballots = voteInRounds(answers, begunAt: begunAt, decided: decided, policy: policy)?.ballots ?? []
+        let rounds = Set(ballots.filter { $0.decision.outcome.state == .open }.map(\.settings.round))
+        return rounds.isEmpty ? needed : needed.filter { rounds.contains($0.round) }
+    }
+
+    /// The values of the rounds that have settled, which nobody is asked again. See `openQuestions`.
+    package func settledRounds(
+        after answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy
+    ) -> FormAnswer? {
+        guard let quorum = voteInRounds(answers, begunAt: begunAt, decided: decided, policy: policy) else { return nil }
+        let unsettled = Set(quorum.ballots.filter { $0.decision.outcome.state != .settled }.map(\.settings.round))
+        return quorum.label.without(form.questions.filter { unsettled.contains($0.round) })
+    }
+
+    /// Returns nil for a task that is asked as a whole.
+    private func voteInRounds(_ answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy)
+        -> FormQuorum?
+    {
         let given = answers.map { FormAnswer($0.answer) }
         let needed = form.neededQuestions(after: given.first)
         let isEarlier = form.followUps.compactMap(\.addedAt).contains { $0 > begunAt ?? $0 }
         let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
-        guard !form.followUps.isEmpty, decided != nil || isEarlier || !isUniform else { return needed }
-        func round(_ question: QuestionSettings) -> Timestamp? { question.isFollowUp ? question.addedAt : nil }
-        let quorum = FormQuorum(self, answers: answers, policy: policy, decided: decided.map { ($0, key(of: $0)) })
-        let rounds = Set(quorum.ballots.filter { $0.decision.outcome.state == .open }.map { round($0.settings) })
-        return rounds.isEmpty ? needed : needed.filter { rounds.contains(round($0)) }
+        guard !form.followUps.isEmpty, decided != nil || isEarlier || !isUniform else { return nil }
+        return FormQuorum(self, answers: answers, policy: policy, decided: decided.map { ($0, key(of: $0)) })
     }
 
     /// The vote on the follow-ups that an expert's label lacks, or nil if it lacks none.

@@ -1,5 +1,5 @@
 internal import Consensus
-internal import QuorumCore
+package import QuorumCore
 
 // A follow-up asks a task that was answered earlier only the questions that were added since. Anybody may give one. If
 // they have answered the task before, it joins that answer, so that each person still has one.
@@ -8,13 +8,19 @@ extension TaskDeciding {
     func openQuestions(of task: TaskID, in project: Project, policy: QuorumPolicy) throws(StoreError)
         -> [QuestionSettings]
     {
+        let (begunAt, decided) = try progress(of: task)
+        return try project.formQuestion.openQuestions(
+            after: countedAnswers(to: task), begunAt: begunAt, decided: decided, policy: policy)
+    }
+
+    /// The time of the task's first answer, and the label that an expert last gave it.
+    fileprivate func progress(of task: TaskID) throws(StoreError) -> (begunAt: Timestamp?, decided: String?) {
         let decided: String? = try fetchFirst(
             "SELECT label FROM adjudication WHERE task = $1 AND action = 'decide' AND undone_at IS NULL ORDER BY id DESC LIMIT 1",
             task)
         let begunAt: Timestamp? = try fetchFirst(
             "SELECT submitted_at FROM annotation WHERE task = $1 ORDER BY id LIMIT 1", task)
-        return try project.formQuestion.openQuestions(
-            after: countedAnswers(to: task), begunAt: begunAt, decided: decided, policy: policy)
+        return (begunAt, decided)
     }
 
     /// The tasks whose label lacks a follow-up. Gold answers and accepted predictions may.
@@ -66,6 +72,29 @@ extension TaskDeciding {
             }
         }
         return leases
+    }
+}
+
+extension LabelingStore {
+    /// What is already decided in the tasks that wait for a follow-up. It reveals nothing about a question that is still asked.
+    package func partialLabels(of tasks: [TaskDetail], in project: Project) async throws(StoreError) -> [TaskID: String]
+    {
+        guard !project.form.followUps.isEmpty else { return [:] }
+        return try await read { (db) throws(StoreError) in
+            var labels: [TaskID: String] = [:]
+            let question = project.formQuestion
+            for detail in tasks where detail.task.state == .open || detail.task.state == .contested {
+                let task = detail.task
+                let (begunAt, decided) = try db.progress(of: task.id)
+                // The decision may still need another expert's confirmation.
+                if decided != nil, task.state == .contested, project.adjudication.experts > 1 { continue }
+                let answers = try db.withPresentLabels(db.countedAnswers(to: task.id), in: project)
+                let policy = project.policy.allowing(task.maxAnswers, extraAgree: detail.extraAgree)
+                labels[task.id] =
+                    question.settledRounds(after: answers, begunAt: begunAt, decided: decided, policy: policy)?.json
+            }
+            return labels
+        }
     }
 }
 

@@ -23,17 +23,28 @@ package struct DeskHistory: Sendable {
 }
 
 extension LabelingStore {
-    /// - Complexity: O(`limit` + answers since `start`), regardless of the project's size.
+    /// - Complexity: O(`limit` + answers since `start`), regardless of the project's size. With follow-ups,
+    ///   O(the annotator's assignments).
     package func deskHistory(
         of annotator: UserID, in id: ProjectID, countingSince start: Timestamp, limit: Int, at: Timestamp
     ) async throws(StoreError) -> DeskHistory {
         try await read { (db) throws(StoreError) in
             let project = try db.project(id)
-            let count: Int = try db.fetchOne(
+            var count: Int = try db.fetchOne(
                 """
                 SELECT COUNT(*) FROM assignment
                 WHERE project = $1 AND annotator = $2 AND state = 'answered' AND expires_at >= $3
                 """, id, annotator, start)
+            if !project.form.followUps.isEmpty {
+                // A follow-up takes over the assignment of its author's earlier answer, which still counts.
+                let earlier: Int = try db.fetchOne(
+                    """
+                    SELECT COUNT(*) FROM assignment s JOIN annotation a ON a.assignment = s.id
+                    WHERE s.project = $1 AND s.annotator = $2 AND s.expires_at >= $3 AND a.submitted_at >= $3
+                        AND (s.state <> 'answered' OR s.expires_at > a.submitted_at)
+                    """, id, annotator, start)
+                count += earlier
+            }
             var answers =
                 try db.countedAnswers(of: annotator, in: project, limit: limit, at: at)
                 + db.lateAnswers(of: annotator, in: id, limit: limit)
