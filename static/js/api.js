@@ -88,24 +88,11 @@ export class API {
     return response;
   }
 
-  /** Uploads a file and reports progress from 0 to 1. Uses `XMLHttpRequest`, because `fetch` has no upload progress. */
-  upload(path, file, onProgress) {
-    return new Promise((resolve, reject) => {
-      const request = new XMLHttpRequest();
-      request.open("POST", this.url(path));
-      request.setRequestHeader("X-Quorum-Request", "1");
-      request.setRequestHeader("Quorum-Language", language);
-      request.upload.addEventListener("progress", (event) => {
-        if (event.lengthComputable && event.total > 0) onProgress(event.loaded / event.total);
-      });
-      request.addEventListener("error", () => reject(new APIError(0, UNREACHABLE)));
-      request.addEventListener("load", () => {
-        if (request.status === 401) this.#onLoggedOut();
-        if (request.status >= 200 && request.status < 300) resolve(parse(request.responseText));
-        else reject(parseProblem(request.status, request.responseText));
-      });
-      request.send(file);
-    });
+  /** Uploads a file and reports progress from 0 to 1. */
+  async upload(path, body, onProgress) {
+    const onSent = (sent, total) => total > 0 && onProgress(sent / total);
+    const request = await sendWithProgress("POST", this.url(path), { body, onSent, onLoggedOut: this.#onLoggedOut });
+    return parse(request.responseText);
   }
 
   /** The URL of an endpoint, for requests that bypass this class. */
@@ -156,6 +143,24 @@ export class API {
   }
 }
 
+/** Uses `XMLHttpRequest`, because `fetch` has no upload progress. Returns the request once it has succeeded. */
+export function sendWithProgress(method, url, { headers = {}, body, onSent, onLoggedOut }) {
+  return new Promise((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    request.open(method, url);
+    const all = { "X-Quorum-Request": "1", "Quorum-Language": language, ...headers };
+    for (const [name, value] of Object.entries(all)) request.setRequestHeader(name, value);
+    request.upload.addEventListener("progress", ({ loaded, total }) => onSent(loaded, total));
+    request.addEventListener("error", () => reject(new APIError(0, UNREACHABLE)));
+    request.addEventListener("load", () => {
+      if (request.status >= 200 && request.status < 300) return resolve(request);
+      if (request.status === 401) onLoggedOut();
+      reject(parseProblem(request.status, request.responseText));
+    });
+    request.send(body);
+  });
+}
+
 async function withETag(response) {
   return { body: parse(await textOf(response)), etag: response.headers.get("ETag") };
 }
@@ -177,7 +182,7 @@ function parse(text) {
 }
 
 /** Converts an error response (RFC 9457) into an `APIError`. */
-export function parseProblem(status, text) {
+function parseProblem(status, text) {
   const body = parse(text);
   const detail = body?.detail || t("api.failed", { status });
   return new APIError(status, detail, body?.field);

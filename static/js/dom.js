@@ -18,6 +18,14 @@ export function actionButton(className, content, click, attributes = {}) {
   return element("button", { class: className, type: "button", on: { click }, ...attributes }, content);
 }
 
+/** An `actionButton` that leaves the focus, the caret and a phone's keyboard where they are. */
+export function toolButton(className, content, click, attributes = {}) {
+  return actionButton(className, content, click, { ...attributes, on: { click, mousedown: (event) => event.preventDefault() } });
+}
+
+/** Starts a download. `name` is used unless the server names the file. */
+export const saveFile = (href, name = "") => element("a", { href, download: name }).click();
+
 // The layouts of `css/`. Each takes children as `element` does.
 export const stack = (...children) => element("div", { class: "stack" }, children);
 export const tightStack = (...children) => element("div", { class: "stack tight" }, children);
@@ -93,6 +101,12 @@ export function renderIfChanged(container, value, render) {
 /** Focuses an element by its `aria-label`, which still finds it after a re-render. */
 export function focusLabelled(container, label) {
   container.querySelector(`[aria-label="${CSS.escape(label)}"]`)?.focus();
+}
+
+/** Opens the folds that hide an element, if there is one, and returns it. */
+export function unfold(target) {
+  for (let fold; (fold = target?.closest("details:not([open])")); ) fold.open = true;
+  return target;
 }
 
 /** Calls `show` once, when the element first scrolls into view. */

@@ -19,25 +19,31 @@ await openProjectPage("download", (page) => {
   const delivery = new Delivery(page, () => refresher.now());
   /** @type {import("./download/purposes.js").Purpose[]} */
   let purposes = [];
+  let hasLabels = false;
   byId("more").setAttribute("href", pageURL(project, "versions"));
   showOriginNotice(page);
-  byId("blanks").append(...blankQuestionNotices(project));
-  new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))]) });
+  new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))], hasLabels) });
 
   async function load() {
     const [{ tasks }, options] = await Promise.all([api.get(`${path}/counts`), api.get(`${path}/export-options`)]);
     const waiting = tasks.open + tasks.contested;
-    purposes = purposesFor(project, options);
+    const added = project.form.questions.filter((/** @type {any} */ { earlier_tasks: earlier, retired }) =>
+      !retired && (earlier === "blank" || (earlier === "ask" && waiting > 0)));
+    const asksAgain = added.some((/** @type {any} */ question) => question.earlier_tasks === "ask");
+    renderIfChanged(byId("blanks"), added, () => added.map((/** @type {any} */ each) => addedNotice(project, each)));
+    hasLabels = tasks.settled > 0;
+    purposes = purposesFor(project, options).filter(({ request }) => hasLabels || request === null);
     renderIfChanged(byId("purposes"), purposes, () => [
       element("legend", {}, t("download.purpose")),
       ...purposes.map((purpose, index) =>
         radio("purpose", index, purposeTitle(purpose), t(`download.for.${purpose.name}.text`), index === 0),
       ),
     ]);
-    const answer = tasks.settled > 0 ? t("download.ready", { count: tasks.settled }) : t("download.nothing");
-    showHeadline(byId("headline"), answer, waiting > 0 ? t("download.waiting", { count: waiting }) : null);
-    form.hidden = tasks.settled === 0;
-    byId("next-step").hidden = tasks.settled > 0;
+    const answer = t(hasLabels ? "download.ready" : asksAgain ? "download.kept" : "download.nothing", { count: tasks.settled });
+    const rest = t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting });
+    showHeadline(byId("headline"), answer, waiting > 0 ? rest : null);
+    form.hidden = !hasLabels && !asksAgain;
+    byId("next-step").hidden = !form.hidden;
     await showVersions(page);
   }
 
@@ -46,12 +52,12 @@ await openProjectPage("download", (page) => {
   const refresher = page.keepFresh({ load }, delivery);
 });
 
-/** @param {{id: number, form: import("./fields/values.js").Form}} project */
-function blankQuestionNotices(project) {
-  return project.form.questions.filter((each) => each.earlier_tasks === "blank" && !each.retired).map((question) => {
-    const text = t("download.added-later", { question: questionTitle(project.form, question) });
-    const link = element("a", { href: pageURL(project, "settings") }, t("download.ask-earlier"));
-    // A comment cannot be asked on its own.
-    return element("div", { class: "notice warn" }, element("p", {}, text), question.match !== "none" && link);
-  });
+/** @type {(project: {id: number, form: import("./fields/values.js").Form}, question: any) => HTMLElement} */
+function addedNotice(project, question) {
+  const values = { question: questionTitle(project.form, question) };
+  if (question.earlier_tasks === "ask") return element("p", { class: "notice" }, t("download.asked-again", values));
+  const href = `${pageURL(project, "settings")}#form.questions.${project.form.questions.indexOf(question)}.earlier_tasks`;
+  // A comment cannot be asked on its own.
+  const link = question.match !== "none" && element("a", { href }, t("download.ask-earlier"));
+  return element("div", { class: "notice warn" }, element("p", {}, t("download.added-later", values)), link);
 }

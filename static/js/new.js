@@ -2,6 +2,7 @@
 
 import { isFormFile, readFormFile } from "./builder/form-file.js";
 import { galleryItems, loadTemplate } from "./builder/gallery.js";
+import { freeName } from "./builder/outline.js";
 import { byId } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
@@ -9,7 +10,6 @@ import { formatList } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { lacksRecordings, readFiles } from "./new/dropped-files.js";
-import { freeName } from "./new/proposal.js";
 import { proposeForm, templateFor } from "./new/proposed-form.js";
 import { keepChoices, keepFiles, keptSetup } from "./new/setup-draft.js";
 import { SetupForm } from "./new/setup-form.js";
@@ -115,7 +115,7 @@ async function showSetup(dropped, start) {
   await keepFiles(dropped);
   if (location.search !== SETUP) history.pushState(null, "", SETUP);
   showStep(dropped ? headlineOf(dropped) : start.name || t("projects.new"));
-  new SetupForm(api, dropped, { ...start, name: freeName(start.name ?? "", takenNames) }, {
+  new SetupForm(api, dropped, { ...start, name: freeName(start.name ?? "", takenNames, " ") }, {
     onFiles: (files, current) => whileReading(() => open(files, current, dropped)),
     onTemplate: (template) => whileReading(() => openTemplate(template, dropped)),
     onCancel() {

@@ -180,14 +180,18 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     page.goto(f"{team.path}/download")
     expect(page.locator("#blanks")).to_contain_text("It is blank in the tasks that were answered before.")
     page.get_by_role("link", name="Ask it there too").click()
-    added = part(page, "question")
-    added.get_by_label("Tasks that people have answered").select_option(label="Ask them again, only this question")
+    earlier = page.get_by_label("Tasks that people have answered")
+    expect(earlier).to_be_in_viewport()
+    earlier.select_option(label="Ask them again, only this question")
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
     assert faults_of(page) == []
     page.goto(f"{team.path}/download")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("has no label yet")
-    expect(page.locator("#blanks")).to_be_empty()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("1 task still has an open question")
+    expect(page.locator("#blanks")).to_contain_text("keep their earlier answers")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Export").click()
+    assert download.value.path().read_text().endswith(",cat,\n")
     form = team.call("lead", "GET", team.path)["form"]
     name = form["questions"][1]["name"]
 
@@ -195,8 +199,15 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     open_form(desk, "ann", team.id)
     expect(slot(desk, name)).to_be_visible()
     expect(slot(desk, "label")).to_have_count(0)
-    answer_form(desk, form, {name: 4})
+    with desk.expect_response("**/annotation"):
+        desk.keyboard.press("4")
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == {"label": "cat", name: 4}
+
+
+@pytest.mark.slow
+def test_the_quorum_of_a_team_mentions_the_tolerance_of_ratings(page):
+    page.get_by_text("Rate and compare replies").click()
+    expect(page.get_by_role("radio", name="Ratings that differ by up to 1 can match")).to_be_visible()
 
 
 def test_an_open_desk_learns_of_an_added_question(site, new_page):

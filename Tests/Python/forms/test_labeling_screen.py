@@ -55,7 +55,7 @@ def test_a_lead_sees_replies_by_their_titles_and_few_purposes(site, new_page):
     log_in(page, "lead", f"{team.path}/tasks")
     expect(page.get_by_role("columnheader", name="How good? (Old model)")).to_be_visible()
     page.goto(f"{team.path}/download")
-    purposes = ["The whole dataset", "Preference tuning", "Preference tuning", "A spreadsheet"]
+    purposes = ["A spreadsheet", "The whole dataset", "Preference tuning", "Preference tuning"]
     expect(page.locator("#purposes strong")).to_contain_text(purposes)
     expect(page.locator("#purposes strong")).to_have_count(len(purposes))
 
@@ -81,6 +81,21 @@ def test_on_a_phone_the_question_comes_after_both_replies_and_quotes_their_start
     read = "(starts) => starts.map((start) => getComputedStyle(start, '::after').content)"
     quoted = page.locator(".side-start").evaluate_all(read)
     assert quoted == [*(f'"{text}" / ""' for text in page.locator(".sides .said").all_inner_texts()), "none"]
+
+
+@pytest.mark.slow
+def test_long_replies_are_quoted_where_they_differ_and_reviewed_from_the_top(site, new_page):
+    start = "Open the app and follow the steps. " * 50
+    row = {"prompt": "Where is my card?", "old": start + "Then wait.", "new": start + "Then call us."}
+    team = FormTeam(site, [BETTER], [row], policy="2/2")
+    page = open_form(new_page(site.base, viewport=NARROW), "ann", team.id)
+    quoted = page.locator(".side-start").evaluate_all("(starts) => starts.map(({ dataset }) => dataset.text)")
+    assert sorted(quoted) == ["", "…the steps. Then call us.", "…the steps. Then wait."]
+    team.vote({"better": "a"}, {"better": "b"})
+    page = new_page(site.base)
+    log_in(page, "lead", f"/adjudicate/{team.id}")
+    expect(slot(page, "better").get_by_role("radio").first).to_be_focused()
+    expect(page.get_by_text(row["prompt"])).to_be_in_viewport()
 
 
 def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
@@ -111,9 +126,13 @@ def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):
 
 
 def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_question(site, new_page):
-    questions = [choice("safe", title="Safe?"), choice("kind", title="Kind?")]
+    labels = ["yes", "no", "exchange_rate", "terminate_account"]
+    questions = [choice("safe", title="Safe?"), choice("kind", title="Kind?") | {"labels": labels}]
     team = FormTeam(site, questions, [{"text": f"Text {n}"} for n in range(4)], policy="1/1")
     page = open_form(new_page(site.base), "ann", team.id)
+    check_look(page, "long-labels")
+    heights = {slot(page, "kind").get_by_text(label, exact=True).bounding_box()["height"] for label in labels}
+    assert len(heights) == 1, "A label is broken across lines"
     press(page, "1 2")
     submit(page)
     expect(page.get_by_role("progressbar", name="Your progress today")).to_have_js_property("position", 0.25)

@@ -39,6 +39,8 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Export").click()
     page.get_by_role("link", name="Get the corrected dataset").click()
+    expect(page.locator("main .button").first).to_have_text("Get the corrected files")
+    expect(page.get_by_role("link", name="Send to people")).to_have_count(0)
     page.get_by_role("button", name="Get the corrected files").click()
     corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
     page.get_by_text("Corrected files without cleaning").click()

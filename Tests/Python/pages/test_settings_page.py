@@ -28,6 +28,7 @@ def settings(site, project, new_page):
 
 def test_a_looser_quorum_settles_what_agrees(site, project, new_page):
     page = settings(site, project, new_page)
+    expect(page.get_by_text("How new recordings are cut")).to_be_hidden()
     page.locator("#settings-name").fill("Feelings")
     page.get_by_label("Matching answers that settle").fill("2")
     page.get_by_label("Prefill answers with a model's suggestion").check()

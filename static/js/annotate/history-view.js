@@ -4,11 +4,11 @@ import { gistOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
 import { noticeBox } from "../ui/notice.js";
-import { said, saidInOneLine } from "../ui/said.js";
+import { excerpt, said, saidInOneLine } from "../ui/said.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 
-const EXCERPT_LENGTH = 90;
+const MAX_ANSWER_LENGTH = 270;
 
 /** Shows the user's recent answers in the margin, their number in the bar, and experts' remarks under the task. */
 export class HistoryView {
@@ -51,7 +51,7 @@ export class HistoryView {
       "span",
       { class: "stack" },
       text && element("span", { class: "dense muted own-task" }, text),
-      said(excerpt(answerText(this.#project, own.answer, chunk, own.task), 3 * EXCERPT_LENGTH), { language }),
+      said(excerpt(answerText(this.#project, own.answer, chunk, own.task), MAX_ANSWER_LENGTH), { language }),
       !own.counted && verdict("warn", t("desk.history.not-counted")),
     );
     const properties = { type: "button", "aria-current": isOpened && "true", on: { click: () => this.#onOpen(own) } };
@@ -78,11 +78,4 @@ export function isSameAnswer(a, b) {
 /** A paragraph of somebody's text with its line breaks. */
 export function quoted(text) {
   return element("p", { class: "said quoted", dir: "auto" }, text);
-}
-
-/** The start of a text, up to a whole word where it has spaces. */
-export function excerpt(text, length = EXCERPT_LENGTH) {
-  const characters = Array.from(text.slice(0, 2 * length + 2));
-  if (characters.length <= length) return text;
-  return `${characters.slice(0, length).join("").replace(/\s+\S*$/, "")} …`;
 }

@@ -2,7 +2,8 @@ import { answerText, shapeOf } from "../answers/shapes.js";
 import { byId, element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { Notice } from "../ui/notice.js";
-import { excerpt, quoted } from "./history-view.js";
+import { excerpt } from "../ui/said.js";
+import { quoted } from "./history-view.js";
 
 /** Shows one task: its recording, the input for its answer, and the buttons that fit. */
 export class TaskView {

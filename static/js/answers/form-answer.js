@@ -60,6 +60,7 @@ export class FormAnswer {
   #options;
   #fieldPane = element("div", { class: "form-fields", role: "group", "aria-label": t("fields.all") });
   #questionPane = element("div", { class: "form-questions" });
+  #panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
   #cursor;
   /** @type {any} */
   #gate = new DraftGate(() => this.#commit());
@@ -89,16 +90,16 @@ export class FormAnswer {
       this.#update();
       onChange();
     };
-    const asked = this.#form.questions.filter(({ retired }) => !retired);
-    const isSingle = asked.length === 1 && !asked[0].each;
     this.#options = {
       api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn(),
-      // With one question, a choice is the whole answer.
-      onSubmit: isSingle && !showsVotes ? onSubmit : undefined,
+      onSubmit: showsVotes ? undefined : onSubmit, isWholeAnswer: () => this.#isSingle,
     };
-    const panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
-    panes.classList.toggle("single", isSingle);
-    this.parts = [element("div", { class: "form-answer" }, panes)];
+    this.parts = [element("div", { class: "form-answer" }, this.#panes)];
+  }
+
+  get #isSingle() {
+    const asked = this.#form.questions.filter(({ retired }) => !retired);
+    return asked.length === 1 && !asked[0].each;
   }
 
   get text() {
@@ -139,6 +140,7 @@ export class FormAnswer {
     }
     this.#task = task;
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
+    this.#panes.classList.toggle("single", this.#isSingle);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();
     const fixed = task.committed && JSON.stringify({ ...JSON.parse(value || "{}"), ...JSON.parse(task.committed) });
@@ -147,9 +149,8 @@ export class FormAnswer {
   }
 
   focus() {
-    // An annotator starts by reading, and an expert at what is contested.
-    if (!this.#votes) this.#cursor.focus();
-    else if (![...this.#segments.values()].some((own) => own.focusFirstGap())) this.#cursor.goTo();
+    // Everybody starts by reading, so the page does not scroll to the question.
+    if (!this.#votes || ![...this.#segments.values()].some((own) => own.focusFirstGap())) this.#cursor.focus();
   }
 
   focusMissing() {

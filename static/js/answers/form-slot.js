@@ -33,9 +33,9 @@ export class FormSlot {
    * @param {any} project
    * @param {import("./forms.js").Part} part
    * @param {{api: any, player?: any, isLabel: boolean, showsVotes: boolean, onChange: () => void,
-   *   onChosen: () => void, onSubmit?: () => void}} options
+   *   onChosen: () => void, onSubmit?: () => void, isWholeAnswer?: () => boolean}} options
    */
-  constructor(project, part, { api, player, isLabel, showsVotes, onChange, onChosen, onSubmit }) {
+  constructor(project, part, { isLabel, showsVotes, onChange, onChosen, ...shared }) {
     const { question } = part;
     const Widget = shapeOf(question);
     this.part = part;
@@ -45,9 +45,9 @@ export class FormSlot {
       this.#showValue();
       onChange();
     };
-    const options = { api, player, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
+    const options = { ...shared, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
     // Under its field, the question need not name it.
-    this.widget = new Widget(questionAsProject(project, { ...question, about: null }), { ...options, onSubmit });
+    this.widget = new Widget(questionAsProject(project, { ...question, about: null }), options);
     this.#clear = actionButton("button quiet small", t("answers.form.clear"), () => this.#take(""));
     const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), this.#clear);
     if (!this.#isReadOnly) this.#root.append(...this.widget.parts, question.optional ? optional : "");

@@ -56,12 +56,12 @@ export function describeKind(project) {
   return scale ? t("kind.with-scale", { name, ...scale }) : name;
 }
 
-/** The project's quorum policy, as a sentence. */
-export function describePolicy({ policy, match, tolerance }) {
+/** The project's quorum policy in words. */
+export function describePolicy({ policy, form }) {
   const [agree, max] = policy.split("/").map(Number);
   if (max === 1) return t("kind.policy.first");
-  if (["word", "label", "overlap"].includes(match)) return t(`kind.policy.${match}`, { agree, max });
-  return match === "median" && tolerance > 0
-    ? t("kind.policy.median", { agree, max, tolerance })
-    : t("kind.policy.whole", { agree, max });
+  const asked = form.questions.filter(({ retired }) => !retired);
+  const match = asked.length === 1 && ["word", "label", "overlap"].includes(asked[0].match) ? asked[0].match : "whole";
+  const tolerance = Math.max(0, ...asked.map((question) => question.tolerance ?? 0));
+  return t(`kind.policy.${match}`, { agree, max }) + (tolerance > 0 ? ` ${t("kind.policy.median", { tolerance })}` : "");
 }

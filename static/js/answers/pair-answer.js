@@ -1,12 +1,10 @@
 import { element, tightStack, uniqueID } from "../dom.js";
-import { optionAt } from "../fields/options.js";
+import { optionAt, withExcerpts } from "../fields/options.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { PAIR_LABELS, swapSides } from "./kinds.js";
 import { option, question } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
-
-const MAX_EXCERPT_LENGTH = 200;
 
 /**
  * The input for a comparison: two texts side by side, and a choice between them.
@@ -37,7 +35,7 @@ export class PairAnswer {
     this.#choices = Object.entries(PAIR_LABELS).map(([value, text], index) =>
       option({ type: "radio", name, value, text, code: String(index + 1) }),
     );
-    // On a phone the texts stand one below the other, so each choice quotes the start of its own.
+    // On a phone the texts stand one below the other, so each choice quotes from its own.
     for (const choice of this.#choices) choice.querySelector("bdi").after(element("span", { class: "side-start" }));
     const list = element("div", { class: "choice-row" }, this.#choices);
     this.#radios = new RadioGroup(list, options);
@@ -58,12 +56,11 @@ export class PairAnswer {
         said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
       );
     this.text.replaceChildren(side("a"), side("b"));
+    const sides = options ?? withExcerpts([chunk.a, chunk.b].map((text, position) => ({ position, text: text ?? "" })));
     for (const choice of this.#choices) {
       const answer = this.#swapped(choice.control.value);
-      const position = ["a", "b"].indexOf(answer);
-      const start = options ? optionAt(options, position).text : chunk[answer]?.slice(0, MAX_EXCERPT_LENGTH);
       choice.querySelector("bdi").textContent = PairAnswer.describe(this.#project, answer, { options }, { swapped });
-      choice.querySelector(".side-start").dataset.text = start ?? "";
+      choice.querySelector(".side-start").dataset.text = optionAt(sides, ["a", "b"].indexOf(answer)).text;
     }
     this.#radios.value = this.#swapped(value);
   }

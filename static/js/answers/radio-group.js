@@ -6,22 +6,18 @@ import { preference } from "../keys/preferences.js";
 /** Radio buttons of which one is the answer. Choosing one submits it, unless the person has turned that off. */
 export class RadioGroup {
   #radios;
-  #onChange;
-  #onSubmit;
-  #onChosen;
+  #options;
   /** Arrows and Space also click a radio button, but do not submit: they browse the choices, or were meant to play. */
   #isBrowsing = false;
 
   /** @param {HTMLElement} list contains the radio buttons */
-  constructor(list, { root, onChange, onSubmit = null, onChosen = () => {} }) {
+  constructor(list, { root, onChange, onSubmit = null, onChosen = () => {}, isWholeAnswer = () => true }) {
     this.#radios = [...list.querySelectorAll("[type='radio']")];
-    this.#onChange = onChange;
-    this.#onSubmit = onSubmit;
-    this.#onChosen = onChosen;
+    this.#options = { onChange, onSubmit, onChosen, isWholeAnswer };
     list.addEventListener("keydown", (event) => (this.#isBrowsing = /^(Arrow| $)/.test(event.key)));
     list.addEventListener("pointerdown", () => (this.#isBrowsing = false));
     list.addEventListener("click", (event) => this.#click(event));
-    if (onSubmit) addToShortcuts(root, () => preferenceSwitch("choice-submits", t("answers.choice-submits")));
+    if (onSubmit) addToShortcuts(root, () => isWholeAnswer() && preferenceSwitch("choice-submits", t("answers.choice-submits")));
   }
 
   get value() {
@@ -39,20 +35,20 @@ export class RadioGroup {
   choose(value) {
     this.value = value;
     if (!document.activeElement.matches("[type='search']")) this.focus();
-    this.#onChange();
-    this.#onChosen();
-    if (this.#submits) this.#onSubmit();
+    this.#options.onChange();
+    this.#options.onChosen();
+    if (this.#submits) this.#options.onSubmit();
   }
 
   get #submits() {
-    return this.#onSubmit !== null && preference("choice-submits", true);
+    return this.#options.onSubmit !== null && this.#options.isWholeAnswer() && preference("choice-submits", true);
   }
 
   #click(event) {
     // The second click of a double click would answer the next task unseen.
     if (event.detail > 1 && this.#submits) return event.preventDefault();
     if (!this.#radios.includes(event.target)) return;
-    if (this.#isBrowsing) this.#onChange();
+    if (this.#isBrowsing) this.#options.onChange();
     else this.choose(event.target.value);
   }
 }

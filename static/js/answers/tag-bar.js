@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, toolButton } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ACTIONS } from "../keys/actions.js";
 import { bindKey, keyHint } from "../keys/keys.js";
@@ -46,15 +46,7 @@ export class TagBar {
   }
 
   #button({ action, text }) {
-    return element(
-      "button",
-      {
-        class: "button quiet small", type: "button",
-        // The field keeps the focus, and a phone its keyboard.
-        on: { pointerdown: (event) => event.preventDefault(), click: () => this.#onInsert(text) },
-      },
-      element("bdi", { class: "said" }, text),
-      action in ACTIONS && keyHint(action),
-    );
+    const content = [element("bdi", { class: "said" }, text), action in ACTIONS && keyHint(action)];
+    return toolButton("button quiet small", content, () => this.#onInsert(text));
   }
 }

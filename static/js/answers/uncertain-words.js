@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, toolButton } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { bindKey, keyHint } from "../keys/keys.js";
@@ -14,12 +14,9 @@ const MIN_CONFIDENCE = 0.5;
 export class UncertainWords {
   overlay = element("div", { class: "typed-overlay", dir: "auto", inert: true, "aria-hidden": "true", hidden: true });
   #count = element("span", { class: "uncertain" });
-  #next = element(
-    "button",
-    { class: "button quiet small", type: "button", title: t("keys.action.next-uncertain") },
-    this.#count,
-    keyHint("next-uncertain"),
-  );
+  #next = toolButton("button quiet small", [this.#count, keyHint("next-uncertain")], () => this.#selectNext(), {
+    title: t("keys.action.next-uncertain"),
+  });
   #description = element("p", { hidden: true });
   #status = element("p", { class: "visually-hidden", role: "status" });
   legend = element("div", { hidden: true }, this.#next, this.#description, this.#status);
@@ -40,9 +37,6 @@ export class UncertainWords {
     this.#description.id = `${field.id}-uncertain`;
     field.addEventListener("input", (event) => this.#follow(event));
     field.addEventListener("scroll", () => (this.overlay.scrollTop = field.scrollTop));
-    // The field keeps the focus, and a phone its keyboard.
-    this.#next.addEventListener("pointerdown", (event) => event.preventDefault());
-    this.#next.addEventListener("click", () => this.#selectNext());
   }
 
   /**

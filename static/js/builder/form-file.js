@@ -1,6 +1,6 @@
 // Reads and writes the files that `quorum project create --from` takes.
 
-import { element } from "../dom.js";
+import { saveFile } from "../dom.js";
 
 /** A larger JSON file holds data. */
 const MAX_BYTES = 1_000_000;
@@ -41,6 +41,6 @@ export async function readFormFile(api, file) {
 export function saveFormFile({ name, policy, guidelines, form }) {
   const text = `${JSON.stringify({ name, policy, guidelines, form }, null, 2)}\n`;
   const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
-  element("a", { href, download: `${name || "form"}.json` }).click();
+  saveFile(href, `${name || "form"}.json`);
   URL.revokeObjectURL(href);
 }

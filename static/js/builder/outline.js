@@ -170,10 +170,7 @@ export class Outline {
 
   /** @param {string} wanted */
   freeName(wanted) {
-    const taken = this.parts.map(({ name }) => name);
-    let name = wanted;
-    for (let number = 2; taken.includes(name); number += 1) name = `${wanted}_${number}`;
-    return name;
+    return freeName(wanted, this.parts.map(({ name }) => name), "_");
   }
 }
 
@@ -243,4 +240,11 @@ function withoutBlanks(settings) {
   // A name is required, and neither an empty normalisation nor a ranking without ties is the default.
   const isKept = (/** @type {string} */ key) => ["name", "normalisation", "ties"].includes(key);
   return Object.fromEntries(Object.entries(settings).filter(([key, value]) => isKept(key) || !isBlank(value)));
+}
+
+/** @type {(wanted: string, taken: string[], separator: string) => string} */
+export function freeName(wanted, taken, separator) {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); number += 1) name = `${wanted}${separator}${number}`;
+  return name;
 }

@@ -203,10 +203,17 @@ export class CheckView {
     const onChange = () => this.load();
     const context = { api: this.#api, path: this.#path, onChange };
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
-    renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => [
-      element("div", { id: "cleaned" }, cleanedSection(context, check)),
-      element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel)),
-    ]);
+    renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => {
+      const cleaned = element("div", { id: "cleaned" }, cleanedSection(context, check));
+      const doubted = element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel));
+      return counts && check.corrected?.settled !== counts.tasks.settled ? [doubted, cleaned] : [cleaned, doubted];
+    });
+    if (!counts || byId("outcomes").nextElementSibling === byId("report")) return;
+    // Once people have the rows, their corrections come before the report.
+    byId("report").before(byId("outcomes"));
+    byId("status").append(element("p", { class: "muted" }, t("check.before-corrections")));
+    for (const link of document.querySelectorAll("[href='#doubted']")) link.textContent = t("check.step.sent");
+    scrollTo(0, 0);
   }
 
   /** @param {any} check */

@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, renderIfChanged, saveFile } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
@@ -27,8 +27,8 @@ export class Delivery {
     this.#refresh = refresh;
   }
 
-  /** @param {import("./purposes.js").Purpose} purpose */
-  async start({ name, request }) {
+  /** @type {(purpose: import("./purposes.js").Purpose, canFreeze: boolean) => Promise<void>} */
+  async start({ name, request }, canFreeze) {
     const { api, path, project } = this.#page;
     this.#export = null;
     byId("export").hidden = true;
@@ -37,8 +37,9 @@ export class Delivery {
     // Excel splits a CSV file at semicolons where numbers have a decimal comma.
     const separator = new Intl.NumberFormat(navigator.language).format(0.5).includes(",") ? "semicolon" : "comma";
     const table = api.url(`${path}/task-search/download?format=table&separator=${separator}`);
-    if (request === null) save(table, `${project.name}.csv`);
+    if (request === null) saveFile(table, `${project.name}.csv`);
     byId("status").textContent = t(request === null ? "download.started" : "download.freezing");
+    if (!canFreeze) return;
     try {
       await this.#freeze();
       if (request !== null) await this.#startExport(request, purposeTitle({ name, request }));
@@ -107,7 +108,7 @@ export class Delivery {
     current.isSaved = true;
     const href = this.#page.api.url(`${this.#page.path}/versions/${job.version}/archives/${current.name}`);
     byId("contents").replaceChildren(t("download.contents"), " ", element("a", { href }, t("download.again")));
-    save(href);
+    saveFile(href);
     const manifest = await this.#page.api.get(`${this.#page.path}/versions/${job.version}/exports/${current.name}`);
     byId("warnings").replaceChildren(...exportWarnings(manifest));
     byId("warnings").hidden = !byId("warnings").hasChildNodes();
@@ -118,12 +119,4 @@ export class Delivery {
     const { jobs } = await this.#page.api.get(`${this.#page.path}/version-jobs`);
     return jobs.filter((/** @type {any} */ job) => job.version === this.#version?.name);
   }
-}
-
-/**
- * @param {string} href
- * @param {string} [name] used unless the server names the file
- */
-function save(href, name = "") {
-  element("a", { href, download: name }).click();
 }

@@ -65,8 +65,8 @@ export function purposesFor({ kind, form }, { formats, features }) {
   // The whole dataset has a column for each question, so many classifiers would only crowd out the rest.
   const isCrowded = suited.filter(({ name }) => name === "classifier").length > MAX_CLASSIFIERS;
   const listed = suited.filter(({ name }) => !isCrowded || name !== "classifier");
-  const hasRecordings = features.length > 0;
-  return hasRecordings || kind === "form" ? [...listed, SPREADSHEET] : [SPREADSHEET, ...listed];
+  const fitsCells = kind !== "form" || form.fields.every(({ type, list }) => !list && (type === "text" || type === "markdown"));
+  return fitsCells && features.length === 0 ? [SPREADSHEET, ...listed] : [...listed, SPREADSHEET];
 }
 
 /** @param {Purpose} purpose */

@@ -1,5 +1,6 @@
 // The fields, items or turns that a question compares, ranks, chooses from or links.
 
+import { excerpt } from "../ui/said.js";
 import { fieldTitle, holdsFiles, itemOrder, itemTitle, letter, sideOrder, textOf } from "./values.js";
 
 /**
@@ -8,12 +9,14 @@ import { fieldTitle, holdsFiles, itemOrder, itemTitle, letter, sideOrder, textOf
  * @typedef {object} Option
  * @property {number} position what an answer calls it
  * @property {string} title
- * @property {string} text the start of its text, or ""
+ * @property {string} text an excerpt of its text, or ""
  * @property {[string, number?]} [place] its field, and its index in that
  * @property {string} [picture] its URL
  */
 
 const EXCERPT_LENGTH = 60;
+/** How much of what it shares with another text an excerpt repeats. */
+const LEAD_IN = 20;
 
 /**
  * In the order in which they are shown.
@@ -26,18 +29,37 @@ const EXCERPT_LENGTH = 60;
 export function optionsOf(form, names, values) {
   if (names.length === 0) return [];
   if (names.length > 1) {
-    return sideOrder(form).filter((name) => names.includes(name)).map((name) => ({
+    return withExcerpts(sideOrder(form).filter((name) => names.includes(name)).map((name) => ({
       position: names.indexOf(name), title: fieldTitle(form, name), place: [name], ...glimpse(form, name, values.get(name)),
-    }));
+    })));
   }
   const [name] = names;
   const items = [values.get(name) ?? []].flat();
-  return itemOrder(form, name, items.length).map((position) => ({
+  return withExcerpts(itemOrder(form, name, items.length).map((position) => ({
     position,
     title: itemTitle(form, name, position, items[position]),
     place: [name, position],
     ...glimpse(form, name, items[position]),
+  })));
+}
+
+/**
+ * Shortens the texts. Those that begin alike are quoted from where they differ.
+ *
+ * @type {<T extends {text: string}>(options: T[]) => T[]}
+ */
+export function withExcerpts(options) {
+  const sorted = [...new Set(options.map(({ text }) => text))].sort();
+  const excerpts = new Map(sorted.map((text, index) => {
+    let shared = 0;
+    for (const other of [sorted[index - 1], sorted[index + 1]]) {
+      if (other?.startsWith(text.slice(0, shared))) while (text[shared] === other[shared]) shared += 1;
+    }
+    // The cut falls neither inside a word nor inside a surrogate pair.
+    const leadIn = text.slice(shared - LEAD_IN, shared).replace(/^\S*\s|^[\udc00-\udfff]/, "");
+    return [text, excerpt(shared > EXCERPT_LENGTH / 2 ? `…${leadIn}${text.slice(shared)}` : text, EXCERPT_LENGTH)];
   }));
+  return options.map((option) => ({ ...option, text: excerpts.get(option.text) ?? "" }));
 }
 
 /**
@@ -59,8 +81,7 @@ function glimpse(form, name, value) {
   const field = form.fields.find((each) => each.name === name) ?? { name };
   if (holdsFiles(field)) return { text: "", picture: field.type === "image" ? value : undefined };
   // Whole chats differ at their ends.
-  const start = textOf(Array.isArray(value) ? value.at(-1) : value).slice(0, 4 * EXCERPT_LENGTH);
-  const plain = field.type === "text" ? start : start.replace(/^(#+ |> |```.*)|\*\*|`/gm, "");
-  const characters = Array.from(plain.replace(/\s+/g, " ").trim());
-  return { text: characters.slice(0, EXCERPT_LENGTH).join("") + (characters.length > EXCERPT_LENGTH ? "…" : "") };
+  const text = textOf(Array.isArray(value) ? value.at(-1) : value);
+  const plain = field.type === "text" ? text : text.replace(/^(#+ |> |```.*)|\*\*|`/gm, "");
+  return { text: plain.replace(/\s+/g, " ").trim() };
 }

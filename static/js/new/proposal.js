@@ -115,13 +115,3 @@ function longestColumn({ columns, rows }) {
   const lengths = columns.map((_, index) => rows.reduce((sum, row) => sum + row[index].length, 0));
   return columns[lengths.indexOf(Math.max(...lengths))] ?? "";
 }
-
-/**
- * @param {string} wanted
- * @param {string[]} taken
- */
-export function freeName(wanted, taken) {
-  let name = wanted;
-  for (let number = 2; taken.includes(name); number += 1) name = `${wanted} ${number}`;
-  return name;
-}

@@ -48,6 +48,7 @@ export class SetupForm {
   /** @type {Launch | null} the one that has created the project */
   #launch = null;
   #hint = element("p", { class: "hint" });
+  #quorum = element("span");
   #button = element("button", { class: "button primary" });
   #editor = new FormEditor(() => {
     this.#isEdited = true;
@@ -142,7 +143,7 @@ export class SetupForm {
         this.#dataFields(onFiles),
       ),
       this.#editor.element,
-      settings(peopleField(this.#teamPolicy)),
+      settings(peopleField(this.#quorum)),
       this.#dropped && uploadFields(this.#dropped),
       folded(t("start.more"), this.#columnFields(), settings(guidelinesField(3), element("div", { class: "row" }, files))),
       element("div", { class: "row" }, this.#button, settings(back)),
@@ -194,6 +195,7 @@ export class SetupForm {
 
   #update() {
     const [{ form, policy }, { samples, suggests, label_column: labels }] = [this.#plan, this.#inputs];
+    this.#quorum.textContent = describePolicy({ policy: this.#teamPolicy, form });
     updateCuttingFields(this.#inputs, form);
     if (suggests) {
       suggests.disabled = labels.value === "" || !isPlain(form, this.#dropped);
@@ -225,9 +227,8 @@ export class SetupForm {
   }
 }
 
-/** @param {string} policy the team's */
-function peopleField(policy) {
-  const quorum = describePolicy({ policy, match: "answer", tolerance: 0 });
+/** @param {HTMLElement} quorum describes the team's policy */
+function peopleField(quorum) {
   return element("fieldset", {}, element("legend", {}, element("h2", {}, t("start.people"))), element(
     "div",
     { class: "cards wide" },

@@ -1,4 +1,4 @@
-import { element, uniqueID } from "../dom.js";
+import { element, toolButton, uniqueID } from "../dom.js";
 import { formatCount, formatSeconds, formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
@@ -102,10 +102,8 @@ export class Controls {
   }
 
   #button(action, content, style = "quiet") {
-    // A click leaves the focus where the user is typing.
-    const on = { click: () => this.#actions[action](), mousedown: (event) => event.preventDefault() };
     const hint = this.#showsKeys && action !== "play" && keyHint(action);
-    this.#buttons[action] = element("button", { class: `button ${style}`, type: "button", on }, content, hint);
+    this.#buttons[action] = toolButton(`button ${style}`, [content, hint], () => this.#actions[action]());
     return this.#buttons[action];
   }
 }

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, toolButton } from "../dom.js";
 import { formatDecimal } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Scrubber } from "./scrubber.js";
@@ -73,10 +73,6 @@ function neighbour(name, onPlay) {
   const canvas = element("canvas", { class: "wave", "aria-hidden": "true" });
   const waveform = new Waveform(canvas);
   const label = name === "before" ? t("player.play-before") : t("player.play-after");
-  const on = {
-    click: (event) => onPlay(name, event.detail > 0 ? waveform.timeAt(event) : null),
-    mousedown: (event) => event.preventDefault(),
-  };
-  const attributes = { class: name, type: "button", disabled: true, title: label, "aria-label": label, on };
-  return { name, waveform, button: element("button", attributes, canvas) };
+  const click = (event) => onPlay(name, event.detail > 0 ? waveform.timeAt(event) : null);
+  return { name, waveform, button: toolButton(name, canvas, click, { disabled: true, title: label, "aria-label": label }) };
 }

@@ -1,4 +1,4 @@
-import { element, flexRow } from "../dom.js";
+import { element, flexRow, toolButton } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { isTypingKey, keyOf } from "../keys/key-names.js";
 import { keysOf } from "../keys/keymap.js";
@@ -60,9 +60,7 @@ export class Toolbar {
       return isOwn && action.startsWith("segment-") && !isTypingKey(keyOf(event));
     };
     bindKey(action, click, { within: editor.element, when, repeats, name });
-    // A click leaves the focus and the caret where they are.
-    const on = { click, mousedown: (/** @type {Event} */ event) => event.preventDefault() };
-    const button = element("button", { class: "button quiet small", type: "button", on }, name, keyHint(action));
+    const button = toolButton("button quiet small", [name, keyHint(action)], click);
     if (isOn) this.#switches.set(button, isOn);
     return button;
   }

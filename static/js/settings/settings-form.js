@@ -1,4 +1,3 @@
-import { kindOf } from "../answers/kinds.js";
 import { byId, element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ALONE } from "../projects/quorums.js";
@@ -27,15 +26,16 @@ export class SettingsForm {
 
   /**
    * @param {ProjectPage} page
+   * @param {boolean} hasOnlyTexts
    * @param {(project: object) => void} onChange receives the project whenever it is loaded or saved
    */
-  constructor(page, onChange) {
+  constructor(page, hasOnlyTexts, onChange) {
     const { project } = page;
     this.#page = page;
     this.#onChange = onChange;
     const editsForm = project.answer_shape === "form" || new URLSearchParams(location.search).has("form");
     this.#formSection = editsForm ? new FormSection(page) : null;
-    byId("settings-fields").append(...sections(project, this.#formSection));
+    byId("settings-fields").append(...sections(project, this.#formSection, hasOnlyTexts));
     byId("settings-fields").disabled = byId("settings-save").disabled = Boolean(project.archived_at);
     this.#form = new Form(this.#element, {
       submit: () => this.#save(),
@@ -115,14 +115,13 @@ export class SettingsForm {
   }
 }
 
-function sections(project, formSection) {
+function sections(project, formSection, hasOnlyTexts) {
   const name = fields.nameField("settings-name");
   const question = !formSection && [fields.questionField(), project.scale && fields.scaleEndFields(project.scale)];
   const errorKinds = field("error_kinds", t("settings.error-kinds"), { tag: "textarea", rows: 4, dir: "auto" });
   const chunking = section(t("settings.chunking"), t("settings.chunking-text"), fields.chunkingFields());
-  const isSilentForm = Boolean(formSection) && !project.form.fields.some(({ type }) => type === "audio");
   const guidelines = fields.guidelinesField(8);
-  chunking.hidden = isSilentForm || kindOf(project).medium === "text";
+  chunking.hidden = hasOnlyTexts;
   const similarity = project.match === "overlap" && fields.similarityField();
   const grow = !formSection && element("p", {}, element("a", { class: "button", href: "?form" }, t("settings.grow")));
   const forTeams = [

@@ -1,5 +1,4 @@
-import { APIError, parseProblem, UNREACHABLE } from "../api.js";
-import { language } from "../i18n/language.js";
+import { sendWithProgress } from "../api.js";
 
 const CHUNK_BYTES = 8 * 1024 * 1024;
 const INITIAL_DELAY_MS = 500;
@@ -103,24 +102,9 @@ export class TusUpload {
     );
   }
 
-  /** Only `XMLHttpRequest` reports the progress of an upload. */
-  #request(method, url, headers, body = null, onSent = () => {}) {
-    return new Promise((resolve, reject) => {
-      const request = new XMLHttpRequest();
-      request.open(method, url);
-      request.setRequestHeader("X-Quorum-Request", "1");
-      request.setRequestHeader("Quorum-Language", language);
-      request.setRequestHeader("Tus-Resumable", "1.0.0");
-      for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value);
-      request.upload.addEventListener("progress", (event) => onSent(event.loaded));
-      request.addEventListener("error", () => reject(new APIError(0, UNREACHABLE)));
-      request.addEventListener("load", () => {
-        if (request.status >= 200 && request.status < 300) return resolve(request);
-        if (request.status === 401) this.#listener.onLoggedOut();
-        reject(parseProblem(request.status, request.responseText));
-      });
-      request.send(body);
-    });
+  #request(method, url, own, body = null, onSent = () => {}) {
+    const headers = { "Tus-Resumable": "1.0.0", ...own };
+    return sendWithProgress(method, url, { headers, body, onSent, onLoggedOut: () => this.#listener.onLoggedOut() });
   }
 }
 

@@ -1,4 +1,4 @@
-import { element } from "../dom.js";
+import { element, saveFile } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, labeledBox, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
@@ -22,8 +22,7 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
     action: t("tasks.download.open"),
     submit(form) {
       const data = new FormData(form);
-      const href = api.url(`${path}/task-search/download?${address.query(Object.fromEntries(data))}`);
-      element("a", { href, download: true }).click();
+      saveFile(api.url(`${path}/task-search/download?${address.query(Object.fromEntries(data))}`));
     },
   });
 }

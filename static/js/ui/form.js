@@ -1,4 +1,4 @@
-import { element, flexRow } from "../dom.js";
+import { element, flexRow, unfold } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { FormDraft } from "./unsaved.js";
 
@@ -104,10 +104,6 @@ export class Form {
     input.setAttribute("aria-describedby", id);
     field.append(element("p", { class: "error", id, role: "alert" }, message));
   }
-}
-
-function unfold(input) {
-  for (let fold; (fold = input.closest("details:not([open])")); ) fold.open = true;
 }
 
 /** What is wrong with an input, or "". The browser's own message would be in the browser's language. */

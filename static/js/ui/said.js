@@ -22,3 +22,10 @@ export function saidInOneLine(content, { language } = {}) {
 export function languageTag(language) {
   return /^[a-z]{2,3}(-[a-z0-9]{2,8})*$/i.test(language ?? "") ? language : "";
 }
+
+/** The start of a text, up to a whole word where it has spaces. */
+export function excerpt(text, length = 90) {
+  const characters = Array.from(text.slice(0, 2 * length + 2));
+  if (characters.length <= length) return text;
+  return `${characters.slice(0, length).join("").replace(/\s+\S{0,20}$/, "")} …`;
+}

@@ -1,4 +1,4 @@
-import { element, flexRow, stack } from "../dom.js";
+import { columns, element, flexRow, stack } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
@@ -136,13 +136,11 @@ function questionChoices({ formats }, project) {
   return [["", t("export.all-questions")], ...[...names].map((name) => [name, questionTitle(project, name)])];
 }
 
-function optionFields({ formats, features, dtypes, columns, models }) {
+function optionFields({ formats, features, dtypes, columns: extra, models }) {
   const verbatim = (values) => values.map((value) => [value, value]);
   const lines = (name) => element("textarea", { class: "input", name, rows: 2, placeholder: t("export.one-per-line") });
   return stack(
-    element(
-      "div",
-      { class: "columns" },
+    columns(
       field(t("gate.stop-on"), select("fail_on", GATES)),
       field(t("export.features"), select("features", [["", t("export.no-features")], ...verbatim(features)])),
       field(t("export.precision"), select("dtype", verbatim(dtypes))),
@@ -152,11 +150,9 @@ function optionFields({ formats, features, dtypes, columns, models }) {
       "fieldset",
       { class: "stack tight" },
       element("legend", {}, t("export.columns")),
-      columns.map(columnCheckbox),
+      extra.map(columnCheckbox),
     ),
-    element(
-      "div",
-      { class: "columns" },
+    columns(
       field(t("export.min-support"), element("input", { name: "min_support", type: "number", min: 0, step: 1 })),
       field(t("export.min-agreement"), element("input", { name: "min_agreement", type: "number", min: 0, max: 1, step: "any" })),
       field(t("export.languages"), lines("languages")),
