@@ -86,6 +86,16 @@ def test_quality_report_and_card_give_one_alpha_while_tasks_are_contested(
     team.call("lead", "POST", f"/deleted-projects/{team.id}/purge", {"name": team.project["name"]})
 
 
+def test_a_version_has_no_votes_on_a_private_task(site):
+    team = FormTeam(site, [choice("safe")], items(20), TEXT, "2/2")
+    team.import_rows([
+        {"id": n, "annotator": f"old {person}", "safe": ["yes", "no"][n % 2 if n else person]}
+        for n in range(20) for person in range(2)], "&as=annotations")
+    [task] = team.call("lead", "GET", f"{team.path}/tasks?state=contested")["tasks"]
+    team.call("lead", "POST", f"/tasks/{task['id']}/flags", {"reason": "private"})
+    assert "alpha 1.000" in agreement(*frozen(team))["summary"]
+
+
 def test_a_sole_question_about_each_item_has_one_figure(site):
     question = {"name": "stars", "kind": "rating", "each": "replies"}
     team = FormTeam(site, [question], [{"replies": ["a", "b", "c"]}], [{"name": "replies", "list": True}])
