@@ -41,7 +41,8 @@ enum Samples {
             createdAt: Timestamp(milliseconds: 0))
         return Example(
             key: ExampleKey(in: source).key(of: chunk), ordinal: ordinal, split: split, group: group, chunk: chunk,
-            source: source, label: decided, task: FormTask(content, label: decided, votes: [], in: FormView(project)))
+            source: source, label: decided,
+            task: FormTask(content, label: decided, votes: [], timings: [], in: FormView(project)))
     }
 
     static func project(kind: TaskKind = .transcription, labels: [String] = [], name: String = "P") throws -> Project {
