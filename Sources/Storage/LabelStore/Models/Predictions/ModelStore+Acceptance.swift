@@ -2,7 +2,7 @@ internal import Consensus
 package import QuorumCore
 
 /// The number of tasks per transaction.
-private let pageSize = 1000
+private let pageSize = ProjectOperation.batchSize(usually: 400)
 
 extension ModelStore {
     /// Accepts a model's confident predictions as labels for unstarted tasks outside the project's sample. A random share
