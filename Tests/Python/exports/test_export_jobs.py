@@ -163,7 +163,7 @@ def test_exporting_anyway_on_the_page(site, leaky, new_page):
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
     expect(entry).to_be_focused()
     page.keyboard.press("Tab")
-    expect(entry.get_by_role("link", name="repair this in the report")).to_be_focused()
+    expect(entry.get_by_role("link", name="fix this in the report")).to_be_focused()
     page.keyboard.press("Tab")
     page.keyboard.type(REASON + "\n")
     expect(entry).to_contain_text(f"Exported anyway: {REASON}")
