@@ -173,10 +173,10 @@ def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page,
     log_in(page, "lead", "/new")
     page.locator("#choosing .drop input").first.set_input_files([tmp_path / "talk.rttm", tmp_path / "talk.wav"])
     expect(page.locator("[name=template]")).to_have_value("speaker-turns")
-    expect(page.locator("[name=cut] option:enabled")).to_contain_text(["names the speakers", "One task per file"])
+    expect(page.locator("[name=cut] option:enabled")).to_contain_text(["Whole, or at pauses", "One task per file"])
     expect(page.locator("[name=cut] option:enabled")).to_have_count(2)
     page.locator("#settings button.primary").click()
-    expect(page.locator("#outcome")).to_contain_text("kept 1 recording whole")
+    expect(page.locator("#outcome")).to_contain_text("1 suggestion added")
     page.locator("#outcome a.primary").click()
     expect(page.locator("main")).to_contain_text("Bo")
 
