@@ -71,16 +71,17 @@ def test_people_label_through_a_pooler(pooled, tmp_path):
 
 
 def seconds_to_keepalive(port: int, at: int = 2) -> float | None:
-    """When the system next asks whether the other end of a connection to `port` is still there.
+    """The longest time until the system asks whether the other end of a connection to `port` is still there.
 
     `at` is the column of the port: 2 to look from the client's end, 1 from the server's.
     """
+    timers = []
     for line in Path("/proc/net/tcp").read_text().splitlines()[1:]:
         fields = line.split()
         kind, _, due = fields[5].partition(":")
         if fields[at].endswith(f":{port:04X}") and kind == "02":
-            return int(due, 16) / os.sysconf("SC_CLK_TCK")
-    return None
+            timers.append(int(due, 16) / os.sysconf("SC_CLK_TCK"))
+    return max(timers, default=None)
 
 
 @pytest.mark.parametrize(("options", "shortest", "longest"), [
@@ -108,6 +109,6 @@ def test_the_database_gives_up_a_silent_server(tmp_path):
         database.run()
         url = f"postgresql://quorum@127.0.0.1:{port}/postgres"
         with Server(tmp_path / "data", ["--database", url]):
-            # The kernel shows another timer while data is in flight.
-            assert wait_for(lambda: seconds_to_keepalive(port, at=1), "the database's keepalive timer", 20) <= 10
+            # A new connection has the system's timer until its first query, and none while data is in flight.
+            wait_for(lambda: 0 < (seconds_to_keepalive(port, at=1) or 0) <= 10, "the database's short timers", 20)
             assert wait_for(lambda: seconds_to_keepalive(port), "the server's keepalive timer", 20) <= 10
