@@ -30,7 +30,9 @@ package struct ProjectTimeline: Sendable {
 
 extension StatisticsStore {
     package func hasOpenTasks(in project: ProjectID) async throws(StoreError) -> Bool {
-        try await readExists("SELECT 1 FROM task WHERE project = $1 AND state = 'open' LIMIT 1", project)
+        // Without the order, PostgreSQL may read the table from its start instead of using an index.
+        try await readExists(
+            "SELECT 1 FROM task WHERE project = $1 AND state = 'open' ORDER BY discarded, id LIMIT 1", project)
     }
 
     /// - Complexity: O(*p*) for *p* periods, plus counting the tasks in an index.

@@ -9,17 +9,20 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     private(set) var isRetryable = false
     /// The number of bytes to buffer during `COPY`.
     private static let copyBufferSize = 1 << 16
+    private static let minBulkRows = 20
     /// Connection options that the URL can override. They detect an unresponsive server within 30 seconds.
     private static let defaults = [
         ("application_name", "quorum"), ("connect_timeout", "10"), ("keepalives_idle", "10"),
         ("keepalives_interval", "5"), ("keepalives_count", "4"), ("tcp_user_timeout", "30000"),
     ]
     /// Makes the server detect a dead client just as quickly, because its locks would block everyone else. JIT is
-    /// off, because it compiles queries with many subqueries for longer than they run. Explicit server settings are kept.
+    /// off, because it compiles queries with many subqueries for longer than they run. So are parallel workers, with
+    /// which two reports take six cores from the annotators. Explicit server settings are kept.
     private static let serverDefaults = """
         SELECT set_config(name, value, false) FROM pg_settings JOIN (VALUES
             ('tcp_keepalives_idle', '10'), ('tcp_keepalives_interval', '5'), ('tcp_keepalives_count', '4'),
-            ('tcp_user_timeout', '30000'), ('jit', 'off')) own (name, value) USING (name)
+            ('tcp_user_timeout', '30000'), ('jit', 'off'), ('max_parallel_workers_per_gather', '0')
+        ) own (name, value) USING (name)
         WHERE source = 'default'
         """
     private let url: String
@@ -31,10 +34,12 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     private var prepared: [String: String] = [:]
     /// Whether a pooler assigns each transaction a different server session, which breaks prepared statements.
     private var isBehindTransactionPooler = false
-    private var bulkLoads = BulkLoads()
+    private let bulkLoads: BulkLoads
+    /// The tables that this connection has copied into since its last commit.
+    private var loadedTables: Set<String> = []
 
-    init(url: String) {
-        self.url = url
+    init(url: String, bulkLoads: BulkLoads = BulkLoads()) {
+        (self.url, self.bulkLoads) = (url, bulkLoads)
     }
 
     deinit { close() }
@@ -122,7 +127,10 @@ final class PostgresConnection: Connection, @unchecked Sendable {
 
     /// Call it between transactions. A failure leaves the work to autovacuum.
     func analyseLoadedTables() {
-        for table in bulkLoads.takeDue() { PQclear(PQexec(handle, "ANALYZE (SKIP_LOCKED) \(table)")) }
+        for table in bulkLoads.takeDue(among: loadedTables) {
+            PQclear(PQexec(handle, "ANALYZE (SKIP_LOCKED) \(table)"))
+        }
+        loadedTables = []
     }
 
     func rollBack() {
@@ -179,6 +187,8 @@ final class PostgresConnection: Connection, @unchecked Sendable {
             guard PQresultStatus(result) == PGRES_COMMAND_OK else { throw failure(result, sql) }
         }
         bulkLoads.add(rows.count, to: table)
+        // A request that writes a few rows must not wait for an analysis.
+        if rows.count >= Self.minBulkRows { loadedTables.insert(table) }
     }
 
     private func send(_ text: inout CopyText, _ sql: String) throws(StoreError) {

@@ -24,6 +24,7 @@ final class PostgresEngine: Engine {
 
     var dialect: Dialect { Self.sqlDialect }
     private let url: String
+    private let bulkLoads = BulkLoads()
     private let pool = Mutex(Pool())
 
     private struct Pool {
@@ -138,7 +139,7 @@ final class PostgresEngine: Engine {
                 if let idle = pool.idle.popLast() { return idle }
                 if pool.open < Self.maxConnections {
                     pool.open += 1
-                    return PostgresConnection(url: url)
+                    return PostgresConnection(url: url, bulkLoads: bulkLoads)
                 }
                 pool.waiting.append(continuation)
                 return .none
