@@ -11,7 +11,7 @@ package import QuorumCore
 package struct Importer: Sendable {
     /// The most rows and the most `ImportedItem.work` in a transaction. Other writers wait for at most one.
     static let batchSize = 4000
-    private static let maxWork = 40_000
+    private static let maxWork = 25_000
 
     let store: LabelStore
     let project: Project

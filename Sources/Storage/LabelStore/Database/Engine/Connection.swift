@@ -81,6 +81,8 @@ extension Connection {
 extension Connection {
     /// Runs a query with an `IN` list over any number of values, in batches.
     ///
+    /// Beside a list of IDs, write `+t.project = $1`. Without the plus, SQLite reads the whole project for every batch.
+    ///
     /// - Parameters:
     ///   - arguments: The query's other arguments, from `$1`.
     ///   - sql: Builds the query from the placeholder list that follows `IN`.
@@ -90,12 +92,21 @@ extension Connection {
         let batchSize = 64
         let statement = sql("(\(placeholders(batchSize, from: arguments.count + 1)))")
         var rows: [Row] = []
-        for var batch in values.batches(of: batchSize) {
-            // Pad the last batch so that all batches share one prepared statement.
-            while batch.count < batchSize { batch.append(batch[0]) }
-            rows += try query(statement, arguments + batch)
-        }
+        for batch in values.paddedBatches(of: batchSize) { rows += try query(statement, arguments + batch) }
         return rows
+    }
+
+    /// Gives each of some rows its own value in an integer column, with far fewer round trips than rows.
+    func update(
+        _ table: String, set column: String, to values: [(some SQLConvertible, Int64)], where condition: String = "TRUE"
+    ) throws(StoreError) {
+        let size = 32
+        let cases = (1...size).map { "WHEN $\($0) THEN CAST($\(size + $0) AS BIGINT)" }.joined(separator: " ")
+        let sql =
+            "UPDATE \(table) SET \(column) = CASE id \(cases) END WHERE id IN (\(placeholders(size))) AND \(condition)"
+        for batch in values.paddedBatches(of: size) {
+            _ = try execute(sql, batch.map { $0.0.sql } + batch.map { $0.1.sql })
+        }
     }
 }
 
@@ -108,5 +119,10 @@ extension Array {
     /// The elements in consecutive batches, of which only the last may be smaller.
     func batches(of size: Int) -> some Sequence<[Element]> {
         stride(from: 0, to: count, by: size).lazy.map { Array(self[$0..<Swift.min($0 + size, count)]) }
+    }
+
+    /// Batches of one size, which can share a prepared statement. The last is filled up with its first element.
+    func paddedBatches(of size: Int) -> some Sequence<[Element]> {
+        batches(of: size).lazy.map { $0 + repeatElement($0[0], count: size - $0.count) }
     }
 }

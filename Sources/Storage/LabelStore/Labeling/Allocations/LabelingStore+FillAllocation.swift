@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// The number of tasks that are looked at per transaction.
-private let batchSize = 5000
+private let batchSize = 1000
 
 /// An allocation that has yet to take the tasks after an ID.
 struct AllocationFilling: Sendable {

@@ -70,7 +70,11 @@ extension TaskReserving {
             conditions.append(
                 "c.ordinal BETWEEN \(bind(chunks.ordinals.lowerBound)) AND \(bind(chunks.ordinals.upperBound))")
         }
-        if let ids { conditions.append("t.id BETWEEN \(bind(ids.lowerBound)) AND \(bind(ids.upperBound))") }
+        if let ids {
+            // The range can span any number of other projects' tasks, which the index `task_search` leaves out.
+            let range = "BETWEEN \(bind(ids.lowerBound)) AND \(bind(ids.upperBound))"
+            conditions.append("t.id IN (SELECT id FROM task WHERE project = $1 AND chunk <> 0 AND id \(range))")
+        }
         switch terms.basis {
         case .any: break
         case .source: conditions.append("s.id = \(bind(terms.value.flatMap { SourceID($0) }))")
@@ -83,7 +87,7 @@ extension TaskReserving {
         let tables =
             chunks != nil || (terms.basis == .source && ids == nil)
             ? "source s CROSS JOIN chunk c CROSS JOIN task t" : "task t CROSS JOIN chunk c CROSS JOIN source s"
-        // The unary plus makes SQLite read the range of IDs instead of an index of the project's tasks.
+        // The unary plus makes SQLite look up those IDs instead of reading an index of the project's tasks.
         let column = ids == nil ? "t.project" : "+t.project"
         let moved = try query(
             """

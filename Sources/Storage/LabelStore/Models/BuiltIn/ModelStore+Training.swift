@@ -2,7 +2,7 @@ internal import Consensus
 package import QuorumCore
 
 /// The number of tasks per transaction.
-private let batchSize = ProjectOperation.batchSize(usually: 500)
+private let batchSize = ProjectOperation.batchSize(usually: 256)
 
 /// What one attempt at training works on, from one snapshot.
 package struct TrainingData: Sendable {
@@ -134,7 +134,7 @@ extension ModelStore {
                     ]
                 }, into: "prediction",
                 ["task", "model", "label", "answer_key", "score", "entropy", "margin", "created_at"])
-            for each in kept { try db.reposition(each.task, each.uncertainty, in: project) }
+            try db.reposition(kept.map { ($0.task, $0.uncertainty) }, in: project)
         }
     }
 

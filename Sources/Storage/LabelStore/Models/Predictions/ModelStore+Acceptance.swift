@@ -129,6 +129,7 @@ extension ModelStore.Transaction {
         let (settings, known) = try (self.project(project), projectLabels(of: project))
         var labels: [[SQLValue]] = []
         var outcomes: [[SQLValue]] = []
+        var settled: [TaskID] = []
         for row in rows {
             let (task, prediction, label, key) = try row.decode(
                 TaskID.self, PredictionID.self, String.self, String.self)
@@ -140,8 +141,9 @@ extension ModelStore.Transaction {
             labels.append([
                 task.sql, settings.label(from: label).sql, key.sql, 0.sql, 0.sql, ConsensusLabel.predicted.sql, at.sql,
             ])
-            try run("UPDATE task SET state = 'settled', wanted = 0 WHERE id = $1", task)
+            settled.append(task)
         }
+        _ = try query(settled) { "UPDATE task SET state = 'settled', wanted = 0 WHERE id IN \($0)" }
         try insert(outcomes, into: "acceptance_task", ["acceptance", "task", "prediction", "outcome"])
         try insert(
             labels, into: "consensus", ["task", "label", "answer_key", "support", "votes", "method", "decided_at"])

@@ -11,6 +11,7 @@ extension PredictionWriting {
         // Drawing the sample has placed the new tasks as if they had no prediction.
         let hasSample = try randomSample(of: project.id) != nil
         var rows: [[SQLValue]] = []
+        var uncertainties: [TaskID: PredictionUncertainty] = [:]
         for item in predictedItems {
             guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }
             for (prediction, key) in item.predictions {
@@ -26,10 +27,11 @@ extension PredictionWriting {
                     prediction.words.stored.sql, at.sql,
                 ])
             }
-            if !item.isNew || hasSample {
-                try reposition(task, item.predictions.last?.prediction.uncertainty, in: project)
+            if !item.isNew || hasSample, let uncertainty = item.predictions.last?.prediction.uncertainty {
+                uncertainties[task] = uncertainty
             }
         }
+        try reposition(uncertainties.sorted { $0.key < $1.key }, in: project)
         try insert(
             rows, into: "prediction",
             ["task", "model", "label", "answer_key", "score", "entropy", "margin", "words", "created_at"])
@@ -50,13 +52,11 @@ extension PredictionWriting {
         return latest
     }
 
-    /// Updates the dispatch position of an unstarted task (`turn IS NULL`) if the project orders by uncertainty. The
+    /// Updates the dispatch positions of unstarted tasks (`turn IS NULL`) if the project orders by uncertainty. The
     /// sample keeps its random order.
-    func reposition(
-        _ task: TaskID, _ uncertainty: PredictionUncertainty?, in project: Project
-    ) throws(StoreError) {
-        guard let position = uncertainty.flatMap({ project.dispatch.position($0) }) else { return }
-        try run("UPDATE task SET position = $2 WHERE id = $1 AND turn IS NULL AND position >= 0", task, position)
+    func reposition(_ tasks: [(TaskID, PredictionUncertainty)], in project: Project) throws(StoreError) {
+        let moves = tasks.compactMap { task, uncertainty in project.dispatch.position(uncertainty).map { (task, $0) } }
+        try update("task", set: "position", to: moves, where: "turn IS NULL AND position >= 0")
     }
 }
 

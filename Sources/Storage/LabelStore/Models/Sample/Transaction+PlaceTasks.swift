@@ -1,7 +1,7 @@
 internal import QuorumCore
 
-/// The number of tasks that an operation places per transaction.
-private let batchSize = ProjectOperation.batchSize(usually: 500)
+/// The number of tasks that an operation places per transaction. Each may change another page of an index.
+private let batchSize = ProjectOperation.batchSize(usually: 256)
 
 /// What decides whether a task is in the sample, and its place in the order of serving.
 private struct PlacedTask: RowRecord {
@@ -90,6 +90,7 @@ extension TaskInserting {
             WHERE t.id IN \($0)
             """
         }.decodeAll(PlacedTask.self)
+        var (standings, positions) = ([(TaskID, Int64)](), [(TaskID, Int64)]())
         for task in tasks {
             var (standing, position) = (task.standing, task.position)
             if drawing {
@@ -100,8 +101,10 @@ extension TaskInserting {
             if standing != .drawn, !task.isStarted {
                 position = task.position(under: project.dispatch, hasSample: sample != nil)
             }
-            guard (standing, position) != (task.standing, task.position) else { continue }
-            try run("UPDATE task SET sample = $2, position = $3 WHERE id = $1", task.id, standing.rawValue, position)
+            if standing != task.standing { standings.append((task.id, Int64(standing.rawValue))) }
+            if position != task.position { positions.append((task.id, position)) }
         }
+        try update("task", set: "sample", to: standings)
+        try update("task", set: "position", to: positions)
     }
 }

@@ -78,7 +78,7 @@ extension ReviewStore.Transaction {
 
     fileprivate func groupableTasks(among tasks: [TaskID], in project: ProjectID) throws(StoreError) -> Set<TaskID> {
         let rows = try query(tasks, after: [project]) {
-            "SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.id IN \($0)"
+            "SELECT t.id FROM task t WHERE +t.project = $1 AND \(isGroupable) AND t.id IN \($0)"
         }
         return try Set(rows.decodeAll(TaskID.self))
     }

@@ -115,7 +115,7 @@ extension PredictionWriting {
         let byID = try query(tasks, after: [project]) {
             """
             SELECT \(ExistingItem.columns) FROM task t JOIN chunk c ON c.id = t.chunk
-            WHERE t.project = $1 AND t.id IN \($0)
+            WHERE +t.project = $1 AND t.id IN \($0)
             """
         }
         for row in byID {
