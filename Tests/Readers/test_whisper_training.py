@@ -29,6 +29,7 @@ def test_nothing_stops_the_training_and_everything_is_counted(site, python_in, t
     printed = run(*train)
     for words in ("left out 1 of 4", "first 448 tokens of 1", "in gn, which Whisper lacks", "without a language"):
         assert words in printed
+    assert "the clips whose language is te sound like" in printed
     model = tmp_path / "model"
     assert len(json.loads((model / "steps-0.jsonl").read_text())["ids"]) == 3
     config = json.loads((model / "generation_config.json").read_text())

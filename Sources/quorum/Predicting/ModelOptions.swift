@@ -112,7 +112,8 @@ extension LocalWhisper {
         }
         guard FilePattern.isFolder(argument) else {
             throw ValidationError(
-                "\(remedy) a model that Quorum runs itself: \(Self.names), or the folder of a tuned Whisper.")
+                "\(remedy) a model that Quorum runs itself: \(Self.names), or the folder of a tuned Whisper. "
+                    + "There is no folder '\(argument.escapingControlCharacters)'.")
         }
         do {
             self = try LocalWhisper(folder: argument)

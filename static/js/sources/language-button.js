@@ -19,7 +19,8 @@ export function languageButton({ api, path }, reload, search = () => "") {
     title,
     action: t("common.save"),
     content: [
-      field(t("sources.language"), element("input", { ...text, name: "language", required: true, list: "spoken" })),
+      field(t("sources.language"), element("input", { ...text, name: "language", required: true, list: "spoken" }),
+        element("p", { class: "hint" }, t("start.language-hint"))),
       element("datalist", { id: "spoken" }, languageOptions()),
       field(t("sources.set-language.matching"), element("input", { ...text, name: "q", value: search() })),
       labeledBox({ name: "replace" }, t("sources.set-language.replace")),

@@ -4,11 +4,13 @@ import { locale } from "../i18n/language.js";
 const COMMON_LANGUAGES = ["en", "de", "es", "fr", "it", "pt", "ru", "zh", "ja", "ar", "hi"];
 
 /**
- * The options of a `datalist` for a file's language: each tag with its name.
+ * The options of a `datalist` for a file's language: each tag with its name, in the page's language and in its own.
  *
  * @returns {HTMLElement[]}
  */
 export function languageOptions() {
-  const names = new Intl.DisplayNames(locale, { type: "language" });
-  return COMMON_LANGUAGES.map((value) => element("option", { value }, names.of(value)));
+  return COMMON_LANGUAGES.map((value) => {
+    const names = [locale, value].map((tag) => new Intl.DisplayNames(tag, { type: "language" }).of(value));
+    return element("option", { value }, [...new Set(names)].join(" · "));
+  });
 }

@@ -22,6 +22,7 @@ def main() -> None:
         sys.exit(f"error: there is no command {command!r}; choose train or score")
     if missing := [name for name in PACKAGES if not find_spec(name)]:
         sys.exit(f"error: this needs {', '.join(missing)}; run {sys.executable} -m pip install 'quorum-data[training]'")
+    print("Loading PyTorch and transformers…", file=sys.stderr, flush=True)
     import_module(f"._{command}", __package__).main(arguments)
 
 

@@ -65,15 +65,28 @@ class Whisper:
         stand_ins = self.config.stand_in_languages = getattr(self.config, "stand_in_languages", {})
         key = stated or "und"
         if key not in stand_ins:
-            stand_ins[key] = getattr(self.config, "language", None) or self._detect(clips)
+            stand_ins[key] = getattr(self.config, "language", None) or self._detect(clips).most_common(1)[0][0]
         reason = f"in {stated}, which Whisper lacks" if stated else "without a language"
-        print(f"{self.name}: using {stand_ins[key]} for {len(clips)} clips {reason}; --language chooses another")
+        print(f"{self.name}: using {stand_ins[key]} for the clips {reason}; --language chooses another")
         return str(stand_ins[key])
 
-    def _detect(self, clips: Any) -> str:
+    def warn_of_other_languages(self, clips: Any) -> None:
+        """A wrong language trains without any error, and gives a model that writes captions in the wrong one."""
+        if self._override or not self.is_multilingual:
+            return
+        stated = [self._export.languages[key] for key in clips["id"]]
+        for code in (code for code in self._known if code in stated):
+            heard = self._detect(clips.select([row for row, each in enumerate(stated) if each == code]))
+            other, count = heard.most_common(1)[0]
+            if code not in heard and 2 * count > heard.total():
+                print(
+                    f"warning: the clips whose language is {code} sound like {other} to {self.name}; if {code} is "
+                    f"wrong, correct it under Sources and export again, or pass --language {other}", file=sys.stderr
+                )
+
+    def _detect(self, clips: Any) -> Counter[str]:
         rows = range(0, len(clips), max(1, len(clips) // CLIPS_TO_DETECT_FROM))[:CLIPS_TO_DETECT_FROM]
-        heard = Counter(int(self.model.detect_language(self._input(clips[row]))[0]) for row in rows)
-        return str(self._codes[heard.most_common(1)[0][0]])
+        return Counter(self._codes[int(self.model.detect_language(self._input(clips[row]))[0])] for row in rows)
 
     def labels(self, text: str, language: str) -> list[int]:
         """The tokens to learn, without the start token, which the model adds when it shifts them."""

@@ -27,10 +27,11 @@ def main(arguments: list[str]) -> None:
     clips = concatenate_datasets([training, validation]) if validation else training
 
     whisper = Whisper(inputs.model, export, inputs.language)
+    whisper.warn_of_other_languages(clips)
     languages = whisper.languages(clips)
     labels = _labels(whisper, clips, languages)
     _configure_generation(whisper, set(languages.values()), labels)
-    print(f"Training on {len(training)} of the export's {len(export.languages)} clips")
+    print(f"Training on {len(training)} of the export's {len(export.languages)} clips (split: {', '.join(splits)})")
     ExportTrainer(
         whisper.model, options, data_collator=partial(_collate, labels), processing_class=whisper.processor,
         train_dataset=training, eval_dataset=validation or None,
