@@ -13,7 +13,9 @@ enum RecogniserMarks {
 
     /// Makes `Speaker 0` or `Speaker A` of a bare number or letter, which would pass for a corpus's ID of a person.
     static func speaker(_ label: String) -> String {
-        label.utf8.count == 1 || UInt8(label) != nil ? "Speaker \(label)" : label
+        // Some programs write every number with a decimal point.
+        let bare = label.hasSuffix(".0") ? label.dropLast(2) : label[...]
+        return bare.utf8.count == 1 || UInt8(bare) != nil ? "Speaker \(bare)" : label
     }
 
     /// The segment without such marks, and with the speaker that whisper.cpp writes before its text. nil if no text is
