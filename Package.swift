@@ -193,7 +193,8 @@ let package = Package(
             "Formats/Documents", uses: ["CICU", "CLexbor", "CMarkdown", "CPDFium", "QuorumCore", "TableIO"],
             isComputeHeavy: true),
         .module(
-            "Formats/TableIO", uses: ["CArchive", "CArrow", "CExpat", "CICU", "CZlib", "QuorumCore", "Tar"],
+            "Formats/TableIO",
+            uses: ["CArchive", "CArrow", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "QuorumCore", "Tar"],
             isComputeHeavy: true),
         .module("Formats/LabelStudioXML", uses: ["CExpat", "QuorumCore"]),
 

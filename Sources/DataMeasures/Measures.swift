@@ -1,5 +1,6 @@
 internal import CSystemCalls
 public import DatasetReader
+internal import MapReduce
 internal import TableIO
 internal import TableScans
 
@@ -94,10 +95,13 @@ public enum Measures {
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
         let chosen = checks(chosenBy: settings)
         let ofForm = FormOutcomes(input, checks: chosen, settings: settings)
-        let outcomes = try chosen.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
+        // Near duplicates need the most memory for a while, so they come before other checks fill the caches.
+        let inRunOrder = chosen.filter { $0 is NearDuplicates } + chosen.filter { !($0 is NearDuplicates) }
+        let outcomes = try inRunOrder.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
             try progress(check.id, done, chosen.count)
             // Return freed memory to the system so that the peaks of successive steps do not add up.
             return_free_memory()
+            defer { releaseCaches(of: data, after: check) }
             // Only distributed jobs throw.
             let outcome = try! ofForm[check.id] ?? check.measure(data)
             guard case .measured(var measurement) = outcome, let rows = measurement.rows else {
@@ -108,7 +112,7 @@ public enum Measures {
             measurement.rows = nil
             return (check, .measured(measurement))
         }
-        var results = results(of: outcomes)
+        var results = results(of: chosen.flatMap { check in outcomes.filter { $0.check.id == check.id } })
         // Only a leak can cost a split so many rows that cleaning refuses, and only a trial tells.
         let needsTrial =
             results.contains(where: \.isRepairable)
@@ -121,6 +125,12 @@ public enum Measures {
         return Report(
             of: data, results, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
+    }
+
+    /// Frees the large caches after the last check that uses each.
+    private static func releaseCaches(of data: PartitionedData, after check: any Check) {
+        if check is SemanticOverlap { try? data.parts.whole?.releaseRewordings() }
+        if check is TermAssociation { try? data.parts.whole?.releaseTextSamples() }
     }
 
     /// The ids of the checks that a run with these settings makes.

@@ -8,25 +8,43 @@ import TextSimilarity
 @testable import DataMeasures
 
 @Suite struct WordTests {
-    private func words(_ text: String, isASCII: Bool) -> [String] {
-        var words: [String] = []
+    private func words(_ text: String, onlyICU: Bool = false) -> [Range<Int>] {
+        var words: [Range<Int>] = []
         let breaker = WordBreaker()
-        var text = text
-        text.withUTF8 { bytes in
-            breaker.forEachWord(in: UnsafeRawBufferPointer(bytes), isASCII: isASCII) { range in
-                words.append(String(decoding: bytes[range], as: UTF8.self))
+        Array(text.utf8).withUnsafeBytes { bytes in
+            if onlyICU {
+                breaker.forEachUnicodeWord(in: bytes) { words.append($0) }
+            } else {
+                breaker.forEachWord(in: bytes) { words.append($0) }
             }
         }
         return words
     }
 
-    @Test func asciiFastPathMatchesICU() {
+    @Test(arguments: [
+        [], ["é", "’", "\u{301}", "\u{200D}", "日本語", "ภาษาไทย", "🇩🇪", "א", " a stretch of plain words between "],
+    ])
+    func asciiFastPathMatchesICU(others: [String]) {
         var generator = SplitMix64(seed: 11)
-        let characters = Array("abZ019__''..,,;;::--  \"!/@\n\t\r")
-        for _ in 0..<20_000 {
-            let length = Int.random(in: 0..<12, using: &generator)
-            let text = String((0..<length).map { _ in characters.randomElement(using: &generator)! })
-            #expect(words(text, isASCII: true) == words(text, isASCII: false), "\(text.debugDescription)")
+        let pieces = "abZ019__''..,,;;::--  \"!/@\n\t\r".map(String.init) + ["Lengthier"] + others
+        for _ in 0..<10_000 {
+            let length = Int.random(in: 0..<14, using: &generator)
+            let text = (0..<length).map { _ in pieces.randomElement(using: &generator)! }.joined()
+            #expect(words(text) == words(text, onlyICU: true), "\(text.debugDescription)")
+        }
+    }
+
+    /// Words are read eight bytes at a time, except near the end of a text and after other letters than ASCII.
+    @Test(arguments: ["Inter_nationalisation2Days", "abcdéfghijklmnopqrStuv", "İstanbullularımızdan"])
+    func aWordHasOneHashWhereverItStands(longest: String) {
+        var (hasher, hashes) = (WordHasher(), Set<[UInt64]>())
+        for length in 1...longest.count {
+            let word = String(longest.prefix(length))
+            for text in [word, word + "         ", "—  " + word.lowercased() + "…"] {
+                Array(text.utf8).withUnsafeBytes { hasher.read($0) }
+                hashes.insert(hasher.words)
+            }
+            #expect(hashes.count == length, "\(word)")
         }
     }
 
@@ -35,7 +53,7 @@ import TextSimilarity
         ("a_b c.d 1,000;5", 3), ("___ --- ...", 0),
     ])
     func countsWords(text: String, count: Int) {
-        #expect(words(text, isASCII: text.utf8.allSatisfy { $0 < 0x80 }).count == count)
+        #expect(words(text).count == count)
     }
 
     /// Compares with a brute-force count, for skewed and for uniform word frequencies.
@@ -53,7 +71,7 @@ import TextSimilarity
         for (index, text) in texts.enumerated() {
             var joined = text.joined(separator: ", ").lowercased()
             joined.withUTF8 {
-                #expect(parts[index % 2].add(UnsafeRawBufferPointer($0), isASCII: false, breaker: breaker) == 60)
+                #expect(parts[index % 2].add(UnsafeRawBufferPointer($0), breaker: breaker) == 60)
             }
         }
         var counts = parts[0]
@@ -96,18 +114,23 @@ import TextSimilarity
             "a", "B", " ", "\t", "\n", "\u{A0}", "\u{2003}", "é", "e\u{301}", "É", "E\u{301}", "\u{323}", "Ж", "й",
             "и\u{306}",
             "ß", "İ", "日", "が", "か\u{3099}", "한", "\u{1112}\u{1161}\u{11AB}", "Ⅷ", "\u{212B}", "🇩🇪", "\u{0344}", "ﬁ",
+            "Some Longer words", "plain text", "  ", "Ⱥ", "\u{37E}", "❤\u{FE0F}", "ا\u{653}", "\u{958}",
         ]
         let texts = (0..<3000).map { _ in
             (0..<Int.random(in: 0..<8, using: &generator)).map { _ in pieces.randomElement(using: &generator)! }
                 .joined()
         }
-        let normalised = TextNormaliser.normalised(UTF8Column(texts), threads: 3)
-        for (row, text) in texts.enumerated() {
+        for text in texts {
             let composed = text.precomposedStringWithCanonicalMapping.unicodeScalars
             let expected = composed.split { $0.properties.isWhitespace }.map { part in
                 part.map(\.properties.lowercaseMapping).joined()
             }.joined(separator: " ")
-            #expect(Array(normalised.string(row).utf8) == Array(expected.utf8), "\(text.debugDescription)")
+            Array(text.utf8).withUnsafeBytes { bytes in
+                let normalised = TextNormaliser.withNormalised(bytes) { Array($0) }
+                #expect(normalised == Array(expected.utf8), "\(text.debugDescription)")
+                let isPlain = text == expected && text.allSatisfy(\.isASCII)
+                #expect(TextNormaliser.isNormalisedASCII(bytes) == isPlain, "\(text.debugDescription)")
+            }
         }
     }
 

@@ -19,3 +19,22 @@ package func parallelMap<Result: Sendable>(_ count: Int, threads: Int, _ body: @
         }
     }.map { $0! }
 }
+
+/// Like `parallelMap`, but combines each result as soon as those before it are in, so that few are held at a time.
+package func parallelReduce<Part: Sendable, Total: Sendable>(
+    _ count: Int, threads: Int, into total: consuming Total, _ body: @Sendable (Int) -> Part,
+    combine: @Sendable (inout Total, Part, _ index: Int) -> Void
+) -> Total {
+    let state = Mutex((total: total, next: 0, waiting: [Int: Part]()))
+    _ = parallelMap(count, threads: threads) { index in
+        let part = body(index)
+        state.withLock { state in
+            state.waiting[index] = part
+            while let part = state.waiting.removeValue(forKey: state.next) {
+                combine(&state.total, part, state.next)
+                state.next += 1
+            }
+        }
+    }
+    return state.withLock { $0.total }
+}

@@ -1,6 +1,5 @@
 internal import CoreAlgorithms
 internal import DatasetReader
-internal import Glibc
 internal import TableIO
 internal import TextSimilarity
 
@@ -8,9 +7,13 @@ internal import TextSimilarity
 struct ComparedColumn: Sendable {
     enum Cells: Sendable {
         case bytes(UTF8Column)
+        /// Texts that are normalised as they are read, which saves a copy of the column.
+        case normalised(UTF8Column)
+        /// Numbers that stand for texts: the same for equal ones.
+        case codes([Int32])
         case integers([Int64])
         case reals([Double])
-        /// Opaque 64-bit values, such as dictionary codes or booleans.
+        /// Opaque 64-bit values, such as hashes or booleans.
         case words([UInt64])
     }
 
@@ -26,23 +29,9 @@ struct ComparedColumn: Sendable {
         return columns.map { ComparedColumn($0, as: common) }
     }
 
-    /// Represents a dictionary-encoded text column of several tables by its codes.
-    static func coded(_ codes: ValueCodes, _ columns: [Column], normalised: Bool) -> [ComparedColumn] {
-        var keys = (0..<UInt64(codes.count)).map { $0 }
-        if normalised {
-            var texts = UTF8Column()
-            for code in 0..<Int32(codes.count) {
-                codes.withValue(code) { cell in
-                    var bytes: [UInt8] = []
-                    TextNormaliser.append(cell, to: &bytes)
-                    texts.append(bytes)
-                }
-            }
-            keys = ValueCodes([Column(name: "", storage: .utf8(texts))]).codes[0].map { UInt64($0) }
-        }
-        return zip(codes.codes, columns).map { codes, column in
-            ComparedColumn(cells: .words(codes.map { $0 < 0 ? 0 : keys[Int($0)] }), validity: column.validity)
-        }
+    /// Represents a text column of several tables by a code for each row.
+    static func coded(_ codes: [[Int32]], _ columns: [Column]) -> [ComparedColumn] {
+        zip(codes, columns).map { ComparedColumn(cells: .codes($0), validity: $1.validity) }
     }
 
     /// Like `coded`, but with a hash of each value instead of its code. Hashes are the same in every task.
@@ -60,9 +49,9 @@ struct ComparedColumn: Sendable {
     }
 
     /// The same cells, normalised if they are text.
-    func normalised(threads: Int) -> ComparedColumn {
+    var normalised: ComparedColumn {
         guard case .bytes(let column) = cells else { return self }
-        return ComparedColumn(cells: .bytes(TextNormaliser.normalised(column, threads: threads)), validity: validity)
+        return ComparedColumn(cells: .normalised(column), validity: validity)
     }
 
     private enum Kind {
@@ -109,32 +98,53 @@ extension ComparedColumn {
     private static let nullWord: UInt64 = 0x9e37_79b9_7f4a_7c15
 
     /// Folds each cell into its row's hash.
-    func fold(into hashes: inout [UInt64]) {
-        switch cells {
-        case .words(let words): fold(into: &hashes) { words[$0] }
-        case .integers(let numbers): fold(into: &hashes) { UInt64(bitPattern: numbers[$0]) }
-        case .reals(let numbers): fold(into: &hashes) { Self.bits(numbers[$0]) }
-        case .bytes(let column):
-            column.bytes.withUnsafeBytes { bytes in
-                column.offsets.withUnsafeBufferPointer { offsets in
-                    for row in hashes.indices {
-                        if !validity.isEmpty && !validity[row] {
-                            hashes[row] = ByteHash.hash(word: Self.nullWord, seed: hashes[row])
-                        } else {
-                            let cell = UnsafeRawBufferPointer(rebasing: bytes[offsets[row]..<offsets[row + 1]])
-                            hashes[row] = ByteHash.hash(cell, seed: hashes[row])
+    func fold(into hashes: inout [UInt64]) { fold(rows: hashes.indices, into: &hashes, width: 1) }
+
+    /// For each row in turn, a hash of its cells for each of the seeds.
+    static func hashes(of columns: [ComparedColumn], rowCount: Int, seeds: [UInt64], threads: Int) -> [UInt64] {
+        let blocks = (0..<rowCount).blocks(of: 4096)
+        return parallelReduce(blocks.count, threads: threads, into: [UInt64]()) { block in
+            var hashes = (0..<blocks[block].count * seeds.count).map { seeds[$0 % seeds.count] }
+            for column in columns { column.fold(rows: blocks[block], into: &hashes, width: seeds.count) }
+            return hashes
+        } combine: { all, hashes, _ in
+            all.reserveCapacity(rowCount * seeds.count)
+            all += hashes
+        }
+    }
+
+    /// - Parameter hashes: `width` for each of the rows.
+    private func fold(rows: Range<Int>, into hashes: inout [UInt64], width: Int) {
+        hashes.withUnsafeMutableBufferPointer { [validity] hashes in
+            @inline(__always) func update(_ row: Int, _ hash: (_ seed: UInt64) -> UInt64) {
+                let isNull = !validity.isEmpty && !validity[row]
+                var index = (row - rows.lowerBound) * width
+                let end = index + width
+                while index < end {
+                    hashes[index] =
+                        isNull ? ByteHash.hash(word: Self.nullWord, seed: hashes[index]) : hash(hashes[index])
+                    index += 1
+                }
+            }
+            @inline(__always) func fold(_ word: (Int) -> UInt64) {
+                for row in rows { update(row) { ByteHash.hash(word: word(row), seed: $0) } }
+            }
+            switch cells {
+            case .words(let words): fold { words[$0] }
+            case .codes(let codes): fold { UInt64(truncatingIfNeeded: codes[$0]) }
+            case .integers(let numbers): fold { UInt64(bitPattern: numbers[$0]) }
+            case .reals(let numbers): fold { Self.bits(numbers[$0]) }
+            case .bytes(let column):
+                column.withCells { cells in for row in rows { update(row) { ByteHash.hash(cells[row], seed: $0) } } }
+            case .normalised(let column):
+                column.withCells { cells in
+                    for row in rows {
+                        TextNormaliser.withNormalised(cells[row]) { text in
+                            update(row) { ByteHash.hash(text, seed: $0) }
                         }
                     }
                 }
             }
-        }
-    }
-
-    @inline(__always)
-    private func fold(into hashes: inout [UInt64], word: (Int) -> UInt64) {
-        for row in hashes.indices {
-            let isNull = !validity.isEmpty && !validity[row]
-            hashes[row] = ByteHash.hash(word: isNull ? Self.nullWord : word(row), seed: hashes[row])
         }
     }
 
@@ -145,20 +155,17 @@ extension ComparedColumn {
         if isNull || otherIsNull { return isNull && otherIsNull }
         switch (cells, other.cells) {
         case (.words(let words), .words(let others)): return words[row] == others[otherRow]
+        case (.codes(let codes), .codes(let others)): return codes[row] == others[otherRow]
         case (.integers(let numbers), .integers(let others)): return numbers[row] == others[otherRow]
         case (.reals(let numbers), .reals(let others)):
             return Self.bits(numbers[row]) == Self.bits(others[otherRow])
         case (.bytes(let column), .bytes(let others)):
-            let range = column.range(row)
-            let otherRange = others.range(otherRow)
-            guard range.count == otherRange.count else { return false }
-            return column.bytes.withUnsafeBytes { bytes in
-                others.bytes.withUnsafeBytes { otherBytes in
-                    range.isEmpty
-                        || memcmp(
-                            bytes.baseAddress! + range.lowerBound, otherBytes.baseAddress! + otherRange.lowerBound,
-                            range.count) == 0
-                }
+            return column.withCells { cells in
+                others.withCells { cells[scattered: row].hasBytes(of: $0[scattered: otherRow]) }
+            }
+        case (.normalised(let column), .normalised(let others)):
+            return column.withCells { cells in
+                others.withCells { TextNormaliser.areEqual(cells[scattered: row], $0[scattered: otherRow]) }
             }
         default: return false
         }

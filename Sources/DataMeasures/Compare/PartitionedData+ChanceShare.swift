@@ -35,7 +35,9 @@ extension PartitionedData {
         if schema.hasParts { return true }
         let names = comparedColumns(variant)
         let contents = parts.reduce("chance.contents.\(variant)") { part in
-            names.map { part.columns(named: $0).map(ColumnContent.init) }
+            names.map { name in
+                self.oncePerPart("chance.content.\(name)") { part.columns(named: name).map(ColumnContent.init) }
+            }
         }
         if let audio = roles.audio?.column, names.contains(audio) { return true }
         if let text = roles.text?.column, names.contains(text), try textIsProse() { return true }

@@ -26,10 +26,8 @@ struct RowGroups: Sendable {
     /// - Parameter columns: The unified columns of each split, in the same order for every split.
     /// - Complexity: Expected O(*n*) in the size of the data.
     init(_ columns: [[ComparedColumn]], rowCounts: [Int], threads: Int) {
-        let hashes = parallelMap(columns.count, threads: threads) { split in
-            var hashes = [UInt64](repeating: 0, count: rowCounts[split])
-            for column in columns[split] { column.fold(into: &hashes) }
-            return hashes
+        let hashes = zip(columns, rowCounts).map {
+            ComparedColumn.hashes(of: $0, rowCount: $1, seeds: [0], threads: threads)
         }
         let total = rowCounts.reduce(0, +)
         var capacity = 16

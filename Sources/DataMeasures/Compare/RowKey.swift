@@ -12,14 +12,10 @@ extension RowKey {
     private static let seeds: (high: UInt64, low: UInt64) = (0x243f_6a88_85a3_08d3, 0x1319_8a2e_0370_7344)
 
     /// The keys of the rows of one table.
-    static func of(_ columns: [ComparedColumn], rowCount: Int) -> [RowKey] {
-        var high = [UInt64](repeating: seeds.high, count: rowCount)
-        var low = [UInt64](repeating: seeds.low, count: rowCount)
-        for column in columns {
-            column.fold(into: &high)
-            column.fold(into: &low)
-        }
-        return zip(high, low).map { RowKey(high: $0, low: $1) }
+    static func of(_ columns: [ComparedColumn], rowCount: Int, threads: Int = 1) -> [RowKey] {
+        let hashes = ComparedColumn.hashes(
+            of: columns, rowCount: rowCount, seeds: [seeds.high, seeds.low], threads: threads)
+        return (0..<rowCount).map { RowKey(high: hashes[2 * $0], low: hashes[2 * $0 + 1]) }
     }
 
     /// The key of the same content followed by a word.
@@ -56,7 +52,7 @@ extension MeasuredData {
         let compared = names.map { uncodedColumn($0, normalised: normalised) }
         return splits.indices.map { split in
             let columns = compared.map { $0[split] }
-            var keys = RowKey.of(columns, rowCount: splits[split].rowCount)
+            var keys = RowKey.of(columns, rowCount: splits[split].rowCount, threads: settings.threads)
             // Blank rows are not duplicates.
             guard columns.count > 1, columns.allSatisfy({ $0.validity.contains(false) }) else { return keys }
             for row in keys.indices where columns.allSatisfy({ !$0.validity[row] }) {
@@ -71,7 +67,7 @@ extension MeasuredData {
         let columns = columns(named: name)
         let isText = columns.allSatisfy(\.isUTF8)
         return ComparedColumn.unified(columns).map {
-            normalised && isText ? $0.normalised(threads: settings.threads) : $0
+            normalised && isText ? $0.normalised : $0
         }
     }
 }

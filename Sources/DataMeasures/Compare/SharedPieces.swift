@@ -103,7 +103,7 @@ struct SharedPieces {
     }
 
     private static func matches(among pieces: [RowPiece], isTelling: (ArraySlice<RowPiece>) -> Bool) -> [Match] {
-        var pieces = pieces
+        var pieces = pieces.possiblyRepeated { UInt32($0.key.high >> 32) }
         RadixSort.sort(&pieces) { $0.key.high }
         var (matches, start): ([Match], Int) = ([], 0)
         while start < pieces.count {

@@ -76,24 +76,43 @@ extension PartitionedData {
             // Most datasets have no short texts, and need no keys.
             lazy var keys = variant.map(part.rowKeys)
             return part.splits.enumerated().flatMap { index, split -> [RowPiece] in
-                let texts = columns.map { split.table[$0]!.asText() }
-                let short = (0..<split.rowCount).filter { row in
-                    texts.prefix(telling.count).reduce(0) { $0 + $1.range(row).count } <= Self.maxCommonBytes
+                let phrases = oncePerPart("stock_phrases.\(index).\(columns)") {
+                    UTF8Column.withCells(columns.map { split.table[$0]!.asText() }) {
+                        Self.phrases(in: $0, rows: split.rowCount, telling: telling.count, maxBytes: maxBytes, rarity)
+                    }
                 }
-                let corpora = telling.map { NGramCorpus(split.table[$0]!.rows(short), threads: part.settings.threads) }
-                return short.enumerated().compactMap { position, row in
-                    let isPhrase =
-                        texts.reduce(0) { $0 + $1.range(row).count } <= maxBytes
-                        && texts.reduce(0) { $0 + $1.bytes[$1.range(row)].count { $0 == 0x20 } } <= Self.maxSpaces
-                    guard isPhrase || rarity.isCommon(corpora.flatMap { $0.words(of: position) }) else { return nil }
-                    let words = corpora[0].contentHashes[position]
-                    return RowPiece(
-                        key: keys?[index][row] ?? RowKey(high: words, low: words), owner: UInt64(index),
+                return phrases.map { row, hash, words in
+                    RowPiece(
+                        key: keys?[index][row] ?? RowKey(high: hash, low: hash), owner: UInt64(index),
                         ordinal: split.ordinal(row), split: Int16(index), kind: 0,
-                        words: corpora[0].wordCounts[position])
+                        words: split.table[columns[0]]!.isNull(row) ? -1 : Int32(words))
                 }
             }
         }
         return { [unowned self] part in oncePerPart(Self.name(variant)) { pieces(in: part) } }
+    }
+
+    /// The rows that are stock phrases, with the hash and the number of the words in their first column.
+    ///
+    /// - Parameter telling: How many of the columns, from the first, can make a row distinctive by their words.
+    private static func phrases(
+        in columns: [CellBytes], rows: Int, telling: Int, maxBytes: Int, _ rarity: WordRarity
+    ) -> [(row: Int, hash: UInt64, words: Int)] {
+        var (hasher, words) = (WordHasher(), [UInt64]())
+        let telling = Array(columns[..<telling])
+        return (0..<rows).compactMap { row in
+            guard telling.reduce(0, { $0 + $1[row].count }) <= maxCommonBytes else { return nil }
+            words.removeAll(keepingCapacity: true)
+            for cells in telling {
+                hasher.read(cells[row])
+                words += hasher.words
+            }
+            let isPhrase =
+                columns.reduce(0) { $0 + $1[row].count } <= maxBytes
+                && columns.reduce(0) { $0 + $1[row].count { $0 == 0x20 } } <= maxSpaces
+            guard isPhrase || rarity.isCommon(words) else { return nil }
+            if telling.count > 1 { hasher.read(telling[0][row]) }
+            return (row, hasher.contentHash, hasher.words.count)
+        }
     }
 }

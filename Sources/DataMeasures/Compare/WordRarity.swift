@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import Foundation
 internal import TextSimilarity
@@ -13,7 +14,9 @@ struct WordRarity: Codable {
     private static let maxTexts = 2000
     private static let maxWords = 3000
 
-    private let bits: [UInt64: Double]
+    private var known = KeyNumbers()
+    /// For each known word.
+    private let bits: [Double]
     private let unknownBits: Double
     private var limit = 0.0
 
@@ -29,7 +32,8 @@ struct WordRarity: Codable {
         let total = Double(counts.values.reduce(1, +))
         let frequent = counts.filter { $0.value > 1 }.sorted { ($0.value, $0.key) > ($1.value, $1.key) }.prefix(
             Self.maxWords)
-        bits = Dictionary(uniqueKeysWithValues: frequent.map { ($0.key, log2(total / Double($0.value))) })
+        for word in frequent { known.insert(word.key) }
+        bits = frequent.map { log2(total / Double($0.value)) }
         unknownBits = max(16, log2(total))
         guard !texts.isEmpty else { return }
         let median = texts.map(surprisal).sorted()[texts.count / 2]
@@ -39,5 +43,7 @@ struct WordRarity: Codable {
 
     func isCommon(_ words: [UInt64]) -> Bool { !words.isEmpty && surprisal(of: words) < limit }
 
-    private func surprisal(of words: [UInt64]) -> Double { words.reduce(0) { $0 + (bits[$1] ?? unknownBits) } }
+    private func surprisal(of words: [UInt64]) -> Double {
+        words.reduce(0) { $0 + (known[$1].map { bits[$0] } ?? unknownBits) }
+    }
 }

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
+internal import TextSimilarity
 
 /// Caches the per-column data that several checks need.
 final class ColumnCache {
@@ -10,6 +11,7 @@ final class ColumnCache {
     private let threads: Int
     private var codes: [String: ValueCodes] = [:]
     private var padded: [String: ValueCodes] = [:]
+    private var normalised: [String: [[Int32]]] = [:]
     private var hashes: [Int: [UInt64]] = [:]
     private var orders: [Int: [Int32]] = [:]
     private var unified: [String: [Column]] = [:]
@@ -54,12 +56,38 @@ final class ColumnCache {
         return computed
     }
 
-    /// A column's encoding, if it is already cached and values repeat enough that processing each once is faster.
-    func cachedCategories(_ name: String) -> ValueCodes? {
-        guard let cached = codes[name], cached.count * 2 <= cached.codes.reduce(0, { $0 + $1.count }) else {
-            return nil
+    /// The code of each row by split, if the column has been encoded already.
+    func cachedCodes(_ name: String) -> [[Int32]]? { codes[name]?.codes }
+
+    /// Codes that are the same for texts that are equal when normalised. Every split must have the column as text.
+    func normalisedCodes(_ name: String) -> [[Int32]] {
+        if let cached = normalised[name] { return cached }
+        func groups(_ columns: [Column]) -> [[Int32]] {
+            let compared = ComparedColumn.unified(columns).map { [$0.normalised] }
+            return RowGroups(compared, rowCounts: columns.map(\.count), threads: threads).groupOfRow
         }
-        return cached
+        if let coded = codes[name], coded.count * 2 <= coded.codes.reduce(0, { $0 + $1.count }) {
+            // The values repeat, so it is faster to normalise each once.
+            var values = UTF8Column()
+            for code in 0..<Int32(coded.count) { coded.withValue(code) { values.append($0) } }
+            let groupOfCode = groups([Column(name: name, storage: .utf8(values))])[0]
+            normalised[name] =
+                groupOfCode.elementsEqual(0..<Int32(coded.count))
+                ? coded.codes : coded.codes.map { $0.map { $0 < 0 ? $0 : groupOfCode[Int($0)] } }
+        } else {
+            normalised[name] = groups(columns(name))
+        }
+        return normalised[name]!
+    }
+
+    /// Whether normalising a column would certainly change nothing.
+    func isNormalised(_ name: String) -> Bool {
+        columns(name).filter(\.isUTF8).map { $0.asText() }.allSatisfy { text in
+            let blocks = (0..<text.count).blocks(threads: threads, maxSize: .max)
+            return parallelMap(blocks.count, threads: threads) { block in
+                text.withCells { cells in blocks[block].allSatisfy { TextNormaliser.isNormalisedASCII(cells[$0]) } }
+            }.allSatisfy { $0 }
+        }
     }
 
     /// The profiles of each split, in column order.

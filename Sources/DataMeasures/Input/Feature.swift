@@ -24,6 +24,16 @@ struct Feature: Sendable {
             : .categories(ValueCodes(columns).ordered())
     }
 
+    /// Whether the first table has more than one value.
+    var isVaried: Bool {
+        switch cells {
+        case .numbers(let tables):
+            let first = tables[0].first { !$0.isNaN }
+            return tables[0].contains { !$0.isNaN && $0 != first }
+        case .categories(let codes): return codes.counts(table: 0).count { $0 > 0 } > 1
+        }
+    }
+
     /// The bins of some cells, each given by its table and row.
     func binned(at places: [(Int, Int)]) -> [UInt8] {
         switch cells {
@@ -38,10 +48,17 @@ extension RowSample {
     ///
     /// - Parameter tables: The table of each population.
     func features(_ kinds: [(name: String, kind: FeatureKind)], in tables: [Int]) -> [Feature] {
+        features(kinds, in: tables) { $0 }
+    }
+
+    /// Converts each feature as soon as it is read, so that they are not all held twice.
+    func features<Converted: Sendable>(
+        _ kinds: [(name: String, kind: FeatureKind)], in tables: [Int], _ convert: @Sendable (Feature) -> Converted?
+    ) -> [Converted] {
         let (splits, rows) = (tables.map { data.input[table: $0] }, rows)
         return parallelMap(kinds.count, threads: data.settings.threads) { index in
             let (name, kind) = kinds[index]
-            return Feature(sampled: zip(splits, rows).map { $0.table[name]!.rows($1) }, kind: kind)
-        }
+            return convert(Feature(sampled: zip(splits, rows).map { $0.table[name]!.rows($1) }, kind: kind))
+        }.compactMap { $0 }
     }
 }

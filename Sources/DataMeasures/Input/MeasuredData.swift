@@ -17,6 +17,7 @@ final class MeasuredData: MeasurementContext {
     private var groups: [Variant: RowGroups] = [:]
     private var joinedTexts: [SimilarityScope: [PackedTexts]] = [:]
     private var similar: [SimilarityScope: SimilarRows] = [:]
+    private var cachedRewordings: Rewordings?
     private let cache: ColumnCache
 
     /// - Parameter outline: The whole dataset, if `input` is only a part of it.
@@ -37,18 +38,10 @@ final class MeasuredData: MeasurementContext {
         if let cached = groups[variant] { return cached }
         let names = comparedColumns(variant)
         let computed =
-            variant == .normalised && names.allSatisfy(isNormalised)
+            variant == .normalised && names.allSatisfy(cache.isNormalised)
             ? rowGroups(.raw) : rowGroups(by: names, normalised: variant.isNormalised)
         groups[variant] = computed
         return computed
-    }
-
-    /// Whether normalising a column would change nothing.
-    private func isNormalised(_ name: String) -> Bool {
-        columns(named: name).allSatisfy { column in
-            guard case .utf8(let text) = column.storage else { return true }
-            return TextNormaliser.isNormalised(text, threads: settings.threads)
-        }
     }
 
     /// Groups rows by the named columns, which every split must have. Binary columns are never normalised.
@@ -65,10 +58,10 @@ final class MeasuredData: MeasurementContext {
     /// A column of each split, prepared for comparison across splits.
     private func comparedColumn(_ name: String, normalised: Bool) -> [ComparedColumn] {
         let columns = columns(named: name)
-        guard columns.allSatisfy(\.isUTF8), let codes = cache.cachedCategories(name) else {
-            return uncodedColumn(name, normalised: normalised)
-        }
-        return ComparedColumn.coded(codes, columns, normalised: normalised)
+        guard columns.allSatisfy(\.isUTF8),
+            let codes = normalised ? cache.normalisedCodes(name) : cache.cachedCodes(name)
+        else { return uncodedColumn(name, normalised: normalised) }
+        return ComparedColumn.coded(codes, columns)
     }
 
     /// The near-duplicate inputs, or nil if there is no prose to compare.
@@ -86,18 +79,24 @@ final class MeasuredData: MeasurementContext {
     func similarityTexts(_ scope: SimilarityScope) -> [PackedTexts] {
         guard schema.hasParts else { return columns(named: roles.text!.column).map(PackedTexts.init) }
         if let cached = joinedTexts[scope] { return cached }
-        let computed = splits.map { PackedTexts(schema.similarityTexts(in: $0.table, withTarget: scope == .examples)) }
+        let computed = splits.map { schema.similarityTexts(in: $0.table, withTarget: scope == .examples) }
         joinedTexts[scope] = computed
         return computed
     }
 
-    private(set) lazy var rewordings = Rewordings(self)
+    var rewordings: Rewordings {
+        if cachedRewordings == nil { cachedRewordings = Rewordings(self) }
+        return cachedRewordings!
+    }
+
+    /// Frees what only `rewordings` needs. Using that again would compute it again.
+    func releaseRewordings() { cachedRewordings = nil }
+
+    /// The same for `textSample`.
+    func releaseTextSamples() { textSampler = TextSampler(of: input, threads: settings.threads) }
 
     /// The tokenised text column.
-    private lazy var textSampler = TextSampler { [input, settings] number in
-        let split = number < input.splits.count ? input.splits[number] : input.reference!
-        return OrderedTexts(split.table[input.roles.text!.column]!, threads: settings.threads)
-    }
+    private lazy var textSampler = TextSampler(of: input, threads: settings.threads)
 
     /// Samples and tokenises texts.
     ///

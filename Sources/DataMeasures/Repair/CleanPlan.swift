@@ -87,7 +87,7 @@ public struct CleanPlan: Sendable {
     /// Whether cleaning the existing splits would succeed, if those without labels are kept.
     static func isPossible(for data: PartitionedData) -> Bool {
         let options = CleanOptions(keptSplits: data.unlabeledSplits, divides: false)
-        return (try? CleanPlan(data.parts.whole!, CleanRules(data, options: options), nil)) != nil
+        return (try? outcomes(data.parts.whole!, CleanRules(data, options: options), nil)) != nil
     }
 
     /// Plans again until the cleaned splits have no rewordings in each other.
@@ -102,15 +102,21 @@ public struct CleanPlan: Sendable {
         return plan
     }
 
-    private init(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws {
+    private static func outcomes(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws
+        -> Cleaning.Outcomes
+    {
         // A job computes each summary once, so every plan needs a job of its own.
         let data = PartitionedData(Job().parts { _ in whole }, of: whole.outline, settings: whole.settings)
         let cleaning = Cleaning(data: data, rules: rules, resemblances: similar)
         let outcomes = try cleaning.run()
         try cleaning.limitLoss(outcomes)
+        return try outcomes.whole!
+    }
+
+    private init(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws {
         var rows = [[(split: Int, row: Int)]](repeating: [], count: rules.outputs.count)
         var changes: [Change] = []
-        try outcomes.whole!.forEachRow { source, outcome in
+        try Self.outcomes(whole, rules, similar).forEachRow { source, outcome in
             let (split, row) = (source.address.table, source.address.ordinal)
             if let to = outcome.to { rows[to].append((split, row)) }
             guard let cause = outcome.cause else { return }

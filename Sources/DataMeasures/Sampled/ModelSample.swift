@@ -19,6 +19,7 @@ final class ModelSample {
     let available: [Int]
     private let rows: [[Int]]
     private let layout: ModelColumns
+    private var weighed: [[String]: SampleWords] = [:]
 
     /// - Parameter rows: The rows of each split of `data`.
     init(_ data: MeasuredData, rows: [[Int]], layout: ModelColumns) {
@@ -100,7 +101,9 @@ final class ModelSample {
 
     /// The texts of some columns, one column after the other.
     func words(of names: [String]) -> SampleWords {
-        SampleWords(packed(names.flatMap { texts($0, maxBytes: Self.maxTextBytes) }), threads: threads)
+        if let cached = weighed[names] { return cached }
+        weighed[names] = SampleWords(packed(names.flatMap { texts($0, maxBytes: Self.maxTextBytes) }), threads: threads)
+        return weighed[names]!
     }
 
     func packed(_ texts: [[UInt8]]) -> PackedTexts {

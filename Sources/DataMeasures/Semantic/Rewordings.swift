@@ -99,12 +99,14 @@ struct Rewordings {
     }
 
     /// How the rows were compared, for the end of a summary.
-    var method: String {
+    func method(of searched: [RewordedRows]) -> String {
         guard let embeddings = data.settings.embeddings else {
             return ", by their words; \(option: .embed, "MODEL") also finds freer paraphrases and translations"
         }
+        let isApproximate = searched.contains { search.isApproximate($0.split, in: $0.other) }
         let missing = tables.joined().count(where: embeddings.vectors.isMissing)
         return ", by the vectors of \(embeddings.source)"
+            + (isApproximate ? "; the search is approximate, and may miss a few pairs" : "")
             + (missing == 0 ? "" : "; \(Wording.count(missing, "row")) without a vector could not be compared")
             + (rowsCutOff == 0
                 ? "" : "; the model cut off \(Wording.count(rowsCutOff, "text")) before they differ from another")

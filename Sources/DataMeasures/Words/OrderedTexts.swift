@@ -53,13 +53,9 @@ struct OrderedTexts: Sendable {
         let parts = threads * 4
         let length = (column.count + parts - 1) / parts
         return parallelMap(parts, threads: threads) { part in
-            var normalised: [UInt8] = []
-            return text.withCells { cells in
+            text.withCells { cells in
                 (min(part * length, column.count)..<min((part + 1) * length, column.count)).map { row -> Value in
-                    guard !column.isNull(row) else { return null }
-                    normalised.removeAll(keepingCapacity: true)
-                    TextNormaliser.append(cells[row], to: &normalised)
-                    return normalised.withUnsafeBytes(transform)
+                    column.isNull(row) ? null : TextNormaliser.withNormalised(cells[row], transform)
                 }
             }
         }.flatMap { $0 }

@@ -17,13 +17,12 @@ struct TextCounts: Sendable {
     var scripts: [Int32: Int] = [:]
 
     static func count(_ text: UTF8Column, validity: [Bool], threads: Int) -> TextCounts {
-        let length = (text.count + threads - 1) / threads
-        let parts = parallelMap(threads, threads: threads) { part in
-            let start = min(part * length, text.count)
-            return TextCounts(text, validity: validity, rows: start..<min(start + length, text.count))
+        let blocks = (0..<text.count).blocks(threads: threads, maxSize: .max)
+        var parts = parallelMap(blocks.count, threads: threads) {
+            TextCounts(text, validity: validity, rows: blocks[$0])
         }
-        var all = parts[0]
-        for part in parts.dropFirst() { all.merge(part) }
+        var all = parts.isEmpty ? TextCounts(text, validity: validity, rows: 0..<0) : parts.removeFirst()
+        while !parts.isEmpty { all.merge(parts.removeFirst()) }
         return all
     }
 
@@ -38,7 +37,7 @@ struct TextCounts: Sendable {
                 latin += byteCounts.letters
                 characterLengths.append(byteCounts.characters)
                 guard !byteCounts.isASCII else {
-                    let count = words.add(cell, isASCII: true, breaker: breaker)
+                    let count = words.add(cell, breaker: breaker)
                     // ASCII white space is the space and 0x09...0x0D.
                     if count == 0, cell.allSatisfy({ $0 == 0x20 || $0 &- 0x09 < 5 }) { emptyRows.append(row) }
                     wordLengths.append(count)
@@ -48,7 +47,7 @@ struct TextCounts: Sendable {
                 normalised.removeAll(keepingCapacity: true)
                 TextNormaliser.append(cell, to: &normalised)
                 if normalised.isEmpty { emptyRows.append(row) }
-                wordLengths.append(normalised.withUnsafeBytes { words.add($0, isASCII: false, breaker: breaker) })
+                wordLengths.append(normalised.withUnsafeBytes { words.add($0, breaker: breaker) })
             }
         }
         // ASCII letters belong to the script of "a", Latin.
@@ -73,8 +72,8 @@ struct TextCounts: Sendable {
         }
     }
 
-    private mutating func merge(_ other: TextCounts) {
-        words.merge(other.words)
+    private mutating func merge(_ other: consuming TextCounts) {
+        words.merge(exchange(&other.words, with: WordCounts()))
         characterLengths += other.characterLengths
         wordLengths += other.wordLengths
         emptyRows += other.emptyRows
@@ -83,8 +82,11 @@ struct TextCounts: Sendable {
 
     /// Counts the non-ASCII letters by script.
     private mutating func countScripts(_ text: UnsafeRawBufferPointer) {
-        for scalar in String(decoding: text, as: UTF8.self).unicodeScalars
-        where scalar.value >= 0x80 && scalar.properties.isAlphabetic {
+        var position = text.endOfASCII(from: 0)
+        while position < text.count {
+            let scalar = text.nextScalar(at: &position)
+            position = text.endOfASCII(from: position)
+            guard ScalarTraits(scalar).isAlphabetic else { continue }
             let script = icu_script(scalar.value)
             // Codes 0 and 1 are ICU's Common and Inherited scripts.
             if script > 1 { scripts[script, default: 0] += 1 }

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import TableIO
 internal import TextSimilarity
 
@@ -16,10 +17,13 @@ final class TextSampler {
     private var tokenised: [Int: [Entry]] = [:]
     private var counts = WordCounts()
     private let breaker = WordBreaker()
-    private var normalised: [UInt8] = []
 
     /// - Parameter loadTexts: Loads the texts of a table by index. Called at most once per table.
     init(_ loadTexts: @escaping (Int) -> OrderedTexts) { self.loadTexts = loadTexts }
+
+    convenience init(of input: Dataset, threads: Int) {
+        self.init { OrderedTexts(input[table: $0].table[input.roles.text!.column]!, threads: threads) }
+    }
 
     /// Takes the first texts of each table in canonical order, a shuffle that depends only on their content.
     ///
@@ -60,13 +64,11 @@ final class TextSampler {
         let texts = texts(tableIndex)
         texts.text.withCells { cells in
             for next in (tokenised[tableIndex]?.count ?? 0)...position {
-                normalised.removeAll(keepingCapacity: true)
-                TextNormaliser.append(cells[Int(texts.order[next])], to: &normalised)
                 let start = counts.sequence.count
-                let words = normalised.withUnsafeBytes { bytes in
-                    counts.add(bytes, isASCII: bytes.allSatisfy { $0 < 0x80 }, breaker: breaker)
+                let entry = TextNormaliser.withNormalised(cells[scattered: Int(texts.order[next])]) { text in
+                    Entry(words: start..<start + counts.add(text, breaker: breaker), bytes: text.count)
                 }
-                tokenised[tableIndex, default: []].append(Entry(words: start..<start + words, bytes: normalised.count))
+                tokenised[tableIndex, default: []].append(entry)
             }
         }
         return tokenised[tableIndex]![position]

@@ -1,13 +1,16 @@
 internal import CICU
+internal import CoreAlgorithms
 
 /// Splits text into words: segments between UAX #29 word boundaries that contain a letter or digit.
 ///
-/// ASCII text takes a fast path with the same rules, and all other text goes through ICU. As in CLDR's root locale, a
-/// colon ends a word.
+/// Stretches of ASCII between spaces take a fast path with the same rules, and the rest goes through ICU. As in CLDR's
+/// root locale, a colon ends a word.
 struct WordBreaker: ~Copyable {
     /// The ICU and Unicode versions, which affect word counts.
     static var version: String { String(cString: icu_version_name()) }
 
+    /// A shorter stretch of ASCII is not worth restarting ICU for.
+    private static let minASCIIStretch = 24
     private static let atSign = UInt8(ascii: "@")
     private static let underscore = UInt8(ascii: "_")
 
@@ -28,11 +31,33 @@ struct WordBreaker: ~Copyable {
 
     /// Calls `body` with the range of each word of `text`, in order.
     @inline(__always)
-    borrowing func forEachWord(in text: UnsafeRawBufferPointer, isASCII: Bool, _ body: (Range<Int>) -> Void) {
-        if isASCII { forEachASCIIWord(in: text, body) } else { forEachUnicodeWord(in: text, body) }
+    borrowing func forEachWord(in text: UnsafeRawBufferPointer, _ body: (Range<Int>) -> Void) {
+        var start = 0
+        while start < text.count {
+            let other = Self.nextUnicodeStretch(in: text, from: start)
+            forEachASCIIWord(in: .init(rebasing: text[..<other.lowerBound]), from: start, body)
+            guard !other.isEmpty else { return }
+            forEachUnicodeWord(in: .init(rebasing: text[other])) {
+                body(other.lowerBound + $0.lowerBound..<other.lowerBound + $0.upperBound)
+            }
+            start = other.upperBound
+        }
     }
 
-    private borrowing func forEachUnicodeWord(in text: UnsafeRawBufferPointer, _ body: (Range<Int>) -> Void) {
+    /// The stretch reaches from a space up to a space, which no word spans. It is empty at the end of the text.
+    private static func nextUnicodeStretch(in text: UnsafeRawBufferPointer, from start: Int) -> Range<Int> {
+        var next = text.endOfASCII(from: start)
+        guard next < text.count else { return next..<next }
+        let first = text[start..<next].lastIndex(of: 0x20) ?? start
+        while true {
+            let end = text.offset(from: next) { $0.matches(" ") }
+            next = text.endOfASCII(from: end)
+            if next == text.count || next - end >= minASCIIStretch { return first..<end }
+        }
+    }
+
+    /// The same without the fast path.
+    borrowing func forEachUnicodeWord(in text: UnsafeRawBufferPointer, _ body: (Range<Int>) -> Void) {
         // Some ICU versions treat @ as a letter, whereas UAX #29 breaks at it.
         if text.contains(Self.atSign) {
             let spaced = text.map { $0 == Self.atSign ? 0x20 : $0 }
@@ -60,9 +85,11 @@ struct WordBreaker: ~Copyable {
     }
 
     @inline(__always)
-    private borrowing func forEachASCIIWord(in text: UnsafeRawBufferPointer, _ body: (Range<Int>) -> Void) {
+    private borrowing func forEachASCIIWord(
+        in text: UnsafeRawBufferPointer, from first: Int, _ body: (Range<Int>) -> Void
+    ) {
         let count = text.count
-        var position = 0
+        var position = first
         while position < count {
             var kind = kind(text[position])
             guard kind <= ASCIIKind.joiner else {
@@ -74,6 +101,9 @@ struct WordBreaker: ~Copyable {
             while true {
                 let before = kind
                 position += 1
+                if kind == ASCIIKind.letter {
+                    position = text.offset(from: position) { ~$0.lowercased.matches("a", "z") }
+                }
                 guard position < count else { break }
                 kind = self.kind(text[position])
                 if kind <= ASCIIKind.joiner {

@@ -18,13 +18,15 @@ struct WordCounts: Sendable {
     func word(_ code: Int32) -> String { table.word(code) }
 
     /// Counts the words of one text, ignoring ASCII case, and returns their number. N-grams never span texts.
-    mutating func add(_ text: UnsafeRawBufferPointer, isASCII: Bool, breaker: borrowing WordBreaker) -> Int {
-        let before = sequences[0].count
-        breaker.forEachWord(in: text, isASCII: isASCII) { range in
-            sequences[0].append(table.add(range, of: text))
-        }
-        let count = sequences[0].count - before
-        sequences[0].append(-1)
+    mutating func add(_ text: UnsafeRawBufferPointer, breaker: borrowing WordBreaker) -> Int {
+        // Appending through `sequences` would check two arrays for uniqueness at every word.
+        var sequence: [Int32] = []
+        swap(&sequence, &sequences[0])
+        let before = sequence.count
+        breaker.forEachWord(in: text) { sequence.append(table.add($0, of: text)) }
+        let count = sequence.count - before
+        sequence.append(-1)
+        sequences[0] = sequence
         total += count
         return count
     }

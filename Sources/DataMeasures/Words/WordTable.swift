@@ -157,15 +157,6 @@ struct WordTable: Sendable {
         } else {
             for offset in 0..<count { chunk |= UInt64(text[start + offset]) << UInt64(8 * offset) }
         }
-        return lowered(chunk)
-    }
-
-    /// Lowercases eight bytes at once. `letters` has the high bit set in each byte from A to Z.
-    @inline(__always)
-    private static func lowered(_ chunk: UInt64) -> UInt64 {
-        let ones: UInt64 = 0x0101_0101_0101_0101
-        let low = chunk & (ones &* 0x7F)
-        let letters = (low &+ ones &* (0x80 - 0x41)) & ~(low &+ ones &* (0x80 - 0x5B)) & ~chunk & (ones &* 0x80)
-        return chunk | letters >> 2
+        return ByteChunk(bits: chunk).lowercased.bits
     }
 }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import Glibc
 
 /// A borrowed view of a text column's cells, valid only inside `withCells`.
@@ -15,6 +16,12 @@ package struct CellBytes {
     @inlinable @inline(__always)
     package subscript(row: Int) -> UnsafeRawBufferPointer {
         UnsafeRawBufferPointer(rebasing: bytes[offsets[row]..<offsets[row + 1]])
+    }
+
+    /// A cell whose neighbours will not be read.
+    package subscript(scattered row: Int) -> UnsafeRawBufferPointer {
+        bytes.prefetch(offsets[row]..<offsets[row + 1])
+        return self[row]
     }
 }
 

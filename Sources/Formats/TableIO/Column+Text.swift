@@ -48,8 +48,19 @@ extension Column {
 
 extension UTF8Column {
     package func rows(_ rows: [Int]) -> UTF8Column {
-        var column = UTF8Column()
-        for row in rows { column.append(bytes[range(row)]) }
-        return column
+        var ends = [0]
+        ends.reserveCapacity(rows.count + 1)
+        for row in rows { ends.append(ends[ends.count - 1] + range(row).count) }
+        let copied = [UInt8](unsafeUninitializedCapacity: ends[rows.count]) { buffer, length in
+            let (target, isSparse) = (UnsafeMutableRawBufferPointer(buffer), rows.count < count / 4)
+            withCells { cells in
+                for (row, start) in zip(rows, ends) {
+                    UnsafeMutableRawBufferPointer(rebasing: target[start...])
+                        .copyMemory(from: isSparse ? cells[scattered: row] : cells[row])
+                }
+            }
+            length = ends[rows.count]
+        }
+        return UTF8Column(bytes: copied, offsets: ends)
     }
 }

@@ -1,3 +1,5 @@
+internal import CoreAlgorithms
+
 /// Byte strings stored contiguously in one buffer, as in Arrow.
 public struct UTF8Column: Sendable {
     public private(set) var bytes: [UInt8]
@@ -26,6 +28,13 @@ public struct UTF8Column: Sendable {
     public mutating func append(_ row: some Sequence<UInt8>) {
         bytes.append(contentsOf: row)
         offsets.append(bytes.count)
+    }
+
+    /// - Parameter progress: The share of the final size that the column is expected to have afterwards.
+    mutating func append(contentsOf other: UTF8Column, progress: Double) {
+        let start = bytes.count
+        bytes.append(contentsOf: other.bytes, progress: progress)
+        offsets += other.offsets.dropFirst().lazy.map { start + $0 }
     }
 
     @inlinable

@@ -129,7 +129,9 @@ def test_the_approximate_search_finds_planted_pairs(check):
     dice = numpy.random.default_rng(2)
     vectors = dice.normal(size=(51_000, 64))
     vectors[200:400] = vectors[:200] + dice.normal(0, 0.4, (200, 64))
-    found = pairs(check(name="duplicates.semantic", train={"x": range(len(vectors))}, vectors=vectors))
+    result = check(name="duplicates.semantic", train={"x": range(len(vectors))}, vectors=vectors)
+    found = pairs(result)
+    assert "the search is approximate" in result["summary"]
     assert len(found) >= 196 and {abs(row - twin) for row, twin in found} == {200}
 
 

@@ -118,8 +118,12 @@ package struct ShiftScan {
 
     /// Computes a fit of each row to the target of another, in standard deviations of chance and at most four.
     private func standardised(_ fit: (_ row: Int, _ other: Int) -> Double) -> [Int: [Double]] {
+        // All offsets of a row come together, while its neighbours are in the processor's cache.
+        let offsets = [0] + Self.offsets + Self.distantOffsets
+        let byRow = positions.indices.map { row in offsets.map { moved(row, by: $0).map { fit(row, $0) } } }
         func fits(at offset: Int) -> [Double?] {
-            positions.indices.map { row in moved(row, by: offset).map { fit(row, $0) } }
+            let index = offsets.firstIndex(of: offset)!
+            return byRow.map { $0[index] }
         }
         let chance = Self.distantOffsets.flatMap { fits(at: $0).compactMap { $0 } }
         let mean = chance.reduce(0, +) / Double(max(1, chance.count))

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import TextSimilarity
 
 /// Groups texts that seem to say the same, so that one decision can label them.

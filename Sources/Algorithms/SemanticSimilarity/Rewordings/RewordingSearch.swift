@@ -69,6 +69,12 @@ package struct RewordingSearch: Sendable {
         }
     }
 
+    /// Whether the vectors of two tables are so many that an index chooses which to compare.
+    package func isApproximate(_ table: Int, in other: Int) -> Bool {
+        let (a, b) = (tables[table].distinct.count, tables[other].distinct.count)
+        return space is DenseVectors && !DenseVectors.isExact(queries: min(a, b), targets: max(a, b))
+    }
+
     /// The pairs between two tables, or within one, the most similar first. Nil if both have too few texts.
     package func pairs(of table: Int, in other: Int) -> [Pair]? {
         let (own, others) = (tables[table], tables[other])

@@ -8,12 +8,16 @@ extension DenseVectors: VectorSpace {
     private static let probes = 64
     private static let (trainingVectorsPerCluster, trainingRounds) = (32, 4)
 
+    static func isExact(queries: Int, targets: Int) -> Bool {
+        targets <= exactLimits.targets || queries <= exactLimits.queries
+    }
+
     /// Beyond the limits, this searches an inverted file (IVF): the targets are clustered, and each query is compared
     /// with the members of its nearest clusters.
     ///
     /// - Complexity: O((*q* + *t*) √*t*) comparisons for *q* queries and *t* targets.
     func neighbours(of queries: [Int32], among targets: [Int32], count: Int, threads: Int) -> Neighbours {
-        guard targets.count > Self.exactLimits.targets, queries.count > Self.exactLimits.queries else {
+        guard !Self.isExact(queries: queries.count, targets: targets.count) else {
             return compareAll(queries, with: targets, of: nil, count: count, threads: threads)
         }
         let centres = centres(of: targets, count: 2 * Int(Double(targets.count).squareRoot()), threads: threads)

@@ -24,15 +24,26 @@ package struct SparseVectors: Sendable {
     }
 
     /// The inverted index of some vectors: for each dimension, the positions of those that have it.
-    private func postings(of vectors: [Int32]) -> SparseVectors {
-        var starts = [Int](repeating: 0, count: dimension + 1)
+    ///
+    /// Each list is only as long as a query can read within its budget. That leaves out most of the index.
+    private func postings(of vectors: [Int32], for queries: [Int32], budget: Int) -> SparseVectors {
+        var lengths = [Int32](repeating: 0, count: dimension)
         for vector in vectors {
-            for entry in range(of: vector) { starts[Int(entries[entry].index) + 1] += 1 }
+            for entry in range(of: vector) { lengths[Int(entries[entry].index)] += 1 }
+        }
+        var starts = [Int](repeating: 0, count: dimension + 1)
+        for query in queries {
+            var remaining = budget
+            for entry in range(of: query) where remaining > 0 {
+                let index = Int(entries[entry].index)
+                let read = min(remaining, Int(lengths[index]))
+                (starts[index + 1], remaining) = (max(starts[index + 1], read), remaining - read)
+            }
         }
         for index in 0..<dimension { starts[index + 1] += starts[index] }
         var (next, postings) = (starts, [Entry](repeating: Entry(index: 0, weight: 0), count: starts[dimension]))
         for (position, vector) in vectors.enumerated() {
-            for entry in entries[range(of: vector)] {
+            for entry in entries[range(of: vector)] where next[Int(entry.index)] < starts[Int(entry.index) + 1] {
                 postings[next[Int(entry.index)]] = Entry(index: Int32(position), weight: entry.weight)
                 next[Int(entry.index)] += 1
             }
@@ -52,8 +63,8 @@ extension SparseVectors: VectorSpace {
     /// - Complexity: Linear in the entries of the queries and the targets.
     func neighbours(of queries: [Int32], among targets: [Int32], count: Int, threads: Int) -> Neighbours {
         guard !queries.isEmpty else { return Neighbours(queries: 0, count: count) }
-        let postings = postings(of: targets)
         let budget = max(Self.budget.perQuery, Self.budget.total / queries.count)
+        let postings = postings(of: targets, for: queries, budget: budget)
         let candidateCount = max(count + 1, min(budget / Self.postingsPerCandidate, 40))
         let blocks = queries.indices.blocks(threads: threads, maxSize: .max)
         let parts = parallelMap(blocks.count, threads: threads) { index in

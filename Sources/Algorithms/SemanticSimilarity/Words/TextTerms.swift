@@ -6,7 +6,7 @@ internal import TextSimilarity
 struct TextTerms: Sendable {
     /// Only the start of a longer text is weighed, as by an embedding model.
     private static let maxCount = 512
-    fileprivate static let blockLength = 1 << 14
+    private static let blockLength = 1 << 12
 
     /// Many texts share one array, because a memory limit moves only large arrays to disk.
     let hashes: ArraySlice<UInt64>
@@ -45,12 +45,13 @@ extension SparseVectors {
     ///
     /// - Parameter rows: The texts to weigh. The others get empty vectors.
     init(weighing texts: [TextTerms], at rows: [Int32], threads: Int) {
-        var (numbers, frequencies, lastRows) = (TermNumbers(), [Int32](), [Int32]())
+        var (numbers, frequencies, lastRows) = (KeyNumbers(), [Int32](), [Int32]())
         var (numbered, ranges) = ([Int32](), [Range<Int>](repeating: 0..<0, count: texts.count))
+        numbered.reserveCapacity(rows.reduce(0) { $0 + texts[Int($1)].hashes.count })
         for row in rows {
             let start = numbered.count
             for hash in texts[Int(row)].hashes {
-                let term = numbers.number(of: hash)
+                let term = Int32(numbers.insert(hash))
                 if term == frequencies.count {
                     frequencies.append(0)
                     lastRows.append(-1)
@@ -61,9 +62,11 @@ extension SparseVectors {
             }
             ranges[Int(row)] = start..<numbered.count
         }
+        numbers = KeyNumbers()
         let rarities = frequencies.map { Self.rarity(ofTermIn: Int($0), of: rows.count) }
-        let blocks = texts.indices.blocks(threads: threads, maxSize: TextTerms.blockLength)
-        let parts = parallelMap(blocks.count, threads: threads) { [numbered, ranges, frequencies] index in
+        let blocks = texts.indices.blocks(threads: threads, maxSize: 1024)
+        let empty = (entries: [Entry](), offsets: [0])
+        let all = parallelReduce(blocks.count, threads: threads, into: empty) { [numbered, ranges, frequencies] index in
             var (entries, lengths) = ([Entry](), [Int]())
             for range in ranges[blocks[index]] {
                 var keys = numbered[range].map { Int(frequencies[Int($0)]) << 32 | Int($0) }
@@ -73,10 +76,12 @@ extension SparseVectors {
                 lengths.append(own.count)
             }
             return (entries: entries, lengths: lengths)
+        } combine: { [maxEntries = numbered.count] all, part, _ in
+            all.entries.reserveCapacity(maxEntries)
+            all.entries += part.entries
+            for length in part.lengths { all.offsets.append(all.offsets[all.offsets.count - 1] + length) }
         }
-        self.init(
-            dimension: frequencies.count, entries: parts.flatMap(\.entries),
-            offsets: parts.flatMap(\.lengths).reduce(into: [0]) { $0.append($0[$0.count - 1] + $1) })
+        self.init(dimension: frequencies.count, entries: all.entries, offsets: all.offsets)
     }
 
     static func rarity(ofTermIn count: Int, of texts: Int) -> Float { 1 + logf(Float(1 + texts) / Float(1 + count)) }
@@ -95,30 +100,5 @@ extension SparseVectors {
         let length = entries.reduce(0) { $0 + $1.weight * $1.weight }.squareRoot()
         for index in entries.indices { entries[index].weight /= length }
         return entries
-    }
-}
-
-/// Numbers hashes in the order in which they come. A `Dictionary` would spend most of its time hashing them again.
-private struct TermNumbers {
-    private var hashes: [UInt64] = []
-    private var slots = [Int32](repeating: -1, count: 1 << 12)
-
-    mutating func number(of hash: UInt64) -> Int32 {
-        if 2 * hashes.count > slots.count {
-            slots = Array(repeating: -1, count: 4 * slots.count)
-            for (number, hash) in hashes.enumerated() { slots[slot(of: hash)] = Int32(number) }
-        }
-        let slot = slot(of: hash)
-        if slots[slot] < 0 {
-            slots[slot] = Int32(hashes.count)
-            hashes.append(hash)
-        }
-        return slots[slot]
-    }
-
-    private func slot(of hash: UInt64) -> Int {
-        var slot = Int(truncatingIfNeeded: hash) & (slots.count - 1)
-        while slots[slot] >= 0, hashes[Int(slots[slot])] != hash { slot = (slot + 1) & (slots.count - 1) }
-        return slot
     }
 }

@@ -6,12 +6,6 @@ package enum Correlation {
     package static func pearson(_ x: [Double], _ y: [Double]) -> (r: Double, p: Double)? {
         let count = x.count
         guard count > 2 else { return nil }
-        // Rescale values whose squares would overflow.
-        let largest = [x, y].map { $0.reduce(0) { max($0, $1.magnitude) } }
-        guard largest.allSatisfy({ $0 < 1e150 }) else {
-            guard largest.allSatisfy(\.isFinite) else { return nil }
-            return pearson(x.map { $0 / largest[0] }, y.map { $0 / largest[1] })
-        }
         return x.withUnsafeBufferPointer { x in
             y.withUnsafeBufferPointer { y in
                 var (meanX, meanY) = (0.0, 0.0)
@@ -28,11 +22,19 @@ package enum Correlation {
                     yy += dy * dy
                     xy += dx * dy
                 }
+                guard xx.isFinite, yy.isFinite else { return rescaledPearson(Array(x), Array(y)) }
                 guard xx > 0, yy > 0 else { return nil }
                 let r = max(-1, min(1, xy / xx.squareRoot() / yy.squareRoot()))
                 return StudentT.twoSided(correlation: r, count: count).map { (r, $0) }
             }
         }
+    }
+
+    /// For values whose squares overflow.
+    private static func rescaledPearson(_ x: [Double], _ y: [Double]) -> (r: Double, p: Double)? {
+        guard x.allSatisfy(\.isFinite), y.allSatisfy(\.isFinite) else { return nil }
+        let largest = [x, y].map { $0.reduce(.leastNormalMagnitude) { max($0, $1.magnitude) } }
+        return pearson(x.map { $0 / largest[0] }, y.map { $0 / largest[1] })
     }
 
     /// The correlation ratio η, the square root of the between-group share of variance, with the p-value of the F-test.
@@ -80,9 +82,8 @@ package enum Correlation {
     ///
     /// - Complexity: O(columns² · rows + columns³).
     package static func varianceInflationFactors(_ columns: [[Double]]) -> [Double?] {
-        var matrix = columns.indices.map { a in
-            columns.indices.map { b in a == b ? 1 : pearson(columns[a], columns[b])?.r ?? 0 }
-        }
+        let lower = columns.indices.map { a in (0..<a).map { pearson(columns[a], columns[$0])?.r ?? 0 } + [1] }
+        var matrix = columns.indices.map { a in columns.indices.map { lower[max(a, $0)][min(a, $0)] } }
         var factors = [Double?](repeating: nil, count: columns.count)
         var isSwept = [Bool](repeating: false, count: columns.count)
         // Pivot on the largest residual variance. Columns that remain unswept are linear combinations of swept ones.

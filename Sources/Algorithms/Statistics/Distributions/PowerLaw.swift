@@ -84,12 +84,15 @@ package struct PowerLaw: Codable, Sendable {
         let fitsWorse = parallelMap(rounds, threads: threads) { round in
             var generator = SplitMix64(seed: UInt64(round))
             var frequencies: [Int: Int] = [:]
+            // Nearly all values are small, and an array counts those faster.
+            var small = [Int](repeating: 0, count: 1024)
             for _ in 0..<total {
                 let position = generator.unit() * Double(total)
                 let value =
                     position < Double(tail) ? sampler.draw(&generator) : Self.pick(body, &generator, total - tail)
-                frequencies[value, default: 0] += 1
+                if value < small.count { small[value] += 1 } else { frequencies[value, default: 0] += 1 }
             }
+            for (value, count) in small.enumerated() where count > 0 { frequencies[value] = count }
             let sample = frequencies.map { (value: $0.key, count: $0.value) }.sorted { $0.value < $1.value }
             return PowerLaw(sample).map { $0.distance >= distance } ?? true
         }
@@ -131,7 +134,7 @@ package struct PowerLaw: Codable, Sendable {
                 let start = Double(law.xmin + cumulative.count)
                 return Int(min(1e15, start * pow(1 - generator.unit(), -1 / (law.alpha - 1))))
             }
-            var (low, high) = (0, cumulative.count - 1)
+            var (low, high) = (0, position < cumulative[15] ? 15 : cumulative.count - 1)
             while low < high {
                 let middle = (low + high) / 2
                 if cumulative[middle] > position { high = middle } else { low = middle + 1 }

@@ -10,106 +10,103 @@ package struct KneserNey: Sendable {
     /// The sentinels around a text. Word codes are non-negative.
     private static let start: Int32 = -1
     private static let end: Int32 = -2
+    private static let wordBits: UInt64 = 21
 
-    /// The total and distinct numbers of words that follow a context.
-    private struct Context {
-        var total = 0
-        var distinct = 0
+    /// The n-grams of one length, each packed into an integer.
+    ///
+    /// They are sorted, which puts those with one context together. Hash tables would take four times the memory.
+    private struct Order {
+        let nGrams: [UInt64]
+        /// The occurrences of all n-grams before each index.
+        private var totals: [Int32] = []
+        /// The first index for each first word.
+        private var starts: [Int32] = []
+        private let firstWordShift: UInt64
+        private var discount = 0.5
+
+        init(_ occurrences: consuming [UInt64], length: UInt64) {
+            var all = consume occurrences
+            RadixSort.sort(&all)
+            firstWordShift = (length - 1) * wordBits
+            totals.reserveCapacity(all.count + 1)
+            for index in all.indices where totals.isEmpty || all[index] != all[totals.count - 1] {
+                while starts.count <= all[index] >> firstWordShift { starts.append(Int32(totals.count)) }
+                all[totals.count] = all[index]
+                totals.append(Int32(index))
+            }
+            let distinct = totals.count
+            starts.append(Int32(distinct))
+            totals.append(Int32(all.count))
+            all.removeLast(all.count - distinct)
+            nGrams = all
+            let counts = zip(totals.dropFirst(), totals).lazy.map { $0 - $1 }
+            let (once, twice) = (Double(counts.count { $0 == 1 }), Double(counts.count { $0 == 2 }))
+            if once > 0 { discount = once / (once + 2 * twice) }
+        }
+
+        /// The probability of an n-gram's last word, interpolated with the estimate of the order below.
+        func probability(_ nGram: UInt64, lower: Double) -> Double {
+            let context = nGram >> wordBits
+            let first = index(of: context << wordBits)
+            guard first < nGrams.count, nGrams[first] >> wordBits == context else { return lower }
+            let (own, end) = (index(of: nGram), index(of: (context + 1) << wordBits))
+            let count = own < end && nGrams[own] == nGram ? Double(totals[own + 1] - totals[own]) : 0
+            let total = Double(totals[end] - totals[first])
+            return (max(0, count - discount) + discount * Double(end - first) * lower) / total
+        }
+
+        /// The index of the first n-gram that is not smaller.
+        private func index(of nGram: UInt64) -> Int {
+            let word = Int(nGram >> firstWordShift)
+            guard word + 1 < starts.count else { return nGrams.count }
+            var (low, high) = (Int(starts[word]), Int(starts[word + 1]))
+            while low < high {
+                let middle = (low + high) / 2
+                if nGrams[middle] < nGram { low = middle + 1 } else { high = middle }
+            }
+            return low
+        }
     }
 
-    private var trigrams: [UInt64: Int32] = [:]
-    private var trigramContexts: [UInt64: Context] = [:]
-    /// Continuation counts: the number of distinct words that precede each bigram (and, below, each unigram).
-    private var bigrams: [UInt64: Int32] = [:]
-    private var bigramContexts: [Int32: Context] = [:]
-    private var unigrams: [Int32: Int32] = [:]
-    private var distinctBigrams = 0
-    /// The discounts for unigrams, bigrams and trigrams.
-    private var discounts = [0.0, 0, 0]
-    /// The number of known words, including the end sentinel, plus one for unknown words.
-    private var vocabularySize: Double { Double(unigrams.count + 1) }
+    private let trigrams: Order
+    /// These two count continuations: the number of distinct words that precede each n-gram.
+    private let bigrams: Order
+    private let unigrams: Order
 
     /// Trains a model on texts of word codes.
     package init(_ texts: some Sequence<ArraySlice<Int32>>) {
-        for text in texts {
-            var (a, b) = (Self.start, Self.start)
-            for word in text + CollectionOfOne(Self.end) {
-                trigrams[Self.key(CodePair.pack(a, b), word), default: 0] += 1
-                (a, b) = (b, word)
-            }
-        }
-        countContinuations()
-    }
-
-    /// Packs a trigram into one integer, 21 bits per word.
-    private static func key(_ context: UInt64, _ word: Int32) -> UInt64 {
-        let (a, b) = (context >> 32, context & 0xFFFF_FFFF)
-        let mask: UInt64 = (1 << 21) - 1
-        return (a & mask) << 42 | (b & mask) << 21 | UInt64(UInt32(bitPattern: word)) & mask
-    }
-
-    private static func unpack(_ key: UInt64) -> (UInt64, UInt64, UInt64) {
-        let mask: UInt64 = (1 << 21) - 1
-        return (key >> 42 & mask, key >> 21 & mask, key & mask)
-    }
-
-    /// Derives the continuation counts of the lower orders from the trigrams.
-    private mutating func countContinuations() {
-        let mask: UInt64 = (1 << 21) - 1
-        for (key, count) in trigrams {
-            let (a, b, c) = Self.unpack(key)
-            trigramContexts[a << 21 | b, default: Context()].total += Int(count)
-            trigramContexts[a << 21 | b]!.distinct += 1
-            bigrams[b << 21 | c, default: 0] += 1
-        }
-        for (key, count) in bigrams {
-            let (b, c) = (Int32(truncatingIfNeeded: key >> 21 & mask), Int32(truncatingIfNeeded: key & mask))
-            bigramContexts[b, default: Context()].total += Int(count)
-            bigramContexts[b]!.distinct += 1
-            unigrams[c, default: 0] += 1
-        }
-        distinctBigrams = bigrams.count
-        discounts = [Self.discount(unigrams.values), Self.discount(bigrams.values), Self.discount(trigrams.values)]
-    }
-
-    private static func discount(_ counts: some Sequence<Int32>) -> Double {
-        var (once, twice) = (0.0, 0.0)
-        for count in counts {
-            if count == 1 { once += 1 } else if count == 2 { twice += 1 }
-        }
-        return once > 0 ? once / (once + 2 * twice) : 0.5
+        var all: [UInt64] = []
+        for text in texts { Self.forEachTrigram(of: text) { all.append($0) } }
+        trigrams = Order(consume all, length: 3)
+        bigrams = Order(trigrams.nGrams.map { Self.last(2, of: $0) }, length: 2)
+        unigrams = Order(bigrams.nGrams.map { Self.last(1, of: $0) }, length: 1)
     }
 
     /// The exponential of the mean negative log probability of a text's words and its end sentinel.
     package func perplexity(_ text: ArraySlice<Int32>) -> Double {
-        var (a, b) = (Self.start, Self.start)
+        // The known words include the end sentinel, and one more stands for all unknown words.
+        let uniform = 1 / Double(unigrams.nGrams.count + 1)
         var surprisal = 0.0
-        for word in text + CollectionOfOne(Self.end) {
-            surprisal -= log(probability(a, b, word))
-            (a, b) = (b, word)
+        Self.forEachTrigram(of: text) { trigram in
+            let byWord = unigrams.probability(Self.last(1, of: trigram), lower: uniform)
+            let byPair = bigrams.probability(Self.last(2, of: trigram), lower: byWord)
+            surprisal -= log(trigrams.probability(trigram, lower: byPair))
         }
         return exp(surprisal / Double(text.count + 1))
     }
 
-    /// The probability of `word` after `a` and `b`. Each order is interpolated with the estimate of the order below.
-    private func probability(_ a: Int32, _ b: Int32, _ word: Int32) -> Double {
-        let (x, y, z) = Self.unpack(Self.key(CodePair.pack(a, b), word))
-        var estimate = discounts[0] * Double(unigrams.count) / Double(max(1, distinctBigrams)) / vocabularySize
-        let code = Int32(truncatingIfNeeded: z)
-        if let count = unigrams[code] { estimate += (Double(count) - discounts[0]) / Double(distinctBigrams) }
-        if distinctBigrams == 0 { estimate = 1 / vocabularySize }
-        if let context = bigramContexts[Int32(truncatingIfNeeded: y)] {
-            let count = Double(bigrams[y << 21 | z] ?? 0)
-            estimate =
-                (max(0, count - discounts[1]) + discounts[1] * Double(context.distinct) * estimate)
-                / Double(context.total)
+    private static func last(_ words: UInt64, of nGram: UInt64) -> UInt64 { nGram & (1 << (words * wordBits) - 1) }
+
+    private static func forEachTrigram(of text: ArraySlice<Int32>, _ body: (UInt64) -> Void) {
+        var trigram: UInt64 = 0
+        func shift(in word: Int32) {
+            trigram = last(2, of: trigram) << wordBits | UInt64(word - end)
         }
-        if let context = trigramContexts[x << 21 | y] {
-            let count = Double(trigrams[x << 42 | y << 21 | z] ?? 0)
-            estimate =
-                (max(0, count - discounts[2]) + discounts[2] * Double(context.distinct) * estimate)
-                / Double(context.total)
+        shift(in: start)
+        shift(in: start)
+        for word in text + CollectionOfOne(end) {
+            shift(in: word)
+            body(trigram)
         }
-        return estimate
     }
 }

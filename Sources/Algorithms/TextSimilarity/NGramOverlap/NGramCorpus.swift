@@ -31,7 +31,7 @@ package struct NGramCorpus: Sendable {
 
     package func words(of row: Int) -> [UInt64] {
         var hasher = WordHasher()
-        texts.withCells { hasher.read($0[row]) }
+        texts.withCells { hasher.read($0[scattered: row]) }
         return hasher.words
     }
 
@@ -57,7 +57,7 @@ package struct NGramCorpus: Sendable {
                 for index in indices {
                     let row = rows?[index] ?? Int32(index)
                     guard wordCounts[Int(row)] >= length else { continue }
-                    nGrams.read(cells[Int(row)])
+                    nGrams.read(rows == nil ? cells[Int(row)] : cells[scattered: Int(row)])
                     body(&result, row, nGrams.hashes)
                 }
             }

@@ -32,9 +32,9 @@ package struct SharedNGram: BitwiseCopyable, Sendable {
     package static func join(_ first: [[NGramTally]], _ second: [[NGramTally]]) -> [[SharedNGram]] {
         let sides = [first, second]
         let smaller = sides[0].joined().count < sides[1].joined().count ? 0 : 1
-        let inSmaller = HashIndex(sides[smaller].joined().map(\.hash))
+        let inSmaller = KeyNumbers(sides[smaller].joined().map(\.hash))
         let hashes = sides[1 - smaller].joined().lazy.map(\.hash).filter { inSmaller[$0] != nil }
-        let index = HashIndex(Array(hashes))
+        let index = KeyNumbers(Array(hashes))
         let totals = sides.map { lists in
             var totals = [NGramTally?](repeating: nil, count: index.count)
             for tally in lists.joined() {
@@ -81,7 +81,7 @@ extension NGramCorpus {
     /// The rows that contain one of the n-grams, in ascending order.
     package func rows(containing nGrams: [SharedNGram], length: Int, threads: Int) -> [Int32] {
         guard !nGrams.isEmpty else { return [] }
-        let index = HashIndex(nGrams.map(\.first.hash))
+        let index = KeyNumbers(nGrams.map(\.first.hash))
         return reduceNGrams(nil, length: length, threads: threads, into: [Int32]()) { rows, row, hashes in
             if hashes.contains(where: { index[$0] != nil }) { rows.append(row) }
         }.flatMap { $0 }

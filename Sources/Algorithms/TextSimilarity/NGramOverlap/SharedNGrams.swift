@@ -19,7 +19,7 @@ struct SharedNGrams: Sendable {
     let rows: [[Int32]]
     /// Indexed by side, then by n-gram.
     private let tallies: [[NGramTally]]
-    private let table: HashIndex
+    private let table: KeyNumbers
 
     /// - Parameter memory: The memory limit in bytes, or nil for none. If a filter needs more than a quarter of it, the
     ///   texts are read in several passes.
@@ -61,14 +61,15 @@ struct SharedNGrams: Sendable {
         }
         self.tallies = tallies
         rows = isShared.map { rows in rows.indices.filter { rows[$0] }.map { Int32($0) } }
-        table = HashIndex(hashes)
+        table = KeyNumbers(hashes)
     }
 
-    /// N-grams that were joined elsewhere. Only `side` can be searched with them.
+    /// N-grams that were joined elsewhere, and may repeat. Only `side` can be searched with them.
     init(_ nGrams: [SharedNGram], in corpus: NGramCorpus, side: Int, length: Int, threads: Int) {
         rows = (0..<2).map { $0 == side ? corpus.rows(containing: nGrams, length: length, threads: threads) : [] }
-        tallies = [nGrams.map(\.first), nGrams.map(\.second)]
-        table = HashIndex(nGrams.map(\.first.hash))
+        var (table, distinct) = (KeyNumbers(capacity: nGrams.count), [SharedNGram]())
+        for nGram in nGrams where table.insert(nGram.first.hash) == distinct.count { distinct.append(nGram) }
+        (tallies, self.table) = ([distinct.map(\.first), distinct.map(\.second)], table)
     }
 
     /// The tallies of both sides for an n-gram, or nil if it is not shared.

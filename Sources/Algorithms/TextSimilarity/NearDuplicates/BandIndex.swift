@@ -29,16 +29,17 @@ struct BandIndex {
     private static func candidates(
         _ sketches: Sketches, members: [Int32], band: Int
     ) -> (pairs: [UInt64], oversizedBuckets: [[Int32]]) {
-        // Each key has the band's hash in its high half and the sketch in its low half, so sorting forms the buckets.
-        var keys = members.map { UInt64(sketches.bands[Int($0) * Sketcher.bands + band]) << 32 | UInt64($0) }
-        RadixSort.sort(&keys)
+        // Each entry has half of a bucket's key above its sketch, so sorting forms the buckets.
+        var entries = members.map { sketches.bucketKey(of: Int($0), band: band) & ~0xFFFF_FFFF | UInt64($0) }
+            .possiblyRepeated { UInt32($0 >> 32) }
+        RadixSort.sort(&entries)
         var pairs: [UInt64] = []
         var oversizedBuckets: [[Int32]] = []
         func key(_ sketch: Int32) -> UInt64 { sketches.bucketKey(of: Int(sketch), band: band) }
         func hash(_ entry: UInt64) -> UInt64 { entry >> 32 }
-        keys.forEachRun(by: hash) { run in
+        entries.forEachRun(by: hash) { run in
             guard run.count > 1 else { return }
-            // The rest of the key separates sketches that share the hash by chance.
+            // The rest of the key separates sketches that share that half by chance.
             let sorted = run.map { Int32(truncatingIfNeeded: $0) }.sorted { (key($0), $0) < (key($1), $1) }
             sorted.forEachRun(by: key) { bucket in
                 guard bucket.count <= maxBucketSize else { return oversizedBuckets.append(Array(bucket)) }
@@ -55,7 +56,7 @@ struct BandIndex {
         guard sketches.kinds[a] == sketches.kinds[b] else { return false }
         return sketches.bytes.withUnsafeBufferPointer { bytes in
             let first = bytes.baseAddress!
-            return minhash_equal_bytes(first + a * Sketcher.permutations, first + b * Sketcher.permutations)
+            return minhash_equal_bytes(first + a * Sketcher.length, first + b * Sketcher.length)
                 >= Sketcher.minEqualBytes
         }
     }

@@ -13,13 +13,7 @@ package struct PassageIndex: Sendable {
 
     /// - Parameter members: The indices of the sketches to compare.
     init(_ sketches: Sketches, members: [Int32], threads: Int) {
-        var entries: [UInt64] = []
-        entries.reserveCapacity(sketches.passages.count)
-        for member in members {
-            for passage in sketches.passages(of: Int(member)) { entries.append(UInt64(passage) << 32 | UInt64(member)) }
-        }
-        entries.sortUnique()
-        let postings = Postings(entries, sketchCount: sketches.count)
+        let postings = Postings(sketches, members: members, threads: threads)
         let parts = threads * 4
         let length = (members.count + parts - 1) / max(parts, 1)
         let batches = parallelMap(parts, threads: threads) { part in
@@ -27,6 +21,46 @@ package struct PassageIndex: Sendable {
         }
         for part in batches { pairs += part }
         pairs.sortUnique()
+    }
+
+    /// The passages in one slice of the hash space. Sorting all at once would take four times their own memory.
+    private struct Slice: Sendable {
+        static let bits: UInt32 = 4
+
+        /// The texts of the shared passages, concatenated, and how many each passage has.
+        private(set) var texts: [Int32] = []
+        private(set) var sizes: [Int32] = []
+        /// A text for each time that it repeats a passage of its own.
+        private(set) var repeats: [Int32] = []
+
+        init(_ number: UInt32, of sketches: Sketches, members: [Int32]) {
+            var entries: [(passage: UInt32, text: Int32)] = []
+            entries.reserveCapacity((sketches.passages.count >> Self.bits) / 8 * 9)
+            for member in members {
+                // Winnowing chooses small hashes, so only their low bits are spread evenly.
+                for index in sketches.passageRange(of: Int(member))
+                where sketches.passages[index] & (1 << Self.bits - 1) == number {
+                    entries.append((sketches.passages[index], member))
+                }
+            }
+            RadixSort.sort(&entries) { UInt64($0.passage) }
+            var start = 0
+            while start < entries.count {
+                var (end, size) = (start + 1, 1)
+                texts.append(entries[start].text)
+                while end < entries.count, entries[end].passage == entries[start].passage {
+                    if entries[end].text == entries[end - 1].text {
+                        repeats.append(entries[end].text)
+                    } else {
+                        texts.append(entries[end].text)
+                        size += 1
+                    }
+                    end += 1
+                }
+                if size > 1, size <= maxTexts { sizes.append(Int32(size)) } else { texts.removeLast(size) }
+                start = end
+            }
+        }
     }
 
     /// The texts of each shared passage, and the shared passages of each text.
@@ -40,26 +74,16 @@ package struct PassageIndex: Sendable {
         /// The number of distinct passages in each sketch, shared or not.
         private var passageCounts: [Int32]
 
-        /// - Parameter entries: Sorted keys with a passage's hash in the high half and a sketch in the low half.
-        init(_ entries: [UInt64], sketchCount: Int) {
-            var texts: [Int32] = []
-            var ends: [Int32] = []
-            passageCounts = Array(repeating: 0, count: sketchCount)
-            var start = 0
-            while start < entries.count {
-                var end = start + 1
-                while end < entries.count, entries[end] >> 32 == entries[start] >> 32 { end += 1 }
-                for entry in entries[start..<end] { passageCounts[Int(entry & 0xFFFF_FFFF)] += 1 }
-                if end - start > 1, end - start <= maxTexts {
-                    for entry in entries[start..<end] { texts.append(Int32(truncatingIfNeeded: entry)) }
-                    ends.append(Int32(texts.count))
-                }
-                start = end
+        init(_ sketches: Sketches, members: [Int32], threads: Int) {
+            let slices = parallelMap(1 << Slice.bits, threads: threads) {
+                Slice(UInt32($0), of: sketches, members: members)
             }
-            self.texts = texts
-            self.ends = ends
+            texts = slices.flatMap(\.texts)
+            ends = slices.flatMap(\.sizes).reduce(into: []) { $0.append(($0.last ?? 0) + $1) }
+            passageCounts = (0..<sketches.count).map { Int32(sketches.passageRange(of: $0).count) }
+            for text in slices.flatMap(\.repeats) { passageCounts[Int(text)] -= 1 }
             // Invert the lists with a counting sort.
-            var counts = [Int32](repeating: 0, count: sketchCount + 1)
+            var counts = [Int32](repeating: 0, count: sketches.count + 1)
             for text in texts { counts[Int(text) + 1] += 1 }
             for index in counts.indices.dropFirst() { counts[index] += counts[index - 1] }
             starts = counts

@@ -20,7 +20,8 @@ struct ShingleSets: Sendable {
         var isContained: Bool { shared * 10 >= min(a, b) * 9 }
     }
 
-    private let hashes: [[UInt64]]
+    /// Many sets share one array, because only large arrays can spill to disk.
+    private let hashes: [ArraySlice<UInt64>]
     /// The index in `hashes` of each sketch, or -1 if it was not selected.
     private var setIndices: [Int32]
 
@@ -33,17 +34,18 @@ struct ShingleSets: Sendable {
         for (index, sketch) in wanted.enumerated() { setIndices[Int(sketch)] = Int32(index) }
         var firstRows: [Int] = [0]
         for column in columns { firstRows.append(firstRows.last! + column.count) }
-        let parts = threads * 8
-        let length = (wanted.count + parts - 1) / max(parts, 1)
-        hashes = parallelMap(parts, threads: threads) { [firstRows] part in
-            var shingles = Shingles(excluding: boilerplate)
-            return wanted[min(part * length, wanted.count)..<min((part + 1) * length, wanted.count)].map { sketch in
-                let row = Int(sketches.rows[Int(sketch)])
+        let blocks = wanted.indices.blocks(threads: threads, maxSize: 4096)
+        hashes = parallelMap(blocks.count, threads: threads) { [firstRows] block -> [ArraySlice<UInt64>] in
+            var (shingles, all) = (Shingles(excluding: boilerplate), [UInt64]())
+            let ranges = wanted[blocks[block]].map { sketch in
+                let (row, start) = (Int(sketches.rows[Int(sketch)]), all.count)
                 let column = firstRows.lastIndex { $0 <= row }!
-                return columns[column].withCells { cells in
-                    shingles.sortedSet(cells[row - firstRows[column]], sketches.kinds[Int(sketch)])
+                all += columns[column].withCells { cells in
+                    shingles.sortedSet(cells[scattered: row - firstRows[column]], sketches.kinds[Int(sketch)])
                 }
+                return start..<all.count
             }
+            return ranges.map { all[$0] }
         }.flatMap { $0 }
     }
 

@@ -79,8 +79,7 @@ private struct ContentClasses {
     private(set) var isFirst: [Bool] = []
 
     init(_ contents: [UInt64], rowCounts: [Int]) {
-        var classOfContent: [UInt64: Int32] = [:]
-        classOfContent.reserveCapacity(contents.count)
+        var classOfContent = KeyNumbers(capacity: contents.count)
         flat.reserveCapacity(contents.count)
         isFirst.reserveCapacity(contents.count)
         for content in contents {
@@ -90,8 +89,7 @@ private struct ContentClasses {
                 continue
             }
             let next = Int32(classOfContent.count)
-            let classIndex = classOfContent[content, default: next]
-            if classIndex == next { classOfContent[content] = next }
+            let classIndex = Int32(classOfContent.insert(content))
             flat.append(classIndex)
             isFirst.append(classIndex == next)
         }

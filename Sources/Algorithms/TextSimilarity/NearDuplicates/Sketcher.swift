@@ -1,9 +1,9 @@
 internal import CMinHash
 internal import CoreAlgorithms
 
-/// Turns a text's shingles into a sketch: LSH band hashes and a MinHash signature truncated to one byte per value.
+/// Turns a text's shingles into a sketch: a MinHash signature and its LSH bands, hashed to one byte each.
 package struct Sketcher: Sendable {
-    package static let permutations = Int(MINHASH_SKETCH_BYTES)
+    package static var permutations: Int { Int(MINHASH_SKETCH_BYTES) }
     /// Two texts are candidates if all rows of any band are equal.
     package static let bands = 25
     package static let rowsPerBand = 5
@@ -11,8 +11,10 @@ package struct Sketcher: Sendable {
     /// number at a similarity of 0.8.
     static let minEqualBytes = 77
 
+    /// A sketch has a byte for each permutation, followed by a hash byte for each band.
+    static var length: Int { Int(MINHASH_SKETCH_BYTES) + bands }
+
     private let minHash: MinHash
-    private var hashes: [UInt32] = []
     private var signature = [UInt32](repeating: 0, count: permutations)
 
     init() {
@@ -27,20 +29,26 @@ package struct Sketcher: Sendable {
         minHash = MinHash(.multiplyAdd, multipliers: parameters(), keys: parameters())
     }
 
-    /// Appends one hash per band to `bands` and the low byte of each signature value to `bytes`.
-    mutating func append(_ shingles: [UInt64], salt: UInt64, bands: inout [UInt32], bytes: inout [UInt8]) {
-        hashes.removeAll(keepingCapacity: true)
-        hashes.reserveCapacity(shingles.count)
-        for shingle in shingles { hashes.append(UInt32(truncatingIfNeeded: shingle >> 32)) }
-        minHash.computeSignature(hashes, into: &signature)
-        for band in 0..<Self.bands {
-            var hash = salt
-            for row in band * Self.rowsPerBand..<(band + 1) * Self.rowsPerBand {
-                hash = ByteHash.hash(word: UInt64(signature[row]), seed: hash)
-            }
-            bands.append(UInt32(truncatingIfNeeded: hash >> 32))
+    mutating func appendSketch(of shingles: [UInt64], to bytes: inout [UInt8]) {
+        let hashes = [UInt32](unsafeUninitializedCapacity: shingles.count) { hashes, count in
+            for index in shingles.indices { hashes[index] = UInt32(truncatingIfNeeded: shingles[index] >> 32) }
+            count = shingles.count
         }
-        for minimum in signature { bytes.append(UInt8(truncatingIfNeeded: minimum)) }
+        minHash.computeSignature(hashes, into: &signature)
+        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.length) { sketch in
+            // A value's own low byte would depend on only eight bits of its shingle.
+            for index in 0..<Self.permutations {
+                sketch[index] = UInt8(truncatingIfNeeded: (signature[index] &* 0x9e37_79b1) >> 24)
+            }
+            for band in 0..<Self.bands {
+                var hash: UInt32 = 0
+                for row in 0..<Self.rowsPerBand {
+                    hash = (hash ^ signature[band * Self.rowsPerBand + row]) &* 0x85eb_ca6b
+                }
+                sketch[Self.permutations + band] = UInt8(truncatingIfNeeded: hash >> 24)
+            }
+            bytes += UnsafeBufferPointer(rebasing: sketch[..<Self.length])
+        }
     }
 
     /// The probability that two texts with this Jaccard similarity share no band.

@@ -90,16 +90,20 @@ package struct Shingles: Sendable {
 
     /// Fills `hashes` with the character shingles of the last text passed to `contentHash`.
     mutating func makeCharacterShingles() {
-        hashes.removeAll(keepingCapacity: true)
-        // The offset of each Unicode scalar, found by skipping UTF-8 continuation bytes.
-        var starts: [Int] = []
-        for (position, byte) in normalised.enumerated() where byte & 0xC0 != 0x80 { starts.append(position) }
-        starts.append(normalised.count)
-        let width = min(characterShingleLength, starts.count - 1)
-        normalised.withUnsafeBytes { bytes in
-            for first in 0..<starts.count - width {
-                let part = UnsafeRawBufferPointer(rebasing: bytes[starts[first]..<starts[first + width]])
-                hashes.append(Self.mixed(ByteHash.hash(part, seed: 0x4348_4152)))
+        var width = 0
+        hashes = normalised.withUnsafeBytes { bytes in
+            func endOfScalar(at start: Int) -> Int {
+                var end = start + 1
+                while end < bytes.count, bytes[end] & 0xC0 == 0x80 { end += 1 }
+                return end
+            }
+            var (start, end) = (0, 0)
+            while width < characterShingleLength, end < bytes.count { (end, width) = (endOfScalar(at: end), width + 1) }
+            return Array(unsafeUninitializedCapacity: bytes.count + 1) { hashes, count in
+                while end <= bytes.count {
+                    hashes[count] = Self.mixed(ByteHash.hash(.init(rebasing: bytes[start..<end]), seed: 0x4348_4152))
+                    (start, end, count) = (endOfScalar(at: start), endOfScalar(at: end), count + 1)
+                }
             }
         }
         boilerplate?.remove(from: &hashes, width: width)

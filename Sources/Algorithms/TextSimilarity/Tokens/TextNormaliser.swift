@@ -1,71 +1,104 @@
+internal import CoreAlgorithms
 internal import Foundation
 
 /// Normalises text: converts it to NFC and lower case, collapses white space to single spaces and trims both ends.
 package enum TextNormaliser {
     package static func append(_ text: UnsafeRawBufferPointer, to bytes: inout [UInt8]) {
-        let isASCII = withUnsafeTemporaryAllocation(of: UInt8.self, capacity: text.count) { normalised in
-            guard let count = writeASCII(text, to: normalised) else { return false }
-            bytes.append(contentsOf: normalised[..<count])
-            return true
-        }
-        if !isASCII { appendUnicode(String(decoding: text, as: UTF8.self), to: &bytes) }
+        withNormalised(text) { bytes += $0 }
     }
 
-    /// The fast path for ASCII. Returns the number of bytes written, or nil if the text is not ASCII.
-    private static func writeASCII(_ text: UnsafeRawBufferPointer, to normalised: UnsafeMutableBufferPointer<UInt8>)
-        -> Int?
+    /// Calls `body` with a normalised copy that is valid only during the call.
+    package static func withNormalised<Result>(
+        _ text: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Result
+    ) -> Result {
+        let (buffer, count) = normalised(text, isComposed: false)
+        defer { buffer.deallocate() }
+        return body(.init(rebasing: buffer[..<count]))
+    }
+
+    /// The caller must deallocate the buffer.
+    private static func normalised(_ text: UnsafeRawBufferPointer, isComposed: Bool)
+        -> (buffer: UnsafeMutableRawBufferPointer, count: Int)
     {
-        var count = 0
-        var needsSpace = false
-        for byte in text {
-            if byte >= 0x80 { return nil }
-            // A space, or a control character from tab to carriage return.
-            if byte == 0x20 || byte &- 0x09 < 5 {
-                needsSpace = count > 0
-                continue
-            }
-            if needsSpace {
-                normalised[count] = 0x20
-                count += 1
-                needsSpace = false
-            }
-            // Convert A–Z to lower case.
-            normalised[count] = byte &- 0x41 < 26 ? byte | 0x20 : byte
+        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: text.count + text.count / 2 + 8, alignment: 1)
+        if let count = write(text, isComposed: isComposed, to: buffer) { return (buffer, count) }
+        buffer.deallocate()
+        return withComposed(text) { normalised($0, isComposed: true) }
+    }
+
+    package static func areEqual(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Bool {
+        a.elementsEqual(b) || withNormalised(a) { a in withNormalised(b) { a.elementsEqual($0) } }
+    }
+
+    /// Whether a text is pure ASCII, and normalising would not change it.
+    package static func isNormalisedASCII(_ text: UnsafeRawBufferPointer) -> Bool {
+        var spaceBefore: UInt64 = 0x80
+        let whole = text.count & ~7
+        for offset in stride(from: 0, to: whole, by: 8) {
+            let chunk = ByteChunk(text, at: offset)
+            guard irregularBytes(chunk, spaceBefore: spaceBefore) | chunk.matches("A", "Z") == 0 else { return false }
+            spaceBefore = chunk.matches(" ") >> 56
+        }
+        let rest = ByteChunk(bits: text[whole...].reversed().reduce(0) { $0 << 8 | UInt64($1) })
+        return irregularBytes(rest, spaceBefore: spaceBefore) | rest.matches("A", "Z") == 0 && text.last != 0x20
+    }
+
+    /// Calls `body` with the text in NFC.
+    static func withComposed<Result>(_ text: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Result)
+        -> Result
+    {
+        var composed = String(decoding: text, as: UTF8.self).precomposedStringWithCanonicalMapping
+        return composed.withUTF8 { body(UnsafeRawBufferPointer($0)) }
+    }
+
+    /// Matches the bytes that are not ASCII, and all white space other than single spaces.
+    ///
+    /// - Parameter spaceBefore: 0x80 if the chunk starts the text or follows a space, and otherwise 0.
+    @inline(__always)
+    private static func irregularBytes(_ chunk: ByteChunk, spaceBefore: UInt64) -> UInt64 {
+        let spaces = chunk.matches(" ")
+        return chunk.nonASCII | chunk.matches("\t", "\r") | spaces & (spaces << 8 | spaceBefore)
+    }
+
+    /// - Returns: The number of bytes written, or nil if the text must be converted to NFC first.
+    private static func write(
+        _ text: UnsafeRawBufferPointer, isComposed: Bool, to output: UnsafeMutableRawBufferPointer
+    ) -> Int? {
+        var (position, count) = (0, 0)
+        var followsSpace: Bool { count == 0 || output[count - 1] == 0x20 }
+        func put(_ byte: UInt8) {
+            output[count] = byte
             count += 1
         }
-        return count
-    }
-
-    private static func appendUnicode(_ text: String, to bytes: inout [UInt8]) {
-        let composed = text.unicodeScalars.allSatisfy(isComposed) ? text : text.precomposedStringWithCanonicalMapping
-        let start = bytes.count
-        var needsSpace = false
-        for scalar in composed.unicodeScalars {
-            if scalar.properties.isWhitespace {
-                needsSpace = bytes.count > start
+        while position < text.count {
+            if position + 8 <= text.count {
+                let chunk = ByteChunk(text, at: position)
+                output.storeBytes(of: chunk.lowercased.bits.littleEndian, toByteOffset: count, as: UInt64.self)
+                let irregular = irregularBytes(chunk, spaceBefore: followsSpace ? 0x80 : 0)
+                guard irregular != 0 else {
+                    (position, count) = (position + 8, count + 8)
+                    continue
+                }
+                position += ByteChunk.count(before: irregular)
+                count += ByteChunk.count(before: irregular)
+            }
+            let (start, byte) = (position, text[position])
+            guard byte >= 0x80 else {
+                let isSpace = byte == 0x20 || byte &- 0x09 < 5
+                if !isSpace { put(byte &- 0x41 < 26 ? byte | 0x20 : byte) } else if !followsSpace { put(0x20) }
+                position += 1
                 continue
             }
-            if needsSpace {
-                bytes.append(0x20)
-                needsSpace = false
-            }
-            if scalar.value < 0x80 {
-                let byte = UInt8(truncatingIfNeeded: scalar.value)
-                bytes.append(byte &- 0x41 < 26 ? byte | 0x20 : byte)
-            } else {
-                bytes.append(contentsOf: scalar.properties.lowercaseMapping.utf8)
+            let scalar = text.nextScalar(at: &position)
+            let traits = ScalarTraits(scalar)
+            // Converting also replaces the bytes that are not UTF-8.
+            guard isComposed || !traits.isUnstable && position > start + 1 else { return nil }
+            if traits.kind != .whitespace {
+                traits.forEachLowercaseByte(of: scalar, put)
+            } else if !followsSpace {
+                put(0x20)
             }
         }
-    }
-
-    /// Whether the scalar is in one of the ranges that NFC leaves unchanged in any combination.
-    private static func isComposed(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.value {
-        // Latin, Greek, Cyrillic, punctuation, kana, Han and Hangul syllables, without their combining marks.
-        case ..<0x300, 0x388..<0x483, 0x48A..<0x530, 0x2010..<0x2028, 0x3041..<0x3097, 0x30A1..<0x30FB,
-            0x4E00..<0xA000, 0xAC00..<0xD7A4:
-            true
-        default: false
-        }
+        return count > 0 && followsSpace ? count - 1 : count
     }
 }

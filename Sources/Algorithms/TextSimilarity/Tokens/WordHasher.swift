@@ -1,5 +1,4 @@
 internal import CoreAlgorithms
-internal import Foundation
 
 /// Tokenises text into 64-bit word hashes.
 ///
@@ -33,8 +32,19 @@ package struct WordHasher: Sendable {
         if scan(text, isComposed: false) { return }
         words.removeAll(keepingCapacity: true)
         (unspacedLetters, letterWords) = (0, 0)
-        var composed = String(decoding: text, as: UTF8.self).precomposedStringWithCanonicalMapping
-        composed.withUTF8 { _ = scan(UnsafeRawBufferPointer($0), isComposed: true) }
+        TextNormaliser.withComposed(text) { _ = scan($0, isComposed: true) }
+    }
+
+    /// Counts the words of a text up to a limit, without reading much further.
+    package static func countWords(in text: UnsafeRawBufferPointer, upTo limit: Int) -> Int {
+        var (hasher, count, start) = (WordHasher(), 0, 0)
+        hasher.words.reserveCapacity(2 * limit)
+        while count < limit, start < text.count {
+            let end = text[min(start + 8 * limit, text.count)...].firstIndex(of: UInt8(ascii: " ")) ?? text.count
+            hasher.read(.init(rebasing: text[start..<end]))
+            (count, start) = (count + hasher.words.count, end)
+        }
+        return min(count, limit)
     }
 
     /// Hashes a word incrementally, eight bytes at a time.
@@ -52,6 +62,17 @@ package struct WordHasher: Sendable {
             length += 1
         }
 
+        var takesChunk: Bool { length & 7 == 0 }
+
+        /// Appends the first one to eight bytes of a chunk. Requires `takesChunk`.
+        @inline(__always)
+        mutating func append(_ chunk: ByteChunk, count: Int) {
+            if length > 0 { folded = ByteHash.hash(word: pending, seed: folded) }
+            let bits = UInt64(truncatingIfNeeded: 8 &* count)
+            pending = (pending &<< 8) &<< (bits &- 8) | chunk.bits.byteSwapped &>> (64 &- bits)
+            length &+= UInt64(truncatingIfNeeded: count)
+        }
+
         /// Returns the hash and resets the state for the next word.
         @inline(__always)
         mutating func finish() -> UInt64 {
@@ -63,78 +84,51 @@ package struct WordHasher: Sendable {
 
     /// - Returns: false if the text must be converted to NFC first.
     private mutating func scan(_ text: UnsafeRawBufferPointer, isComposed: Bool) -> Bool {
-        var word = Word()
-        return Self.lowercaseTable.withUnsafeBufferPointer { lowercaseTable in
-            var position = 0
-            while position < text.count {
-                let byte = text[position]
-                let letter = lowercaseTable[Int(byte)]
-                if byte < 0x80 {
-                    if letter != 0 {
-                        word.append(letter)
-                    } else if !word.isEmpty {
-                        words.append(word.finish())
-                    }
-                    position += 1
-                } else {
-                    let scalar = UTF8Scalar.decode(text, &position)
-                    guard append(scalar, to: &word, isComposed: isComposed) else { return false }
-                }
+        var (word, position) = (Word(), 0)
+        while position < text.count {
+            if word.takesChunk, position + 8 <= text.count {
+                let chunk = ByteChunk(text, at: position).lowercased
+                let count = ByteChunk.count(before: ~Self.wordBytes(chunk))
+                if count > 0 { word.append(chunk, count: count) }
+                position += count
+                if count == 8 { continue }
+            } else if case let byte = ByteChunk(bits: UInt64(text[position])).lowercased, Self.wordBytes(byte) != 0 {
+                word.append(UInt8(truncatingIfNeeded: byte.bits))
+                position += 1
+                continue
             }
-            if !word.isEmpty { words.append(word.finish()) }
-            return true
+            if text[position] < 0x80 {
+                if !word.isEmpty { words.append(word.finish()) }
+                position += 1
+            } else {
+                // A copy lets `position` stay in a register.
+                var next = position
+                guard append(text.nextScalar(at: &next), to: &word, isComposed: isComposed) else { return false }
+                position = next
+            }
         }
-    }
-
-    private mutating func append(_ scalar: Unicode.Scalar, to word: inout Word, isComposed: Bool) -> Bool {
-        let kind =
-            scalar.value < 0x10000 ? ScalarClass.basicPlane[Int(scalar.value)] : ScalarClass.of(scalar)
-        if kind & ScalarClass.unstable != 0, !isComposed { return false }
-        switch kind & ~ScalarClass.unstable {
-        case ScalarClass.word:
-            for byte in UTF8.encode(scalar).unsafelyUnwrapped { word.append(byte) }
-        case ScalarClass.cased:
-            for byte in scalar.properties.lowercaseMapping.utf8 { word.append(byte) }
-        case ScalarClass.syllabic:
-            unspacedLetters += 1
-            for byte in UTF8.encode(scalar).unsafelyUnwrapped { word.append(byte) }
-        case ScalarClass.unspaced:
-            unspacedLetters += 1
-            letterWords += 1
-            if !word.isEmpty { words.append(word.finish()) }
-            for byte in UTF8.encode(scalar).unsafelyUnwrapped { word.append(byte) }
-            words.append(word.finish())
-        default:
-            if !word.isEmpty { words.append(word.finish()) }
-        }
+        if !word.isEmpty { words.append(word.finish()) }
         return true
     }
 
-    /// Maps ASCII word characters to lower case and all other bytes to 0.
-    private static let lowercaseTable: [UInt8] = (0..<256).map { value in
-        let byte = UInt8(value)
-        switch Unicode.Scalar(byte) {
-        case "A"..."Z": return byte | 0x20
-        case "a"..."z", "0"..."9", "_": return byte
-        default: return 0
-        }
-    }
-}
-
-/// Decodes UTF-8. A bad lead byte or a truncated sequence yields U+FFFD and advances by one byte.
-private enum UTF8Scalar {
     @inline(__always)
-    static func decode(_ bytes: UnsafeRawBufferPointer, _ position: inout Int) -> Unicode.Scalar {
-        let lead = bytes[position]
-        // The length of the sequence, or 0 if this byte cannot start one.
-        let length = lead < 0x80 ? 1 : lead < 0xC0 ? 0 : lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : lead < 0xF8 ? 4 : 0
-        guard length > 0, position + length <= bytes.count else {
-            position += 1
-            return "\u{FFFD}"
+    private static func wordBytes(_ lowercased: ByteChunk) -> UInt64 {
+        lowercased.matches("a", "z") | lowercased.matches("0", "9") | lowercased.matches("_")
+    }
+
+    @inline(__always)
+    private mutating func append(_ scalar: Unicode.Scalar, to word: inout Word, isComposed: Bool) -> Bool {
+        let traits = ScalarTraits(scalar)
+        guard isComposed || !traits.isUnstable else { return false }
+        let kind = traits.kind
+        if kind != .word, kind != .syllabic, !word.isEmpty { words.append(word.finish()) }
+        guard kind != .separator, kind != .whitespace else { return true }
+        traits.forEachLowercaseByte(of: scalar) { word.append($0) }
+        if kind != .word { unspacedLetters += 1 }
+        if kind == .unspaced {
+            letterWords += 1
+            words.append(word.finish())
         }
-        var value = length == 1 ? UInt32(lead) : UInt32(lead) & (0x7F >> UInt32(length))
-        for offset in 1..<max(length, 1) { value = value << 6 | UInt32(bytes[position + offset] & 0x3F) }
-        position += length
-        return Unicode.Scalar(value) ?? "\u{FFFD}"
+        return true
     }
 }

@@ -3,7 +3,7 @@ internal import DatasetReader
 internal import MapReduce
 internal import TableIO
 
-/// The rows of a text column that contain terms from a lexicon.
+/// The rows whose texts contain terms from a lexicon.
 struct LexiconMatches: Sendable {
     /// A matching row. Those with more matches come first.
     struct Row: Comparable, Codable, Sendable {
@@ -37,28 +37,28 @@ struct LexiconMatches: Sendable {
 
     /// - Parameter limit: The number of rows to keep as examples.
     static func find(
-        in split: Dataset.Split, column: Column, _ matcher: PhraseMatcher, limit: Int, threads: Int
+        in split: Dataset.Split, columns: [Column], _ matcher: PhraseMatcher, limit: Int, threads: Int
     ) -> LexiconMatches {
-        let text = column.asText()
+        let texts = columns.map { $0.asText() }
         let batches = threads * 8
-        let length = (text.count + batches - 1) / batches
+        let length = (split.rowCount + batches - 1) / batches
         let found = parallelMap(batches, threads: threads) { batch in
-            let rows = min(batch * length, text.count)..<min((batch + 1) * length, text.count)
-            return LexiconMatches(split, column, text, rows, matcher, limit: limit)
+            let rows = min(batch * length, split.rowCount)..<min((batch + 1) * length, split.rowCount)
+            return LexiconMatches(split, texts, rows, matcher, limit: limit)
         }
         return found.dropFirst().reduce(into: found[0]) { $0.append($1) }
     }
 
     private init(
-        _ split: Dataset.Split, _ column: Column, _ text: UTF8Column, _ range: Range<Int>, _ matcher: PhraseMatcher,
+        _ split: Dataset.Split, _ texts: [UTF8Column], _ range: Range<Int>, _ matcher: PhraseMatcher,
         limit: Int
     ) {
         rowsByCategory = Array(repeating: [], count: matcher.categories)
         worst = Smallest(limit: limit)
         var search = PhraseSearch(matcher)
-        text.withCells { cells in
-            for row in range where !column.isNull(row) {
-                let words = search.count(in: cells[row])
+        UTF8Column.withCells(texts) { cells in
+            for row in range {
+                let words = search.count(inRow: row, of: cells)
                 guard words > 0 else { continue }
                 let found = search.counts
                 rows += 1

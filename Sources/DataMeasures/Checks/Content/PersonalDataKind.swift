@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import QuorumCore
 
 /// A kind of personal data, with a scanner that finds it in UTF-8 text.
@@ -31,7 +32,8 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
         in text: UnsafeRawBufferPointer
     ) -> (hits: [Hit], tallies: [PersonalDataKind: ChecksumTally], groupedCards: ChecksumTally) {
         // Skip dates early: date columns are common and have many distinct values.
-        guard mayContainMatch(text), ISO8601Parser.dateTime(text, allowing: .emptyFraction) == nil else {
+        guard nextAnchor(in: text, from: 0) < text.count, ISO8601Parser.dateTime(text, allowing: .emptyFraction) == nil
+        else {
             return ([], [:], ChecksumTally())
         }
         var found: [Hit] = []
@@ -40,7 +42,13 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
         var position = 0
         // Keeps the tail of a long number from matching as a phone number.
         var earliestPhoneStart = 0
+        var anchor = -1
         while position < text.count {
+            if position > anchor {
+                anchor = nextAnchor(in: text, from: position)
+                guard anchor < text.count else { break }
+                position = max(position, anchor - maxBytesBeforeAnchor)
+            }
             let byte = text[position]
             if byte == UInt8(ascii: "@"), let range = email(text, position) {
                 // The address starts before the `@`, so it replaces any matches in its local part.
@@ -93,14 +101,12 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
         return (found, tallies, groupedCards)
     }
 
-    /// A fast pre-check. Every match contains a digit, an `@`, or the three colons of an IPv6 address.
-    private static func mayContainMatch(_ text: UnsafeRawBufferPointer) -> Bool {
-        var (digitsAndAtSigns, colons) = (0, 0)
-        for byte in text {
-            digitsAndAtSigns &+= byte.isASCIIDigit || byte == UInt8(ascii: "@") ? 1 : 0
-            colons &+= byte == UInt8(ascii: ":") ? 1 : 0
-        }
-        return digitsAndAtSigns > 0 || colons > 2
+    /// No kind of match has more letters at its start, except an e-mail address, which is found by its `@`.
+    private static let maxBytesBeforeAnchor = 12
+
+    /// The next digit, `@` or colon, as in an IPv6 address. Every match has one, so the prose before can be skipped.
+    private static func nextAnchor(in text: UnsafeRawBufferPointer, from start: Int) -> Int {
+        text.offset(from: start) { $0.matches("0", ":") | $0.matches("@") }
     }
 
     /// Matches a card number at the start of the run and tallies the attempt, valid or not.

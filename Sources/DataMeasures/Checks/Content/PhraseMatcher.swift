@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import TableIO
 internal import TextSimilarity
 
 /// An index of categorised words and phrases, for matching them all in one pass over a text.
@@ -9,7 +10,7 @@ struct PhraseMatcher: Sendable {
     /// Phrases by the hash of their first word.
     private var phrases: [UInt64: [Phrase]] = [:]
     /// A filter on the low bits of a word's hash, which saves the dictionary lookup for almost all words.
-    private var mayStart = [Bool](repeating: false, count: 1 << 12)
+    private var mayStart = [Bool](repeating: false, count: 1 << 15)
     let categories: Int
 
     init(_ lists: [[String]]) {
@@ -17,10 +18,8 @@ struct PhraseMatcher: Sendable {
         let breaker = WordBreaker()
         for (category, list) in lists.enumerated() {
             for phrase in list {
-                var normalised: [UInt8] = []
                 var words: [UInt64] = []
-                Array(phrase.utf8).withUnsafeBytes { TextNormaliser.append($0, to: &normalised) }
-                normalised.withUnsafeBytes { Self.append($0, breaker, to: &words) }
+                Array(phrase.utf8).withUnsafeBytes { Self.append($0, breaker, to: &words) }
                 guard let first = words.first else { continue }
                 phrases[first, default: []].append((category, words))
                 mayStart[Int(truncatingIfNeeded: first) & (mayStart.count - 1)] = true
@@ -34,12 +33,12 @@ struct PhraseMatcher: Sendable {
         return phrases[word]
     }
 
-    /// Appends the hashes of the words of a normalised text.
+    /// Appends the hashes of a text's normalised words.
     static func append(
         _ text: UnsafeRawBufferPointer, _ breaker: borrowing WordBreaker, to words: inout [UInt64]
     ) {
-        breaker.forEachWord(in: text, isASCII: text.allSatisfy { $0 < 0x80 }) { range in
-            words.append(ByteHash.hash(UnsafeRawBufferPointer(rebasing: text[range]), seed: 0))
+        TextNormaliser.withNormalised(text) { text in
+            breaker.forEachWord(in: text) { words.append(ByteHash.hash(.init(rebasing: text[$0]), seed: 0)) }
         }
     }
 }
@@ -48,7 +47,6 @@ struct PhraseMatcher: Sendable {
 struct PhraseSearch: ~Copyable {
     private let matcher: PhraseMatcher
     private let breaker = WordBreaker()
-    private var normalised: [UInt8] = []
     private var words: [UInt64] = []
     /// The number of matches per category in the most recent text.
     private(set) var counts: [Int]
@@ -59,11 +57,9 @@ struct PhraseSearch: ~Copyable {
     }
 
     /// Returns the total number of matches and updates `counts`.
-    mutating func count(in text: UnsafeRawBufferPointer) -> Int {
-        normalised.removeAll(keepingCapacity: true)
+    mutating func count(inRow row: Int, of columns: [CellBytes]) -> Int {
         words.removeAll(keepingCapacity: true)
-        TextNormaliser.append(text, to: &normalised)
-        normalised.withUnsafeBytes { PhraseMatcher.append($0, breaker, to: &words) }
+        for cells in columns { PhraseMatcher.append(cells[row], breaker, to: &words) }
         for category in counts.indices { counts[category] = 0 }
         var total = 0
         for (index, word) in words.enumerated() {

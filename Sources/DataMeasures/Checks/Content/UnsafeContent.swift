@@ -41,8 +41,7 @@ struct UnsafeContent: Check {
             let matcher = PhraseMatcher(categories.map { lexicon[$0]! })
             return part.splits.map { split in
                 let columns = part.textColumns.map { split.table[$0]! }
-                let texts = columns.count > 1 ? Column.joining(columns, name: name) : columns[0]
-                return LexiconMatches.find(in: split, column: texts, matcher, limit: limit, threads: threads)
+                return LexiconMatches.find(in: split, columns: columns, matcher, limit: limit, threads: threads)
             }
         }
         let evidence = ModerationDataset.evidence(in: data)

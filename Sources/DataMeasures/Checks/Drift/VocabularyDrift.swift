@@ -116,37 +116,17 @@ struct VocabularyDrift: Check {
             }
         }
         guard let distance = DistributionDistance.jensenShannon(before, after) else { return nil }
-        let random = randomDistances(sample, base: base, total: zip(before, after).map(+), threads: threads)
-        let p = Double(1 + random.count { $0 >= distance }) / Double(random.count + 1)
+        let random = WordPermutations(
+            texts: sample.texts.map(\.words), totals: zip(before, after).map(+), clusters: sample.clusters
+        ).distances(drawing: min(base, sample.texts.count - base), count: Self.permutations, threads: threads)
+        // Equal distances can differ by rounding, since their terms are added in another order.
+        let p = Double(1 + random.count { $0 >= distance - 1e-12 }) / Double(random.count + 1)
         return Comparison(
             pair: pair, texts: [base, sample.texts.count - base], totalTexts: sample.available,
             distance: distance, byChance: random.reduce(0, +) / Double(random.count), p: p, adjustedP: p,
             words: after.reduce(0, +),
             newWords: zip(before, after).reduce(0) { $1.0 == 0 ? $0 + $1.1 : $0 }, shifts: shifts(sample, before, after)
         )
-    }
-
-    /// Returns the distances for random partitions of the texts into two sets of the original sizes.
-    ///
-    /// - Complexity: O(words of the smaller side + texts + vocabulary) per permutation.
-    private func randomDistances(_ sample: TextSample, base: Int, total: [Int], threads: Int) -> [Double] {
-        let drawn = min(base, sample.texts.count - base)
-        let clusters = sample.clusters
-        return parallelMap(Self.permutations, threads: threads) { permutation in
-            var generator = SplitMix64(seed: UInt64(permutation))
-            var counts = [Int](repeating: 0, count: total.count)
-            var order = Array(clusters.indices)
-            var (index, missing) = (0, drawn)
-            while missing > 0 {
-                order.swapAt(index, Int.random(in: index..<order.count, using: &generator))
-                for text in clusters[order[index]].prefix(missing) {
-                    for word in sample.texts[text].words { counts[Int(word)] += 1 }
-                    missing -= 1
-                }
-                index += 1
-            }
-            return DistributionDistance.jensenShannon(counts, zip(total, counts).map(-)) ?? 0
-        }
     }
 
     /// Returns the words whose frequency changed the most, by the z-score of their log odds ratio.

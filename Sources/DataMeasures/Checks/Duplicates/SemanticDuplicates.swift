@@ -35,7 +35,7 @@ struct SemanticDuplicates: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
-                summary: summary(worst, data) + data.rewordings.method,
+                summary: summary(worst, data) + data.rewordings.method(of: found),
                 values: ["splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source)],
                 examples: worst.pairs.prefix(data.settings.exampleLimit).map {
                     data.rewordings.example($0, of: worst.split, in: worst.split)

@@ -47,11 +47,10 @@ struct AnomalyRules: Sendable {
     /// Returns the anomalies of each value that has any, keyed by value code, in the order of `Anomaly.allCases`.
     func anomalies(in values: DistinctCells) -> [Int: [Anomaly]] {
         var anomalies: [Int: [Anomaly]] = [:]
-        values.codes?.forEachValue { code, cell in
-            guard !values.isMissing[code] else { return }
+        for code in values.present {
             if values.isNumber[code] == rareIsNumber { anomalies[code, default: []].append(.mixedTypes) }
-            if CellText.isPunctuation(cell) { anomalies[code, default: []].append(.punctuation) }
-            if CellText.isGarbled(cell) { anomalies[code, default: []].append(.damaged) }
+            if values.isPunctuation[code] { anomalies[code, default: []].append(.punctuation) }
+            if values.isGarbled[code] { anomalies[code, default: []].append(.damaged) }
             if lengths?.contains(values.lengths[code]) == false { anomalies[code, default: []].append(.length) }
         }
         return anomalies

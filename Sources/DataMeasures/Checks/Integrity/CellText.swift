@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 
@@ -6,23 +7,6 @@ extension String {
         let isBlank: (Character) -> Bool = { $0 == " " || $0 == "\t" || $0 == "\n" || $0 == "\r\n" }
         guard let end = lastIndex(where: { !isBlank($0) }) else { return "" }
         return self[...end].drop(while: isBlank)
-    }
-
-    /// Whether the string contains control characters, the replacement character, zero-width characters or mojibake
-    /// (UTF-8 decoded as Latin-1, such as `Ã©` for `é`).
-    var isGarbled: Bool {
-        var previous: Unicode.Scalar = " "
-        for scalar in unicodeScalars {
-            switch scalar.value {
-            case 0x09, 0x0A, 0x0D: break
-            case ..<0x20, 0x7F..<0xA0, 0xFFFD, 0xFEFF, 0x200B, 0x2060, 0xAD: return true
-            case 0xA0..<0xC0 where previous.value == 0xC3 || previous.value == 0xC2: return true
-            case 0x20AC where previous.value == 0xE2: return true
-            default: break
-            }
-            previous = scalar
-        }
-        return false
     }
 
     /// A key that spelling variants share: the lowercased text without whitespace and common punctuation. A separator
@@ -54,8 +38,8 @@ enum CellText {
 
     /// Returns whether the cell is a text that stands for a missing value.
     static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
-        // No spelling of a missing value starts with a digit.
-        guard let first = cell.first, !first.isASCIIDigit else { return cell.isEmpty }
+        // No spelling of a missing value ends with a digit.
+        guard let last = cell.last, !last.isASCIIDigit else { return cell.isEmpty }
         // Skip decoding if the cell is longer than any spelling of a missing value.
         var remaining = 8
         for byte in cell where byte > 0x20 {
@@ -76,10 +60,23 @@ enum CellText {
         return hasMark
     }
 
-    /// Like `String.isGarbled`, with a fast path for printable ASCII.
+    /// Whether the cell contains control characters, the replacement character, zero-width characters or mojibake
+    /// (UTF-8 decoded as Latin-1, such as `Ã©` for `é`).
     static func isGarbled(_ cell: UnsafeRawBufferPointer) -> Bool {
-        let isPlain = cell.allSatisfy { $0 >= 0x20 && $0 < 0x7F }
-        return !isPlain && String(decoding: cell, as: UTF8.self).isGarbled
+        var (position, previous): (Int, UInt32) = (0, 0)
+        while case let next = cell.offset(from: position, ofFirst: { ~$0.matches(" ", "~") }), next < cell.count {
+            if next > position { (position, previous) = (next, 0) }
+            let scalar = cell.nextScalar(at: &position).value
+            switch scalar {
+            case 0x09, 0x0A, 0x0D: break
+            case ..<0x20, 0x7F..<0xA0, 0xFFFD, 0xFEFF, 0x200B, 0x2060, 0xAD: return true
+            case 0xA0..<0xC0 where previous == 0xC3 || previous == 0xC2: return true
+            case 0x20AC where previous == 0xE2: return true
+            default: break
+            }
+            previous = scalar
+        }
+        return false
     }
 
     /// Counts the Unicode scalars in a cell, which must be valid UTF-8.

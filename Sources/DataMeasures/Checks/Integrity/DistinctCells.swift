@@ -14,6 +14,8 @@ struct DistinctCells: Sendable {
     /// Whether each value stands for a missing one, as `n/a` does.
     let isMissing: [Bool]
     let isNumber: [Bool]
+    let isPunctuation: [Bool]
+    let isGarbled: [Bool]
     /// The length of each value in Unicode scalars.
     let lengths: [Int]
 
@@ -27,14 +29,17 @@ struct DistinctCells: Sendable {
         var counts = [Int](repeating: 0, count: codes?.count ?? 0)
         for rows in codes?.codes ?? [] { for code in rows where code >= 0 { counts[Int(code)] += 1 } }
         var isMissing = [Bool](repeating: false, count: counts.count)
-        var isNumber = isMissing
+        var (isNumber, isPunctuation, isGarbled) = (isMissing, isMissing, isMissing)
         var lengths = [Int](repeating: 0, count: counts.count)
         codes?.forEachValue { code, cell in
             isMissing[code] = CellText.isMissing(cell)
             isNumber[code] = NumberParser.isNumber(cell)
+            isPunctuation[code] = CellText.isPunctuation(cell)
+            isGarbled[code] = CellText.isGarbled(cell)
             lengths[code] = CellText.scalarCount(cell)
         }
         (self.counts, self.isMissing, self.isNumber, self.lengths) = (counts, isMissing, isNumber, lengths)
+        (self.isPunctuation, self.isGarbled) = (isPunctuation, isGarbled)
     }
 
     init(_ name: String, in part: MeasuredData) {

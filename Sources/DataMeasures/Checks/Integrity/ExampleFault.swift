@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 internal import TextSimilarity
@@ -53,7 +54,7 @@ struct FaultyRows {
         "<end_of_turn>", "[/INST]",
     ]
 
-    init(_ table: Table, schema: ExampleSchema, label: String?) {
+    init(_ table: Table, schema: ExampleSchema, label: String?, threads: Int) {
         if let windows = schema.windows {
             let values = SeriesWindows.values(of: windows.columns.map { table[$0]! })
             add(.standsStill, table) { row in values[row].count > 1 && values[row].allSatisfy { $0 == values[row][0] } }
@@ -67,17 +68,20 @@ struct FaultyRows {
         let targets = required.map { table[$0.column]!.asText() }
         // A preference needs both answers. Otherwise any one target will do.
         let maxMissing = schema.shape == .preference ? 0 : max(0, targets.count - 1)
-        if let chat = schema.input.first(where: { $0.reading == .prompts }) { findChatFaults(table[chat.source]!) }
+        if let chat = schema.input.first(where: { $0.reading == .prompts }) {
+            findChatFaults(table[chat.source]!.asText(), threads: threads)
+        }
         let unreadable = Set(rows[.noChat] ?? [])
         add(.noTarget, table) { row in
             !unreadable.contains(row)
                 && targets.count { $0.bytes[$0.range(row)].allSatisfy { $0 <= 0x20 } } > maxMissing
         }
         if schema.shape == .preference {
-            let answers = targets.map { TextNormaliser.normalised($0, threads: 1) }
-            add(.equalAnswers, table) { row in
-                !answers[0].range(row).isEmpty
-                    && answers[0].bytes[answers[0].range(row)] == answers[1].bytes[answers[1].range(row)]
+            UTF8Column.withCells(targets) { answers in
+                add(.equalAnswers, table) { row in
+                    TextNormaliser.areEqual(answers[0][row], answers[1][row])
+                        && TextNormaliser.withNormalised(answers[0][row]) { !$0.isEmpty }
+                }
             }
         }
         if schema.shape == .translation, let source = schema.inputColumn.flatMap({ table[$0] })?.asText() {
@@ -111,19 +115,20 @@ struct FaultyRows {
         rows[fault] = (0..<table.rowCount).filter(isFaulty)
     }
 
-    private mutating func findChatFaults(_ column: Column) {
-        column.asText().withCells { cells in
-            for row in 0..<column.count {
-                guard let chat = ChatMessages(inChatColumn: cells[row]) else {
-                    rows[.noChat, default: []].append(row)
-                    continue
-                }
-                if !Self.areInOrder(chat.turns) { rows[.roleOrder, default: []].append(row) }
-                if chat.turns.contains(where: { Self.hasControlToken($0.text) }) {
-                    rows[.templateTokens, default: []].append(row)
-                }
+    private mutating func findChatFaults(_ chats: UTF8Column, threads: Int) {
+        let blocks = (0..<chats.count).blocks(threads: threads, maxSize: 1 << 14)
+        let found = parallelMap(blocks.count, threads: threads) { block in
+            chats.withCells { cells in
+                blocks[block].flatMap { row in Self.faults(ofChat: cells[row]).map { ($0, row) } }
             }
         }
+        for (fault, row) in found.joined() { rows[fault, default: []].append(row) }
+    }
+
+    private static func faults(ofChat cell: UnsafeRawBufferPointer) -> [ExampleFault] {
+        guard let chat = ChatMessages(inChatColumn: cell) else { return [.noChat] }
+        return (areInOrder(chat.turns) ? [] : [.roleOrder])
+            + (chat.turns.contains { hasControlToken($0.text) } ? [.templateTokens] : [])
     }
 
     /// One in backticks is being talked about.

@@ -43,7 +43,9 @@ struct MalformedExamples: Check {
         }
         let limit = data.settings.exampleLimit
         let faulty = data.parts.map { part in
-            part.splits.map { FaultyRows($0.table, schema: part.schema, label: part.labelColumn) }
+            part.splits.map {
+                FaultyRows($0.table, schema: part.schema, label: part.labelColumn, threads: part.settings.threads)
+            }
         }
         let balance = faulty.reduce("\(id).tags") { $0.reduce(0) { $0 + $1.tagBalance } }
         let own = data.parts.zip(faulty).reduce("\(id).rows") { part, splits in

@@ -56,14 +56,12 @@ struct Outliers: Check {
         guard !kinds.isEmpty else { return .skipped(Self.noColumn) }
         let columns = Set(kinds.map(\.name) + data.exampleColumns)
         let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: columns)
-        return try sample.result(id) { measure($0, $0.features(kinds, in: [train])) }.get()
+        return try sample.result(id) { measure($0, $0.features(kinds, in: [train], OutlierColumn.init)) }.get()
     }
 
-    private func measure(_ sample: RowSample, _ features: [Feature]) -> CheckOutcome {
+    private func measure(_ sample: RowSample, _ columns: [OutlierColumn]) -> CheckOutcome {
         let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
-        let columns = parallelMap(features.count, threads: data.settings.threads) { OutlierColumn(features[$0]) }
-            .compactMap { $0 }
         guard !columns.isEmpty else { return .skipped(Self.noColumn) }
         let cells = columns.map(\.cells)
         let scores = IsolationForest(cells, threads: data.settings.threads).scores(
@@ -141,20 +139,20 @@ private struct OutlierColumn: Sendable {
 
     /// Returns `nil` for a constant column.
     init?(_ feature: Feature) {
+        guard feature.isVaried else { return nil }
         name = feature.name
         switch feature.cells {
         case .numbers(let tables):
             let raw = tables[0]
             let sorted = RadixSort.sorted(raw.filter { !$0.isNaN })
-            guard let first = sorted.first, first < sorted[sorted.count - 1] else { return nil }
             let values = Self.reducingSkew(raw, sorted)
-            guard let spread = RobustSpread(sorted: RadixSort.sorted(values.filter { !$0.isNaN })) else { return nil }
+            // The transformation keeps the order.
+            guard let spread = RobustSpread(sorted: Self.reducingSkew(sorted, sorted)) else { return nil }
             median = spread.median
             cells = values.map { $0.isNaN ? spread.median : $0 }
             deviation = max(spread.medianDeviation, spread.meanDeviation)
         case .categories(let codes):
             let counts = codes.counts(table: 0)
-            guard counts.count > 1 else { return nil }
             let values = codes.codes[0]
             let missing = Double(values.count { $0 < 0 })
             cells = values.map { ($0 < 0 ? missing : Double(counts[Int($0)])) / Double(values.count) }

@@ -82,19 +82,22 @@ struct PartOverlap: Check {
     private func pieces(of parts: [ExamplePart], in data: MeasuredData) -> [RowPiece] {
         let inputs = data.rowKeys(.prompts)
         var pieces: [RowPiece] = []
+        pieces.reserveCapacity(parts.count * inputs.joined().count)
         for (kind, part) in parts.enumerated() {
-            let keys = data.rowKeys(by: [part.column], normalised: true)
             let isInput = part.isDecisive || data.schema.input.contains(part)
             let minWords = isInput && part.role != .opening ? Self.minWords.input : Self.minWords.target
             for (index, split) in data.splits.enumerated() {
-                let words = NGramCorpus(split.table[part.column]!, threads: data.settings.threads).wordCounts
-                // A picture counts as a passage.
-                let counts = part.role == .picture ? words.map { $0 > 0 ? Int32(Self.minPassageWords) : 0 } : words
-                for row in counts.indices where counts[row] >= minWords {
+                let texts = OrderedTexts.mapNormalised(
+                    split.table[part.column]!, threads: data.settings.threads, null: (key: RowKey(group: 0), words: 0)
+                ) { (key: RowKey(value: $0), words: WordHasher.countWords(in: $0, upTo: Self.minPassageWords)) }
+                for (row, text) in texts.enumerated() {
+                    // A picture counts as a passage.
+                    let words = part.role == .picture && text.words > 0 ? Self.minPassageWords : text.words
+                    guard words >= minWords else { continue }
                     pieces.append(
                         RowPiece(
-                            key: keys[index][row], owner: inputs[index][row].low, ordinal: split.ordinal(row),
-                            split: Int16(index), kind: Int16(kind), words: counts[row]))
+                            key: text.key, owner: inputs[index][row].low, ordinal: split.ordinal(row),
+                            split: Int16(index), kind: Int16(kind), words: Int32(words)))
                 }
             }
         }

@@ -67,7 +67,7 @@ enum PredictiveWords {
                 normalised.removeAll(keepingCapacity: true)
                 TextNormaliser.append(cells[row], to: &normalised)
                 normalised.withUnsafeBytes { text in
-                    breaker.forEachWord(in: text, isASCII: text.allSatisfy { $0 < 0x80 }) { range in
+                    breaker.forEachWord(in: text) { range in
                         for (index, word) in wanted.enumerated()
                         where range.count == word.count && text[range].elementsEqual(word) { presence[index][row] = 1 }
                     }

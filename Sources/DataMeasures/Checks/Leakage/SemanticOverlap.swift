@@ -48,7 +48,7 @@ struct SemanticOverlap: InMemoryCheck {
                 verdict: isReworded || isIncomplete ? .warn : .pass,
                 summary: (found.isEmpty
                     ? "no paraphrases were found" : found.map { summary($0, data) }.joined(separator: "; "))
-                    + data.rewordings.method,
+                    + data.rewordings.method(of: overlaps),
                 advice: isIncomplete && !isReworded
                     ? "Paraphrases of the texts that were cut off cannot be found. Use a model that reads longer "
                         + "texts, or name the part that differs with \(option: .text)."

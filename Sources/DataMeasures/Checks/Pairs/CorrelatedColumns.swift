@@ -58,22 +58,27 @@ struct CorrelatedColumns: Check {
             try data.startEarly { sample.result("\(id).available") { $0.available } }
             return (kinds, sample)
         }
-        return try sample.result(id) { measure($0, $0.features(kinds, in: [train]), redundant) }.get()
+        return try sample.result(id) { measure($0, kinds, redundant) }.get()
     }
 
-    private func measure(_ sample: RowSample, _ features: [Feature], _ redundant: RedundantColumns) -> CheckOutcome {
+    private func measure(
+        _ sample: RowSample, _ kinds: [(name: String, kind: FeatureKind)], _ redundant: RedundantColumns
+    ) -> CheckOutcome {
         let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
         let split = data.splits[data.trainingSplit]
-        let comparable = parallelMap(features.count, threads: data.settings.threads) { index in
-            PairedColumn(features[index])
-        }.compactMap { $0 }
-        let columns = Array(comparable.prefix(Self.maxColumns))
+        var (columns, unread) = ([PairedColumn](), kinds[...])
+        while case let next = unread.prefix(Self.maxColumns - columns.count), !next.isEmpty {
+            columns += sample.features(Array(next), in: [data.trainingSplit], PairedColumn.init)
+            unread.removeFirst(next.count)
+        }
+        let comparable =
+            columns.count + sample.features(Array(unread), in: [data.trainingSplit]) { $0.isVaried }.count { $0 }
         let (identical, recoded) = (redundant.identical, redundant.recoded)
         guard columns.count > 1 || !identical.isEmpty else {
             return .skipped("fewer than two numeric or categorical columns have more than one value")
         }
         let indexPairs = columns.indices.flatMap { a in columns.indices.filter { $0 > a }.map { (a, $0) } }
-        let pairs = parallelMap(indexPairs.count, threads: data.settings.threads) { index in
+        let pairs = parallelMap(indexPairs.count, threads: data.settings.threads) { [columns] index in
             let (a, b) = indexPairs[index]
             return Pair(a: a, b: b, measures: Association.all(columns[a], columns[b]))
         }.sorted { ($1.strength, $0.a, $0.b) < ($0.strength, $1.a, $1.b) }
@@ -91,14 +96,14 @@ struct CorrelatedColumns: Check {
                 summary: notable.first.map { "'\($0)' and '\($1)' say nearly the same, and one is the target" }
                     ?? summary(identical + recoded, correlated, pairs)
                     + Wording.sampleSuffix(rows.count, of: available, "row")
-                    + Wording.truncationSuffix(columns.count, of: comparable.count, "column"),
+                    + Wording.truncationSuffix(columns.count, of: comparable, "column"),
                 advice: notable.isEmpty
                     ? "Keep one column of each identical pair, and check whether a join or a copy put it there."
                     : "Check whether the other column is derived from the target. If so, do not train on it.",
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
                     "of_rows": .integer(available), "columns": .integer(columns.count),
-                    "of_columns": .integer(comparable.count),
+                    "of_columns": .integer(comparable),
                     "pairs": table.values(Association.adjusted(pairs.flatMap(\.measures)).prefix(Self.maxListed)),
                     "identical": .list(identical.map { [.text($0.0), .text($0.1)] }),
                     "recoded": .list(recoded.map { [.text($0.0), .text($0.1)] }),

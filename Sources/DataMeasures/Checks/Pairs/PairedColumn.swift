@@ -22,18 +22,17 @@ struct PairedColumn: Sendable {
 
     /// Returns `nil` if the column is constant.
     init?(_ feature: Feature) {
+        guard feature.isVaried else { return nil }
         name = feature.name
         switch feature.cells {
         case .numbers(let tables):
             let numbers = tables[0]
             let sorted = RadixSort.sorted(numbers.filter { !$0.isNaN })
-            guard let first = sorted.first, first < sorted[sorted.count - 1] else { return nil }
             hasMissing = sorted.count < numbers.count
             kind = .numbers(numbers, ranks: hasMissing ? [] : Ranks(numbers).ranks)
             (codes, codeCount) = Self.binned(numbers, sorted)
         case .categories(let values):
             let rowCodes = values.codes[0]
-            guard values.count > 1 else { return nil }
             hasMissing = rowCodes.contains { $0 < 0 }
             kind = .categories
             (codes, codeCount) = (rowCodes, values.count)

@@ -4,7 +4,8 @@ package import TableIO
 extension ExampleSchema {
     /// The part columns that a split lacks. They are null if it lacks their source too, as a withheld target is.
     func partColumns(of split: Dataset.Split, threads: Int) -> [Column] {
-        let missing = parts.filter { split.table[$0.column] == nil }
+        var names = Set(split.table.columns.map(\.name))
+        let missing = parts.filter { names.insert($0.column).inserted }
         var seen: Set<String> = []
         return missing.map(\.source).filter { seen.insert($0).inserted }.flatMap { source in
             let parts = missing.filter { $0.source == source }
@@ -35,6 +36,7 @@ extension Column {
     ) -> Column {
         let texts = columns.map { $0.asText() }
         var (bytes, offsets, validity): ([UInt8], [Int], [Bool]) = ([], [0], [])
+        bytes.reserveCapacity(texts.reduce(0) { $0 + $1.bytes.count + $1.count })
         for row in 0..<columns[0].count {
             let start = bytes.count
             for cell in arrange(texts.map { $0.bytes[$0.range(row)] }) where !cell.isEmpty {

@@ -1,6 +1,6 @@
 internal import CoreAlgorithms
 package import TableIO
-internal import TextSimilarity
+package import TextSimilarity
 
 /// The texts by which examples with parts are near duplicates.
 ///
@@ -12,16 +12,17 @@ extension ExampleSchema {
     package var comparesTargets: Bool { hasInputText && !target.isEmpty && shape != .tokens }
 
     /// - Parameter withTarget: Whether to compare whole examples instead of inputs.
-    package func similarityTexts(in table: Table, withTarget: Bool) -> Column {
+    package func similarityTexts(in table: Table, withTarget: Bool) -> PackedTexts {
         // Pictures alone have no words, so their captions are compared.
         let target = withTarget || !hasInputText ? targetColumn.map { table[$0]! } : nil
         let isBackground = joinedInput.map { $0.isBackground || target != nil && isInputBackground }
         let isChoice = joinedInput.map { $0.role == .choices }
         guard isBackground.contains(true) || isChoice.contains(true) else {
-            let input = table[inputColumn!]!
-            return target.map { Column.joining([input, $0], name: input.name) } ?? input
+            let input = PackedTexts(table[inputColumn!]!)
+            return target.map { input.followed(by: PackedTexts($0)) } ?? input
         }
-        return Column.joining(joinedInput.map { table[$0.column]! } + [target].compactMap { $0 }, name: "") { cells in
+        let columns = joinedInput.map { table[$0.column]! } + [target].compactMap { $0 }
+        let joined = Column.joining(columns, name: "") { cells in
             let isReplaced = isBackground + [false]
             let isSorted = isChoice + [false]
             let kept = cells.indices.filter { !isReplaced[$0] }
@@ -32,6 +33,7 @@ extension ExampleSchema {
             let length = rest.reduce(0) { $0 + $1.count }
             return length == 0 ? background : rest + [Self.digest(of: background, length: length)[...]]
         }
+        return PackedTexts(joined)
     }
 
     /// Words of seven letters that depend on all of the normalised texts; none if those are empty.

@@ -9,7 +9,7 @@ package struct DataLayout {
     package struct Split: Equatable {
         let name: String
         /// In row order.
-        let files: [String]
+        package let files: [String]
         /// The path to display: the split's file, folder or pattern.
         let origin: String
     }

@@ -25,12 +25,6 @@ struct Partitions {
         return !names.contains(where: isColumn) && paths.allSatisfy { Partitions($0).names == names } ? names : []
     }
 
-    /// Appends the partition columns to each table, if the paths have `keys`.
-    static func added(to tables: [Table], paths: [String]) -> [Table] {
-        guard !keys(of: paths, isColumn: { name in tables.contains { $0[name] != nil } }).isEmpty else { return tables }
-        return zip(tables, paths).map { $0.replacing($0.columns + Partitions($1).columns(rowCount: $0.rowCount)) }
-    }
-
     func columns(rowCount: Int) -> [Column] {
         folders.map { name, value in
             guard let value else { return Column(nulls: rowCount, name: name) }

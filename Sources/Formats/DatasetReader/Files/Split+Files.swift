@@ -23,35 +23,27 @@ extension Dataset.Split {
             self.init(name: name, path: origin, table: table)
             return
         }
-        var files: [DataFile] = []
-        var summaries: [Dataset.File] = []
-        var rows = 0
+        var shards = Shards(paths)
         for path in paths {
             let (file, digest) = try DataFile.read(path, options: options, threads: threads)
-            if let first = files.first, !file.mayOmitColumns, !mayDiffer {
-                try Self.check(file.header, like: first.header)
+            if let first = shards.outlines.first, !mayDiffer {
+                if !file.mayOmitColumns {
+                    try Self.check((file.table.nameSet, path), like: (first.nameSet, paths[0]))
+                }
+                try Self.checkClasses((file.table, path), like: (first, paths[0]))
             }
-            if let first = files.first, !mayDiffer {
-                try Self.checkClasses((file.table, path), like: (first.table, first.path))
-            }
-            rows += file.table.rowCount
-            guard rows < Int(Int32.max) else {
+            guard shards.rowCount + file.table.rowCount < Int(Int32.max) else {
                 throw DatasetError(
                     "too_large", path,
                     "with this file, the split has more than 2,147,483,646 rows; measure the data in parts")
             }
-            files.append(file)
-            summaries.append(Dataset.File(path: path, sha256: digest, rows: file.table.rowCount))
+            shards.append(file, sha256: digest)
         }
-        guard rows > 0 else { throw DatasetError.noRows(in: origin) }
-        let recordings =
-            files.contains { $0.recordings != nil }
-            ? files.flatMap { $0.recordings ?? Array(repeating: nil, count: $0.table.rowCount) } : nil
+        guard shards.rowCount > 0 else { throw DatasetError.noRows(in: origin) }
         self.init(
-            name: name, path: files.count == 1 ? paths[0] : origin,
-            sha256: files.count == 1 ? summaries[0].sha256 : nil,
-            table: Table.joined(Partitions.added(to: files.map(\.table), paths: paths)), files: summaries,
-            recordings: recordings)
+            name: name, path: paths.count == 1 ? paths[0] : origin,
+            sha256: paths.count == 1 ? shards.files[0].sha256 : nil, table: shards.takeTable(), files: shards.files,
+            recordings: shards.recordings)
     }
 
     /// Requires two files to mean the same classes by their numbers.
@@ -87,6 +79,49 @@ extension Dataset.Split {
 extension DataFile {
     /// Whether the file may have other columns than the rest of its split, as in JSON, where keys may be omitted.
     var mayOmitColumns: Bool { Format(path: path).map { $0 == .table(.jsonl) || $0 == .webDataset } ?? true }
+}
 
-    fileprivate var header: (columns: Set<String>, path: String) { (Set(table.columns.map(\.name)), path) }
+extension Table {
+    fileprivate var nameSet: Set<String> { Set(columns.map(\.name)) }
+}
+
+/// The files of a split that have been read so far.
+private struct Shards {
+    /// Their tables, without rows if there are several.
+    private(set) var outlines: [Table] = []
+    private(set) var files: [Dataset.File] = []
+    private(set) var recordings: [Recording?]?
+    private(set) var rowCount = 0
+    private var rows = GrowingTable()
+    private let paths: [String]
+    /// The bytes up to the end of each file.
+    private let ends: [Int]
+
+    init(_ paths: [String]) {
+        self.paths = paths
+        ends = paths.reduce(into: []) { $0.append(($0.last ?? 1) + (FilePattern.size(of: $1) ?? 0)) }
+    }
+
+    mutating func append(_ file: DataFile, sha256: String?) {
+        if file.recordings != nil, recordings == nil { recordings = Array(repeating: nil, count: rowCount) }
+        recordings? += file.recordings ?? Array(repeating: nil, count: file.table.rowCount)
+        rowCount += file.table.rowCount
+        files.append(Dataset.File(path: file.path, sha256: sha256, rows: file.table.rowCount))
+        guard paths.count > 1 else { return outlines.append(file.table) }
+        outlines.append(Table.joined([file.table], columns: file.table.columns.map { $0.rows([]) }))
+        // Files differ in size and in compression, so the higher estimate is the safer one.
+        let shareOfBytes = Double(ends[files.count - 1]) / Double(ends[ends.count - 1])
+        rows.append(file.table.columns, progress: max(shareOfBytes, Double(files.count) / Double(paths.count)))
+    }
+
+    mutating func takeTable() -> Table {
+        guard paths.count > 1 else { return outlines[0] }
+        let columns = rows.takeColumns()
+        guard !Partitions.keys(of: paths, isColumn: Set(columns.map(\.name)).contains).isEmpty else {
+            return Table.joined(outlines, columns: columns)
+        }
+        let partitions = Table.joined(files.map { Table(columns: Partitions($0.path).columns(rowCount: $0.rows)) })
+        let first = outlines[0].nameSet.count
+        return Table.joined(outlines, columns: columns[..<first] + partitions.columns + columns[first...])
+    }
 }

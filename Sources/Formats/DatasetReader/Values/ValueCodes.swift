@@ -41,7 +41,9 @@ package struct ValueCodes: Sendable {
 
     package func value(_ code: Int32) -> String {
         let location = locations[Int(code)]
-        return columns[Int(location.table)].text(Int(location.row)) ?? ""
+        let (column, row) = (columns[Int(location.table)], Int(location.row))
+        guard case .utf8(let text) = column.storage else { return column.text(row) ?? "" }
+        return text.withCells { String(decoding: $0[scattered: row], as: UTF8.self) }
     }
 
     /// Calls `body` with the bytes of a value.
@@ -92,7 +94,9 @@ package struct ValueCodes: Sendable {
     /// The codes with the highest `counts`, with ties ordered by value.
     package func mostFrequent(_ counts: [Int], limit: Int, minCount: Int = 1) -> [Int32] {
         var list = MostFrequentValues(limit: limit, atLeast: minCount)
-        for code in 0..<Int32(count) { list.offer(code, count: counts[Int(code)], value) }
+        for code in 0..<Int32(count) where counts[Int(code)] >= minCount {
+            list.offer(code, count: counts[Int(code)], value)
+        }
         return list.entries.map(\.code)
     }
 

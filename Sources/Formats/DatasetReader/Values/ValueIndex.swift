@@ -48,7 +48,8 @@ package struct ValueIndex {
                     let ends = CellEnds(cell)
                     let code = code(ByteHash.hash(cell, seed: 0), table, row) { code, location in
                         known[code] == ends
-                            && (ends.isWhole || cells[Int(location.table)][Int(location.row)].hasBytes(of: cell))
+                            && (ends.isWhole
+                                || cells[Int(location.table)][scattered: Int(location.row)].hasBytes(of: cell))
                     }
                     if code == known.count { known.append(ends) }
                     codes[row] = code

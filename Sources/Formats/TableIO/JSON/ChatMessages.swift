@@ -115,7 +115,9 @@ package struct ChatTurn {
 
     /// Joins the texts that are not empty.
     package static func lines(_ texts: [[UInt8]]) -> [UInt8] {
+        guard texts.count != 1 else { return texts[0] }
         var joined: [UInt8] = []
+        joined.reserveCapacity(texts.reduce(0) { $0 + $1.count + 1 })
         for text in texts where !text.isEmpty {
             if !joined.isEmpty { joined.append(UInt8(ascii: "\n")) }
             joined += text

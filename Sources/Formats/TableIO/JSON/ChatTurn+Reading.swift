@@ -54,6 +54,27 @@ extension ChatTurn {
         }
     }
 
+    fileprivate init(plain cursor: inout JSONCursor) throws(JSONError) {
+        var notPlain: JSONError { JSONError("expected a chat message") }
+        guard cursor.peek == UInt8(ascii: "{") else { throw notPlain }
+        var (role, text): ([UInt8]?, [UInt8]?) = (nil, nil)
+        try cursor.forEachMember { (cursor, key) throws(JSONError) in
+            let key = String(decoding: key, as: UTF8.self)
+            var value: [UInt8] = []
+            try cursor.readString(into: &value)
+            if role == nil, Self.roleKeys.contains(key) {
+                role = value
+            } else if text == nil, Self.contentKeys.contains(key) {
+                text = value
+            } else {
+                throw notPlain
+            }
+        }
+        guard let role, !role.isEmpty, let text else { throw notPlain }
+        self.init(role: String(decoding: role, as: UTF8.self), text: text)
+        if isCall { throw notPlain }
+    }
+
     private mutating func add(_ value: NestedCell, isResult: Bool = false) throws {
         guard !value.isList else {
             for child in value.children where !child.isNull { try add(child, isResult: isResult) }
@@ -93,6 +114,21 @@ extension ChatTurn {
         let arguments =
             try function[["arguments", "args", "input"]]?.cell() ?? (name == nil ? value.cell() : Array("{}".utf8))
         parts.append(.call(ToolCall(id: try call.string(["call_id", "id"]), name: name ?? "", arguments: arguments)))
+    }
+}
+
+extension ChatMessages {
+    /// Reads the usual chat in one pass: a JSON list of messages with nothing but a role and a text.
+    ///
+    /// Returns nil for any other cell, which may still be a chat.
+    package init?(plain cell: UnsafeRawBufferPointer) {
+        var (cursor, turns) = (JSONCursor(cell.assumingMemoryBound(to: UInt8.self)), [ChatTurn]())
+        guard cursor.peek == UInt8(ascii: "["),
+            (try? cursor.forEachElement({ (cursor) throws(JSONError) in turns.append(try ChatTurn(plain: &cursor)) }))
+                != nil,
+            cursor.isAtEnd
+        else { return nil }
+        self.init(turns)
     }
 }
 

@@ -1,4 +1,4 @@
-internal import Dispatch
+internal import CoreAlgorithms
 internal import Glibc
 internal import Synchronization
 
@@ -7,11 +7,12 @@ internal import Synchronization
 /// Anything unusual (a pipe, a malformed line, mixed types under one key) falls back to the sequential reader, so that
 /// errors have the right line number and cells are formatted consistently.
 enum ParallelJSONLinesReader {
-    static let blockLength = 8 << 20
+    static let blockLength = 2 << 20
 
     private struct Part {
         let table: Table
         let lineCount: Int
+        var byteCount = 0
     }
 
     /// Returns nil if the file must be read sequentially.
@@ -25,46 +26,38 @@ enum ParallelJSONLinesReader {
         let length = Int(status.st_size)
         let count = (length + blockLength - 1) / blockLength
         guard count > 1 else { return nil }
-        let next = Atomic<Int>(0)
-        let tables = Mutex<[Part?]>(Array(repeating: nil, count: count))
         let canContinue = Atomic<Bool>(true)
-        DispatchQueue.concurrentPerform(iterations: min(threads, count)) { _ in
+        var whole = parallelReduce(count, threads: threads, into: Whole()) { index -> Part? in
+            guard canContinue.load(ordering: .relaxed) else { return nil }
             var block = Block(descriptor, fileLength: length)
-            while canContinue.load(ordering: .relaxed), case let index = next.add(1, ordering: .relaxed).oldValue,
-                index < count
-            {
-                if let table = block.read(index * blockLength, isFirst: index == 0) {
-                    tables.withLock { $0[index] = table }
-                } else {
-                    canContinue.store(false, ordering: .relaxed)
-                }
+            return block.read(index * blockLength, isFirst: index == 0)
+        } combine: { whole, part, _ in
+            if let part, whole.append(part, fileLength: length) { return }
+            canContinue.store(false, ordering: .relaxed)
+        }
+        guard canContinue.load(ordering: .relaxed), whole.table.rowCount > 0 else { return nil }
+        return Table(columns: whole.table.takeColumns(), lines: whole.lines)
+    }
+
+    /// The parts so far.
+    private struct Whole {
+        var table = GrowingTable()
+        private(set) var lines = RowLines()
+        private var lineCount = 0
+        private var byteCount = 0
+        private var types: [String: Set<ParquetField.FieldType>] = [:]
+
+        /// - Returns: Whether each column still has the same type, or a numeric type, wherever it has values.
+        mutating func append(_ part: Part, fileLength: Int) -> Bool {
+            lines.append(part.table.lines, rowsBefore: table.rowCount, linesBefore: lineCount)
+            (lineCount, byteCount) = (lineCount + part.lineCount, byteCount + part.byteCount)
+            guard part.table.rowCount > 0 else { return true }
+            table.append(part.table.columns, progress: Double(byteCount) / Double(fileLength))
+            for column in part.table.columns where column.hasValues {
+                types[column.name, default: []].insert(column.storage.fieldType)
             }
+            return types.values.allSatisfy { $0.count == 1 || $0 == [.int64, .float64] }
         }
-        guard canContinue.load(ordering: .relaxed) else { return nil }
-        let parts = tables.withLock { $0.compactMap { $0 } }
-        let filled = parts.map(\.table).filter { $0.rowCount > 0 }
-        guard !filled.isEmpty, haveCommonTypes(filled) else { return nil }
-        return Table(columns: Table.joined(filled, threads: threads).columns, lines: lines(of: parts))
-    }
-
-    private static func lines(of parts: [Part]) -> RowLines {
-        var lines = RowLines()
-        var (row, line) = (0, 0)
-        for part in parts {
-            lines.append(part.table.lines, rowsBefore: row, linesBefore: line)
-            row += part.table.rowCount
-            line += part.lineCount
-        }
-        return lines
-    }
-
-    /// Whether each column has the same type, or a numeric type, in all parts where it has values.
-    private static func haveCommonTypes(_ parts: [Table]) -> Bool {
-        var types: [String: Set<ParquetField.FieldType>] = [:]
-        for column in parts.lazy.flatMap(\.columns) where column.validity.isEmpty || column.validity.contains(true) {
-            types[column.name, default: []].insert(column.storage.fieldType)
-        }
-        return types.values.allSatisfy { $0.count == 1 || $0 == [.int64, .float64] }
     }
 
     /// The lines that start in one block of a file.
@@ -148,7 +141,8 @@ enum ParallelJSONLinesReader {
             if parser.hasDoublesAsText { return nil }
             let table = parser.takeRows()
             // Empty objects count as rows but create no column.
-            return table.rowCount == parser.rows ? Part(table: table, lineCount: parser.line) : nil
+            return table.rowCount == parser.rows
+                ? Part(table: table, lineCount: parser.line, byteCount: range.count) : nil
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import DatasetReader
 internal import QuorumCore
 package import SemanticSimilarity

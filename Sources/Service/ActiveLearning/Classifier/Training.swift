@@ -1,4 +1,5 @@
 internal import Consensus
+internal import CoreAlgorithms
 internal import LabelModels
 internal import LabelServices
 package import LabelStore

@@ -21,7 +21,7 @@ extension ChatMessages {
 
     /// Reads a list of messages, an object that holds one, a single message, or a text in a chat template.
     package init?(anyForm cell: UnsafeRawBufferPointer) {
-        let listed = NestedCell(cell).flatMap { ChatMessages(listedIn: $0) }
+        let listed = ChatMessages(plain: cell) ?? NestedCell(cell).flatMap { ChatMessages(listedIn: $0) }
         guard let chat = listed?.hasUserOrAssistant == true ? listed : Self.transcript(cell) else {
             return nil
         }

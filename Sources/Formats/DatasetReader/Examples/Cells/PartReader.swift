@@ -25,19 +25,19 @@ struct PartReader: Sendable {
 
     /// One column per part. A row without text is null.
     func columns(threads: Int) -> [Column] {
-        let count = threads * 8
-        let batches = parallelMap(count, threads: threads) { batch in
-            read(source.count * batch / count..<source.count * (batch + 1) / count)
+        guard source.count > 0 else { return parts.map { Column(name: $0.column, storage: .utf8(UTF8Column())) } }
+        let blocks = (0..<source.count).blocks(threads: threads * 8, maxSize: 1024)
+        var table = parallelReduce(blocks.count, threads: threads, into: GrowingTable()) { block in
+            zip(parts, read(blocks[block])).map { part, texts in
+                let filled = (0..<texts.count).map { !texts.range($0).isEmpty }
+                return Column(name: part.column, storage: .utf8(texts), validity: filled.contains(false) ? filled : [])
+            }
+        } combine: { table, columns, block in
+            let end = blocks[block].upperBound
+            table.append(
+                columns, progress: Double(source.offsets[end] + end) / Double(source.bytes.count + source.count))
         }
-        return parts.indices.map { part in
-            Column.joined(
-                batches.map { batch in
-                    let filled = (0..<batch[part].count).map { !batch[part].range($0).isEmpty }
-                    return Column(
-                        name: parts[part].column, storage: .utf8(batch[part]),
-                        validity: filled.contains(false) ? filled : [])
-                }, threads: threads)
-        }
+        return table.takeColumns()
     }
 
     private func read(_ rows: Range<Int>) -> [UTF8Column] {
