@@ -1,8 +1,9 @@
 """quorum_data.spark.measure on two local executors: is its report the plain command's, and what does it cost?
 
     spark.py [--documents 100000] [--rows 1000000] [--partitions 64] [--generated 24000] [--megabytes 2048] [--scratch]
-             [corpus] [table] [scaling] [large]
+             [--baseline CHECKOUT] [small] [corpus] [table] [scaling] [large]
 
+`small` is 12,000 texts in 20 partitions. `--baseline` also runs the package and the release build of another checkout.
 `corpus` and `table` are the data of measure_peers.py. `scaling` measures generated texts, and ten times as many in ten
 times as many partitions. `large` is 2 GB of them in partitions of 128 MB, and needs about 25 GB of disk. `--scratch`
 exchanges records through a folder. The plain command runs the checks that Spark has run.
@@ -29,7 +30,7 @@ sys.path.insert(0, str(ROOT / "Tests" / "Python"))
 
 from support.mapreduce import differences, without_paths
 
-WORKLOADS = ["corpus", "table", "scaling", "large"]
+WORKLOADS = ["small", "corpus", "table", "scaling", "large"]
 GENERATED_PARTITIONS = 8
 LARGE_PARTITION_MB, GENERATED_ROWS_PER_MB = 128, 1024
 
@@ -71,6 +72,8 @@ def write_generated(folder: Path, rows: int, partitions: int) -> Path:
 
 
 def datasets(folder: Path, options: argparse.Namespace) -> Iterator[Path]:
+    if "small" in options.workloads:
+        yield write_generated(folder / "small", 12_000, 20)
     if "corpus" in options.workloads:
         yield write_corpus(folder / "corpus", options.documents, options.partitions)
     if "table" in options.workloads:
@@ -105,6 +108,13 @@ def compare(folder: Path, scratch: bool) -> dict[str, Any]:
     return result | cpu | {"plain": plain, "rows": rows, "differences": found, "maps": maps}
 
 
+def compare_with_baseline(folder: Path, checkout: Path, wall: float) -> None:
+    program = f"QUORUM_BIN={checkout}/.build/release/quorum"
+    timed(["env", program, sys.executable, checkout / "Benchmarks/spark_driver.py", folder])
+    before = json.loads((folder / "spark.json").read_text())["wall"]
+    report(f"{folder.name}: seconds on Spark", ["this build", "baseline", "ratio"], [[wall, before, wall / before]])
+
+
 def summarize(results: dict[str, dict[str, Any]]) -> None:
     report(
         "Seconds, without starting Spark",
@@ -136,6 +146,7 @@ def main() -> None:
     for name, default in ("documents", 100_000), ("rows", 1_000_000), ("partitions", 64), ("generated", 24_000):
         parser.add_argument(f"--{name}", type=int, default=default)
     parser.add_argument("--megabytes", type=int, default=2048)
+    parser.add_argument("--baseline", type=Path)
     parser.add_argument("--scratch", action="store_true")
     options = parser.parse_args()
     if not set(options.workloads) <= set(WORKLOADS) or options.partitions < 4:
@@ -144,6 +155,8 @@ def main() -> None:
 
     with tempfile.TemporaryDirectory() as temporary:
         results = {data.name: compare(data, options.scratch) for data in datasets(Path(temporary), options)}
+        for name in results if options.baseline else ():
+            compare_with_baseline(Path(temporary, name), options.baseline.resolve(), results[name]["wall"])
     summarize(results)
     sys.exit(any(each["differences"] for each in results.values()))
 

@@ -74,6 +74,9 @@ def connect(connect_url, monkeypatch):
 def as_if_large(monkeypatch):
     """Makes small data take the paths of large data: most rounds run on executors, and summaries merge in a tree."""
     monkeypatch.setattr("quorum_data.spark._job._DRIVER_BYTES", 10_000)
+    monkeypatch.setattr("quorum_data.spark._job._SMALL_JOB_BYTES", 0)
+    # Only some of the partitions are merged.
+    monkeypatch.setattr("quorum_data.spark._split._PART_BYTES", 60_000)
     monkeypatch.setattr("quorum_data.spark._shuffle_exchange._FAN_IN", 4)
 
 

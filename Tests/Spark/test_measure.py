@@ -55,7 +55,10 @@ def test_the_report_is_that_of_one_machine(spark, folder):
         _ = report["duplicates.exact"].rows
 
 
-def test_the_frame_is_read_once_and_small_rounds_stay_on_the_driver(spark, folder, caplog, scratch):
+@pytest.mark.parametrize("mapper", ["driver", "executors"])
+def test_the_frame_is_read_once_and_small_partitions_are_merged(spark, folder, caplog, scratch, mapper, monkeypatch):
+    if mapper == "executors":
+        monkeypatch.setattr("quorum_data.spark._job._SMALL_JOB_BYTES", 0)
     rows_read = spark.sparkContext.accumulator(0)
 
     def count(batches):
@@ -68,6 +71,8 @@ def test_the_frame_is_read_once_and_small_rounds_stay_on_the_driver(spark, folde
         report = measure(*frames, checks="duplicates.exact", scratch=scratch)
     assert rows_read.value == sum(report.splits.values()) == 845
     assert {"on the driver" in message for message in caplog.messages if ", reduce:" in message} == {True}
+    assert sum(frame.rdd.getNumPartitions() for frame in frames) > 2
+    assert {f"2 tasks on the {mapper}" in message for message in caplog.messages if ", map:" in message} == {True}
 
 
 def test_measuring_through_spark_connect(connect, folder, tmp_path, as_if_large):
@@ -200,7 +205,7 @@ def test_a_bad_value_is_named_by_file_and_row(spark, tmp_path):
     assert stored_rdds(spark) <= before
 
 
-def test_a_partition_that_keeps_failing_is_named_by_files_and_rows(spark, folder, tmp_path):
+def test_a_partition_that_keeps_failing_is_named_by_files_and_rows(spark, folder, tmp_path, as_if_large):
     frame = spark.read.parquet(str(folder / "test-001.parquet"))
     with failing(spark, tmp_path, "*--input*", times=100), pytest.raises(quorum_data.CommandError) as caught:
         measure(frame)

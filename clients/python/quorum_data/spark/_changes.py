@@ -61,7 +61,7 @@ class Changes:
 def _parse(parts: Sequence[Part], records: Path) -> Iterator[pa.RecordBatch]:
     for batch in _read_csv(records):
         own = [parts[number] for number in batch["part"].to_pylist()]
-        positions = [part.first_position + row for part, row in zip(own, batch["row"].to_pylist(), strict=True)]
+        positions = [part.position(row) for part, row in zip(own, batch["row"].to_pylist(), strict=True)]
         details = [batch[name] for name in DETAILS]
         yield pa.record_batch([[part.split for part in own], positions, *details], schema=_SCHEMA)
 

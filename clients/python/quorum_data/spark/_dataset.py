@@ -70,17 +70,18 @@ class Dataset:
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         command.add_paths(thresholds=thresholds, plan=plan)
-        self._load(exchange)
+        tables = list(filter(None, [*self.splits.values(), self._reference]))
+        self._load(tables, exchange)
         command.add_options(parts=[f"{name}={len(split.parts)}" for name, split in self.splits.items()])
         command.add_options(reference_parts=self._reference and len(self._reference.parts), buckets=buckets)
         command.add_flags(json=True)
         command.run_silent()
-        run_rounds(self.title, plan, exchange)
+        run_rounds(self.title, plan, exchange, tables)
         return plan
 
-    def _load(self, exchange: Exchange) -> None:
+    def _load(self, tables: Sequence[Split], exchange: Exchange) -> None:
         first = 0
-        for split in filter(None, [*self.splits.values(), self._reference]):
+        for split in tables:
             with spark_job(self.session, f"{self.title}: read {split.name}"):
                 split.number_parts(exchange.load(split), first)
             first += len(split.parts)

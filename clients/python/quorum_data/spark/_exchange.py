@@ -10,7 +10,7 @@ from pyspark.sql import DataFrame, SparkSession
 
 from ._record_folder import RecordFolder
 from ._round import Round
-from ._split import Split
+from ._split import Size, Split
 
 Parser = Callable[[Path], Iterator[pa.RecordBatch]]
 
@@ -29,8 +29,12 @@ class Exchange(ABC):
         self.writers: dict[str, int] = {}
 
     @abstractmethod
-    def load(self, split: Split) -> dict[int, int]:
-        """Compute the frame and keep its partitions as the program reads them. Return the rows of each that has any."""
+    def load(self, split: Split) -> dict[int, Size]:
+        """Compute the frame and keep its partitions as the program reads them. Return the size of each with rows."""
+
+    @abstractmethod
+    def files(self, split: Split) -> dict[int, Path]:
+        """Return a file that the driver can read for each of those partitions."""
 
     @abstractmethod
     def run(self, round: Round, plan: Path) -> Counter[str]:

@@ -18,7 +18,7 @@ from .._errors import CommandError
 from ._exchange import Exchange, Parser
 from ._record_folder import RecordFolder
 from ._round import Round, map_part, reduce_bucket
-from ._split import POSITION, Part, PartWriter, Split
+from ._split import INDEX_BITS, POSITION, Part, PartWriter, Size, Split
 from ._tasks import Batches, task_context, task_folder
 
 _Item = TypeVar("_Item")
@@ -40,15 +40,18 @@ class FolderExchange(Exchange):
         self._files: dict[Split, dict[int, Path]] = {}
         self._has_results = False
 
-    def load(self, split: Split) -> dict[int, int]:
+    def load(self, split: Split) -> dict[int, Size]:
         load = functools.partial(_load, split.writer, self.folder.path / _PARTS)
-        written = split.measured().mapInArrow(load, "number long, size long, path string").collect()
-        self._files[split] = {partition: Path(path) for partition, _, path in written}
-        return {partition: rows for partition, rows, _ in written}
+        written = split.measured().mapInArrow(load, "number long, path string, rows long, bytes long").collect()
+        self._files[split] = {partition: Path(path) for partition, path, *_ in written}
+        return {partition: Size(*size) for partition, _, *size in written}
+
+    def files(self, split: Split) -> dict[int, Path]:
+        return self._files[split]
 
     def run(self, round: Round, plan: Path) -> Counter[str]:
         shared = shutil.copyfile(plan, self.folder.path / f"plan-{round.number}")
-        parts = [part for split in self._files for part in self._parts(split)] if round.step == "map" else []
+        parts = [(part, files) for split, files in self._files.items() for part in split.parts if round.step == "map"]
         task = functools.partial(_run_task, self.folder, round.number, shared, parts)
         sizes: Counter[str] = Counter()
         for (written,) in self._spread(range(round.tasks), task, "sizes string").collect():
@@ -69,7 +72,7 @@ class FolderExchange(Exchange):
     def rows(self, split: Split) -> DataFrame:
         fields = [*split.rows.schema.fields[: len(split.columns)], split.rows.schema[POSITION]]
         schema = StructType([StructField(field.name, field.dataType) for field in fields])
-        return self._spread(self._parts(split), functools.partial(_read_part, schema.names), schema)
+        return self._spread(sorted(self._files[split].items()), functools.partial(_read_rows, schema.names), schema)
 
     def close(self) -> None:
         if not self._has_results:
@@ -80,9 +83,6 @@ class FolderExchange(Exchange):
                 path.unlink()
             elif path.name not in (_PARTS, _RESULTS):
                 shutil.rmtree(path, ignore_errors=True)
-
-    def _parts(self, split: Split) -> list[tuple[Part, Path]]:
-        return [(part, self._files[split][part.partition]) for part in split.parts]
 
     def _spread(
         self, items: Sequence[_Item], work: Callable[[_Item], Iterator[pa.RecordBatch]], schema: StructType | str
@@ -106,12 +106,12 @@ def _load(writer: PartWriter, parts: Path, batches: Batches) -> Iterator[pa.Reco
             raise CommandError(f"scratch: an executor cannot write to {parts}; {_ADVICE}", "unwritable") from None
     if written:
         # Through Spark Connect, positions do not tell the partition: local data is numbered before it is divided.
-        row = {"number": task_context().partitionId(), "size": written.rows, "path": str(written.path)}
+        row = {"number": task_context().partitionId(), "path": str(written.path), **written.size._asdict()}
         yield pa.RecordBatch.from_pylist([row])
 
 
 def _run_task(
-    folder: RecordFolder, round: int, plan: Path, parts: Sequence[tuple[Part, Path]], number: int
+    folder: RecordFolder, round: int, plan: Path, parts: Sequence[tuple[Part, dict[int, Path]]], number: int
 ) -> Iterator[pa.RecordBatch]:
     """Run a map task, or a reduce task if there are no `parts`."""
     with task_folder() as local:
@@ -123,9 +123,9 @@ def _run_task(
         yield pa.RecordBatch.from_pylist([{"sizes": json.dumps(folder.add(out, round, number))}])
 
 
-def _read_part(names: list[str], stored: tuple[Part, Path]) -> Iterator[pa.RecordBatch]:
-    part, path = stored
-    position = part.first_position
+def _read_rows(names: list[str], stored: tuple[int, Path]) -> Iterator[pa.RecordBatch]:
+    partition, path = stored
+    position = partition << INDEX_BITS
     with pa.OSFile(str(path)) as file:
         for batch in pa.ipc.open_stream(file):
             positions = pa.array(range(position, position + batch.num_rows), pa.int64())

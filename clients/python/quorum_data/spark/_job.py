@@ -3,29 +3,39 @@
 import logging
 import time
 from collections import Counter
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from ._exchange import Exchange
-from ._round import Round, merge, reduce_bucket
+from ._round import Round, map_part, merge, reduce_bucket
+from ._split import Part, Split
 from ._tasks import spark_job
 
 #: The driver runs a reduce round itself up to these sizes, because that is quicker than a stage.
 _DRIVER_BYTES, _DRIVER_TASKS = 8 << 20, 64
+#: Up to this size of the data, it runs all rounds.
+_SMALL_JOB_BYTES = 32 << 20
 _DRIVER_THREADS = 4
 _LOG = logging.getLogger("quorum_data.spark")
 
 
-def run_rounds(title: str, plan: Path, exchange: Exchange) -> None:
+def run_rounds(title: str, plan: Path, exchange: Exchange, splits: Sequence[Split]) -> None:
     """Advance the plan in its file until it is done."""
+    local: list[tuple[Part, dict[int, Path]]] = []
+    if sum(split.bytes for split in splits) <= _SMALL_JOB_BYTES:
+        for split in splits:
+            with spark_job(exchange.session, f"{title}: collect {split.name}"):
+                files = exchange.files(split)
+            local += [(part, files) for part in split.parts]
     stored: Counter[str] = Counter()
     while (round := Round.of(plan)).step != "done":
         description = f"{title}: round {round.number}, {round.step}"
         start = time.monotonic()
         read = sum(stored[channel] for channel in round.channels)
-        is_small = round.step == "reduce" and round.tasks <= _DRIVER_TASKS and read <= _DRIVER_BYTES
+        is_small = bool(local) or round.step == "reduce" and round.tasks <= _DRIVER_TASKS and read <= _DRIVER_BYTES
         with spark_job(exchange.session, description):
-            sizes = _run_on_driver(round, plan, exchange) if is_small else exchange.run(round, plan)
+            sizes = _run_on_driver(round, plan, exchange, local) if is_small else exchange.run(round, plan)
         merge(plan, exchange.folder.summaries(round.number), plan)
         stored.update(sizes)
         exchange.writers.update(dict.fromkeys(sizes, round.number))
@@ -34,10 +44,15 @@ def run_rounds(title: str, plan: Path, exchange: Exchange) -> None:
         _LOG.info("%s: %d tasks on the %s took %.1f s and wrote %d bytes", *figures, extra={"channels": sizes})
 
 
-def _run_on_driver(round: Round, plan: Path, exchange: Exchange) -> Counter[str]:
+def _run_on_driver(
+    round: Round, plan: Path, exchange: Exchange, parts: Sequence[tuple[Part, dict[int, Path]]]
+) -> Counter[str]:
     def run(number: int) -> Counter[str]:
         out = plan.with_name(f"out-{number}")
-        reduce_bucket(plan, number, exchange.folder.bucket(number), out, threads=1)
+        if round.step == "map":
+            map_part(plan, *parts[number], out, threads=1)
+        else:
+            reduce_bucket(plan, number, exchange.folder.bucket(number), out, threads=1)
         sizes = exchange.folder.add(out, round.number, number)
         out.unlink()
         return sizes

@@ -1,10 +1,14 @@
 """One round of a job, and the runs of the program that it consists of."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
+import pyarrow as pa
+
 from .._command import Command
 from .._errors import CommandError
+from .._frames.arrow import write_stream
 from ._records import headers
 from ._split import Part
 
@@ -24,7 +28,12 @@ class Round:
         return cls(header["round"], header["step"], header["tasks"], header["channels"])
 
 
-def map_part(plan: Path, part: Part, rows: Path, out: Path, threads: int) -> None:
+def map_part(plan: Path, part: Part, files: Mapping[int, Path], out: Path, threads: int) -> None:
+    """Run a map task. `files` has the Arrow stream of each of the part's partitions."""
+    rows = files[part.partitions[0]]
+    if len(part.partitions) > 1:
+        tables = [pa.ipc.open_stream(files[partition].read_bytes()).read_all() for partition in part.partitions]
+        rows = Path(write_stream(tables, tables[0].schema, out.with_name(f"{out.name}-rows")))
     try:
         _task(plan, out, number=part.number, input=rows, threads=threads)
     except CommandError as error:

@@ -3,14 +3,14 @@
 import functools
 import math
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pyarrow as pa
-from pyspark.sql import DataFrame, SparkSession
+from pyspark.sql import Column, DataFrame, SparkSession
 from pyspark.sql import functions as F
 from pyspark.sql.pandas.types import from_arrow_schema
 
@@ -18,7 +18,7 @@ from ._exchange import Exchange, Parser
 from ._frames import StoredFrame
 from ._records import SCHEMA, SUMMARY, Bucket, Piece, assemble, cut, pieces, pieces_in, record_pieces
 from ._round import Round, map_part, merge, reduce_bucket
-from ._split import Part, PartWriter, Split
+from ._split import Part, PartWriter, Size, Split
 from ._stored_output import StoredOutput
 from ._tasks import Batches, arrow_batches, task_context, task_folder
 
@@ -36,15 +36,21 @@ class ShuffleExchange(Exchange):
     def __init__(self, session: SparkSession, folder: Path) -> None:
         super().__init__(session, folder)
         self._parts: dict[Split, StoredFrame] = {}
+        self._merged: dict[Split, StoredFrame] = {}
         #: For each round that the executors have run.
         self._outputs: dict[int, StoredOutput] = {}
         self._fetched: set[str] = set()
         self._plans: list[Broadcast[bytes]] = []
 
-    def load(self, split: Split) -> dict[int, int]:
+    def load(self, split: Split) -> dict[int, Size]:
         self._parts[split] = StoredFrame(split.measured().mapInArrow(functools.partial(_load, split.writer), _PIECES))
         counts = self._parts[split].frame.where(F.col("channel") == SUMMARY).collect()
-        return {row["bucket"]: row["size"] for row in counts}
+        return {row["bucket"]: Size(row["size"], row["offset"]) for row in counts}
+
+    def files(self, split: Split) -> dict[int, Path]:
+        folder = self.folder.path / f"rows-{split.parts[0].number}"
+        folder.mkdir()
+        return _as_arrow(assemble((Piece(*row) for row in self._parts[split].frame.collect()), folder))
 
     def run(self, round: Round, plan: Path) -> Counter[str]:
         tasks = _Tasks(round.number, self.session.sparkContext.broadcast(plan.read_bytes()))
@@ -81,7 +87,7 @@ class ShuffleExchange(Exchange):
         return split.rows
 
     def close(self) -> None:
-        for part in self._parts.values():
+        for part in [*self._parts.values(), *self._merged.values()]:
             part.unpersist()
         for output in self._outputs.values():
             output.unpersist()
@@ -90,9 +96,18 @@ class ShuffleExchange(Exchange):
 
     def _map(self, tasks: "_Tasks") -> DataFrame:
         return _union(
-            stored.frame.mapInArrow(functools.partial(tasks.map, {p.partition: p for p in split.parts}), _PIECES)
-            for split, stored in self._parts.items()
+            self._by_part(split).mapInArrow(functools.partial(tasks.map, split.parts), _PIECES) for split in self._parts
         )
+
+    def _by_part(self, split: Split) -> DataFrame:
+        """Return the split's pieces, with those of each part in one partition."""
+        if split not in self._merged and any(len(part.partitions) > 1 for part in split.parts):
+            owners = {partition: index for index, part in enumerate(split.parts) for partition in part.partitions}
+            # One text is much quicker to hand to the JVM than a list.
+            table = F.split(F.lit(",".join(str(owners.get(each, 0)) for each in range(max(owners) + 1))), ",")
+            owner = table[F.col("bucket")].cast("int")
+            self._merged[split] = StoredFrame(_by_bucket(self._parts[split].frame, len(split.parts), owner))
+        return self._merged.get(split, self._parts[split]).frame
 
     def _reduce(self, tasks: "_Tasks", round: Round) -> DataFrame:
         blank = {name: F.lit(value) for name, value in Piece("", 0)._asdict().items()} | {"bucket": F.col("id")}
@@ -123,12 +138,13 @@ class _Tasks:
     round: int
     plan: "Broadcast[bytes]"
 
-    def map(self, parts: Mapping[int, Part], batches: Batches) -> Iterator[pa.RecordBatch]:
+    def map(self, parts: Sequence[Part], batches: Batches) -> Iterator[pa.RecordBatch]:
         with self._files(batches) as (received, plan, out):
-            for partition, rows in received.items():
-                path = rows.path.rename(rows.path.with_suffix(".arrow"))
-                map_part(plan, parts[partition], path, out, task_context().cpus())
-                yield from _batches(pieces(out, self.round, parts[partition].number))
+            files = _as_arrow(received)
+            for part in (part for part in parts if part.partitions[0] in files):
+                map_part(plan, part, files, out, task_context().cpus())
+                yield from _batches(pieces(out, self.round, part.number))
+                out.unlink()
 
     def reduce(self, batches: Batches) -> Iterator[pa.RecordBatch]:
         with self._files(batches) as (received, plan, out):
@@ -152,12 +168,16 @@ class _Tasks:
 
 
 def _load(writer: PartWriter, batches: Batches) -> Iterator[pa.RecordBatch]:
-    """Turn a partition into the pieces of its file, and a summary whose `size` is its number of rows."""
+    """Turn a partition into the pieces of its file, and a summary with its rows as `size` and its bytes as `offset`."""
     with task_folder() as folder:
         if written := writer.write(batches, folder / "part"):
             with open(written.path, "rb") as file:
-                yield from _batches(cut(file, Piece("part", written.partition, "part", written.path.stat().st_size)))
-            yield from _batches([Piece(SUMMARY, written.partition, size=written.rows)])
+                yield from _batches(cut(file, Piece("part", written.partition, "part", written.size.bytes)))
+            yield from _batches([Piece(SUMMARY, written.partition, size=written.size.rows, offset=written.size.bytes)])
+
+
+def _as_arrow(received: Mapping[int, Bucket]) -> dict[int, Path]:
+    return {partition: rows.path.rename(rows.path.with_suffix(".arrow")) for partition, rows in received.items()}
 
 
 def _parse(parse: Parser, batches: Batches) -> Iterator[pa.RecordBatch]:
@@ -174,8 +194,8 @@ def _union(frames: Iterable[DataFrame]) -> DataFrame:
     return functools.reduce(lambda first, second: first.unionByName(second), frames)
 
 
-def _by_bucket(pieces: DataFrame, count: int) -> DataFrame:
+def _by_bucket(pieces: DataFrame, count: int, bucket: Column | str = "bucket") -> DataFrame:
     """Shuffle each bucket to a partition of its own. Up to 4.0, Spark can only hash, so some partitions get several."""
     if hasattr(DataFrame, "repartitionById"):
-        return pieces.repartitionById(count, "bucket")
-    return pieces.repartition(count, "bucket")
+        return pieces.repartitionById(count, bucket)
+    return pieces.repartition(count, bucket)

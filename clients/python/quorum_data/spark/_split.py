@@ -1,5 +1,6 @@
 """A data frame as the parts of a job."""
 
+import bisect
 import itertools
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -22,22 +23,31 @@ FILE, ROW = "__quorum_file", "__quorum_row"
 POSITION = "position"
 INDEX_BITS = 33
 _LISTED_FILES = 3
+#: Every part costs a process in every pass, so consecutive partitions are merged up to this size.
+_PART_BYTES = 16 << 20
+
+
+class Size(NamedTuple):
+    rows: int
+    bytes: int
 
 
 class Part(NamedTuple):
-    """A partition that has rows. Parts are numbered through all splits."""
+    """Consecutive partitions that have rows, with the row at which each starts. Numbers run through all splits."""
 
     number: int
     split: str
-    partition: int
+    partitions: list[int]
+    starts: list[int]
 
-    @property
-    def first_position(self) -> int:
-        return self.partition << INDEX_BITS
+    def position(self, row: int) -> int:
+        index = bisect.bisect_right(self.starts, row) - 1
+        return (self.partitions[index] << INDEX_BITS) + row - self.starts[index]
 
     def describe(self, path: Path) -> str:
         """Say which rows the part has in its file, for an error message."""
-        description = f"partition {self.partition} of {self.split}"
+        first, last = self.partitions[0], self.partitions[-1]
+        description = (f"partition {first}" if first == last else f"partitions {first} to {last}") + f" of {self.split}"
         with pa.memory_map(str(path)) as file:
             table = pa.ipc.open_stream(file).read_all()
             if not {FILE, ROW} <= set(table.column_names):
@@ -52,7 +62,7 @@ class Part(NamedTuple):
 class PartFile(NamedTuple):
     path: Path
     partition: int
-    rows: int
+    size: Size
 
 
 @dataclass(frozen=True)
@@ -75,9 +85,9 @@ class PartWriter:
                 sizes.append(batch.num_rows)
                 yield self._table(batch)
 
-        path = write_stream(tables(), self._table(head).schema, stem)
+        path = Path(write_stream(tables(), self._table(head).schema, stem))
         # When Spark computes a lost partition again as part of a later stage, the task context has another number.
-        return PartFile(Path(path), head[POSITION][0].as_py() >> INDEX_BITS, sum(sizes))
+        return PartFile(path, head[POSITION][0].as_py() >> INDEX_BITS, Size(sum(sizes), path.stat().st_size))
 
     def _table(self, batch: pa.RecordBatch) -> pa.Table:
         columns = dict(zip(self.columns, batch.columns[:-1], strict=True))
@@ -103,7 +113,7 @@ class Split:
     def __init__(self, name: str, frame: DataFrame) -> None:
         self.name = name
         self.columns: list[str] = frame.columns
-        self.size = 0
+        self.size = self.bytes = 0
         self.parts: list[Part] = []
         find_origin = _connect.origin_columns if _connect.is_connect(frame) else origin_columns
         origin = None if FILE in self.columns or ROW in self.columns else find_origin(frame)
@@ -120,12 +130,21 @@ class Split:
             rows = rows.sortWithinPartitions(*self._stable_order(frame))
         self.rows = pinned(rows.withColumn(POSITION, F.monotonically_increasing_id()))
 
-    def number_parts(self, sizes: Mapping[int, int], first: int) -> None:
-        """Set `size` and `parts` from the number of rows in each partition that has any."""
+    def number_parts(self, sizes: Mapping[int, Size], first: int) -> None:
+        """Set `size`, `bytes` and `parts` from the partitions that have rows."""
         if not sizes:
             raise CommandError(f"{self.name}: the table has no rows", "empty")
-        self.size = sum(sizes.values())
-        self.parts = [Part(number, self.name, partition) for number, partition in enumerate(sorted(sizes), first)]
+        self.size, self.bytes = (sum(values) for values in zip(*sizes.values(), strict=True))
+        # Merging moves all rows once, which pays only if the partitions are small on the whole.
+        limit = _PART_BYTES if 2 * self.bytes <= len(sizes) * _PART_BYTES else 0
+        held = Size(0, 0)
+        for partition, size in sorted(sizes.items()):
+            if not self.parts or held.bytes + size.bytes > limit:
+                self.parts.append(Part(first + len(self.parts), self.name, [], []))
+                held = Size(0, 0)
+            self.parts[-1].partitions.append(partition)
+            self.parts[-1].starts.append(held.rows)
+            held = Size(held.rows + size.rows, held.bytes + size.bytes)
 
     def measured(self) -> DataFrame:
         """Return `rows` in types that the program reads."""
