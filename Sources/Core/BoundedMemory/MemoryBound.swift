@@ -1,22 +1,27 @@
 internal import CFileHeap
 internal import Glibc
 internal import QuorumCore
+internal import Synchronization
 
 /// Keeps the process's resident memory below a limit, whatever the size of its data.
 ///
-/// Blocks of 256 KiB or more, which hold the rows of large tables, come from a separate heap. Up to 1/64 of the limit
-/// is ordinary memory, and the rest is a memory-mapped temporary file. Whenever resident memory reaches half the limit,
-/// `MemoryMonitor` unmaps the file's pages. They stay in the page cache while there is room and are faulted back in on
-/// access, so a limit costs time but never changes a result.
+/// Blocks of 256 KiB or more, which hold the rows of large tables, come from a separate heap. Up to two fifths of the
+/// limit are ordinary memory, and the rest is a memory-mapped temporary file. `MemoryMonitor` unmaps the file's pages
+/// before they fill the limit. They stay in the page cache while there is room and are faulted back in on access, so a
+/// limit costs time but never changes a result.
 public struct MemoryBound: Sendable {
     /// The smallest limit: what the program needs before it reads any data.
     public static let minBytes = 256_000_000
 
     private static let minHeapBlockSize = 1 << 18
+    private static let isEnforced = Atomic(false)
 
     public let bytes: Int
     /// The folder of the temporary file. Its disk needs room for several times the size of the data.
     public let folder: String
+
+    /// Set if the limit is what the machine has available, rather than the user's choice.
+    private var machine: MachineMemory?
 
     /// Formats a fatal error as the texts to write to standard error and standard output.
     public typealias ErrorFormatter = @Sendable (_ code: String, _ message: String) -> (error: String, output: String)
@@ -30,6 +35,16 @@ public struct MemoryBound: Sendable {
         self.bytes = bytes
         self.folder = folder ?? getenv("TMPDIR").map { String(cString: $0) } ?? "/var/tmp"
     }
+
+    /// The limit that a machine sets by itself. Without room on disk, a run under it goes on in memory.
+    package init(fitting machine: MachineMemory, folder: String?) {
+        bytes = max(machine.available, Self.minBytes)
+        let preferred = getenv("TMPDIR").map { String(cString: $0) }.flatMap { file_heap_room($0) > 0 ? $0 : nil }
+        (self.machine, self.folder) = (machine, folder ?? preferred ?? "/var/tmp")
+    }
+
+    /// The most that a run can hold, in memory and on disk.
+    package var room: (memory: Int, disk: Int) { (machine?.ceiling ?? bytes, file_heap_room(folder)) }
 
     /// Enforces the limit for the rest of the process's life.
     ///
@@ -52,14 +67,28 @@ public struct MemoryBound: Sendable {
         let diskFull = formatError(
             "disk_full",
             "\(folder): the disk is full; free some space, or choose another disk with \(option: .temporary)")
-        let code = file_heap_open(folder, Self.minHeapBlockSize, bytes / 64, diskFull.error, diskFull.output)
+        let inMemory = bytes / 64 + (bytes - Self.minBytes) / 8 * 3
+        let code = file_heap_open(
+            folder, Self.minHeapBlockSize, inMemory, machine != nil, diskFull.error, diskFull.output)
         guard code == 0 else { throw unusableFolder(errno: code) }
-        MemoryMonitor(memory: consume memory, limit: bytes, formatError: formatError).start()
+        Self.isEnforced.store(true, ordering: .relaxed)
+        let tooFew =
+            machine.map {
+                "\($0.ceiling / 1_000_000) MB of memory and the free disk space in \(folder) are too little for this data; "
+                    + "allow more memory, choose another disk with \(option: .temporary), or measure it in parts"
+            }
+            ?? "\(bytes) bytes of memory are too few for this data, even with its tables on disk; raise \(option: .memory)"
+        let note = "note: \(bytes / 1_000_000) MB of memory are available, so some of the data is kept in \(folder)\n"
+        MemoryMonitor(
+            memory: consume memory, limit: bytes, isStrict: machine == nil,
+            maxAnonymous: machine.map { $0.ceiling / 20 * 19 } ?? bytes / 4 * 3,
+            outOfMemory: formatError("memory", tooFew), spillNote: machine == nil ? nil : note
+        ).start()
     }
 
     /// The peak resident memory of the process and the peak size of the temporary file, in bytes.
     public static var peaks: (memory: Int, file: Int) {
-        (ResidentMemory.peak, file_heap_is_preloaded() ? file_heap_peak() : 0)
+        (ResidentMemory.peak, isEnforced.load(ordering: .relaxed) ? file_heap_peak() : 0)
     }
 
     private func unusableFolder(errno code: Int32) -> MemoryBoundError {

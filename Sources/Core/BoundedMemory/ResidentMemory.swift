@@ -31,13 +31,5 @@ struct ResidentMemory: ~Copyable {
     /// The peak resident bytes since the last `exec`, or 0 if unknown.
     ///
     /// `getrusage` will not do, because its peak includes the process that this one was forked from.
-    static var peak: Int {
-        let text = withUnsafeTemporaryAllocation(byteCount: 8192, alignment: 8) { buffer in
-            let file = open("/proc/self/status", O_RDONLY | O_CLOEXEC)
-            defer { close(file) }
-            return String(decoding: buffer[..<max(0, read(file, buffer.baseAddress, buffer.count))], as: UTF8.self)
-        }
-        let line = text.split(separator: "\n").first { $0.hasPrefix("VmHWM:") }
-        return line.flatMap { Int($0.filter(\.isNumber)) }.map { $0 * 1024 } ?? 0
-    }
+    static var peak: Int { (KernelFile("/proc/self/status")["VmHWM:"] ?? 0) * 1024 }
 }

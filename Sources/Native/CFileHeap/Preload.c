@@ -4,11 +4,13 @@
 
 #include <dlfcn.h>
 #include <errno.h>
+#include <linux/magic.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 static quorum_library heap = {FILE_HEAP_LIBRARY};
@@ -54,6 +56,12 @@ static int restart(char *const *arguments) {
     return error;
 }
 
+size_t file_heap_room(const char *folder) {
+    struct statfs system;
+    if (statfs(folder, &system) != 0 || system.f_type == TMPFS_MAGIC || system.f_type == RAMFS_MAGIC) return 0;
+    return (size_t)system.f_bsize * system.f_bavail;
+}
+
 bool file_heap_is_preloaded(void) { return quorum_library_find(&heap, "malloc") == dlsym(RTLD_DEFAULT, "malloc"); }
 
 const char *file_heap_preload(char *const *arguments) {
@@ -70,7 +78,8 @@ const char *file_heap_preload(char *const *arguments) {
 
 QUORUM_FORWARD(
     &heap, int, file_heap_open,
-    (const char *folder, size_t min_block_size, size_t anonymous_bytes, const char *error, const char *output),
-    (folder, min_block_size, anonymous_bytes, error, output))
+    (const char *folder, size_t min_block_size, size_t anonymous_bytes, bool is_optional, const char *error,
+     const char *output),
+    (folder, min_block_size, anonymous_bytes, is_optional, error, output))
 QUORUM_FORWARD(&heap, void, file_heap_release_pages, (void), ())
 QUORUM_FORWARD(&heap, size_t, file_heap_peak, (void), ())

@@ -20,6 +20,12 @@
 #define UNIT ((size_t)1 << 16)
 /// The address space reserved for the file: 1 TiB.
 #define FILE_LENGTH ((size_t)1 << 40)
+/// What the file leaves free on its disk, for the file system's own records and for a report.
+#define SPARE_BYTES ((size_t)1 << 22)
+/// Free blocks of ordinary memory go back to the system from this many units on.
+#define MIN_RETURNED_UNITS 64
+/// The same for the file.
+#define MIN_DISCARDED_UNITS 2048
 /// This many extra major faults, a few seconds of disk time, show that pages are being evicted.
 #define EVICTION_FAULTS ((size_t)1 << 16)
 
@@ -28,6 +34,8 @@ typedef struct {
     char *start;
     int file;
     extents space;
+    /// The units of all its blocks.
+    size_t allocated;
     /// The length of each block in units, indexed by its first unit.
     uint32_t *counts;
 } region;
@@ -40,6 +48,7 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static region in_memory = {.file = NO_FILE};
 static region on_disk = {.file = NO_FILE};
 static const char *disk_full_error, *disk_full_output;
+static bool is_file_optional;
 
 static _Noreturn void exit_disk_full(void) {
     // There is nowhere to report a failed write.
@@ -77,8 +86,9 @@ static int open_unnamed_file(const char *folder) {
 }
 
 /// Whether the file, of which `units` have been used, has outgrown the page cache. In that case there are more major
-/// faults than first touches can explain.
+/// faults than first touches can explain. An optional file is only used where memory is short, so its size tells.
 static bool is_read_from_disk(size_t units) {
+    if (is_file_optional && units > 2 * in_memory.space.limit) return true;
     struct rusage usage;
     return getrusage(RUSAGE_SELF, &usage) == 0 && (size_t)usage.ru_majflt > units * (UNIT / 4096) + EVICTION_FAULTS;
 }
@@ -107,7 +117,8 @@ static bool map(region *part, char *start, size_t length) {
 }
 
 int file_heap_open(
-    const char *folder, size_t min_block_size, size_t anonymous_bytes, const char *error_text, const char *output_text
+    const char *folder, size_t min_block_size, size_t anonymous_bytes, bool is_optional, const char *error_text,
+    const char *output_text
 ) {
 #if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
     return ENOTSUP;
@@ -120,6 +131,7 @@ int file_heap_open(
     if (on_disk.file < 0) return -on_disk.file;
     if (!map(&in_memory, start, anonymous_length)) return errno;
     if (!map(&on_disk, start + anonymous_length, FILE_LENGTH)) return errno;
+    is_file_optional = is_optional;
     disk_full_error = strdup(error_text);
     disk_full_output = strdup(output_text);
     if (!disk_full_error || !disk_full_output) return ENOMEM;
@@ -131,22 +143,39 @@ int file_heap_open(
     return 0;
 }
 
-/// Whether the disk has `bytes` free. This reserves nothing: a page gets disk space on its first write.
-static bool has_room(size_t bytes) {
+/// Whether the file can grow from `start` to `end` units.
+///
+/// A page normally gets its disk space on its first write. An optional file reserves it now, because a block cannot
+/// move back to memory later.
+static bool grow_file(size_t start, size_t end) {
+    size_t bytes = (end - start) * UNIT;
     struct statfs system;
-    return fstatfs(on_disk.file, &system) != 0 || bytes / (size_t)system.f_bsize <= system.f_bavail;
+    if (fstatfs(on_disk.file, &system) == 0 && bytes + SPARE_BYTES > system.f_bavail * (size_t)system.f_bsize) {
+        return false;
+    }
+    return !is_file_optional || fallocate(on_disk.file, 0, (off_t)(start * UNIT), (off_t)bytes) == 0 ||
+           errno == EOPNOTSUPP;
 }
 
 static void *allocate_from(region *part, size_t count, bool zeroed) {
     size_t first;
     pthread_mutex_lock(&lock);
     size_t high_water = part->space.high_water;
-    bool is_allocated = extents_allocate(&part->space, count, &first);
+    // No block takes more than half of what is left. That sends columns to the file, since they are read in order,
+    // and keeps memory for the smaller tables with random access.
+    bool is_allocated =
+        2 * count <= part->space.limit - part->allocated && extents_allocate(&part->space, count, &first);
+    if (is_allocated && part->file != NO_FILE && first + count > high_water && !grow_file(high_water, first + count)) {
+        if (!is_file_optional) exit_disk_full();
+        extents_free(&part->space, first, count);
+        part->space.high_water = high_water;
+        is_allocated = false;
+    }
+    if (is_allocated) part->allocated += count;
     pthread_mutex_unlock(&lock);
     if (!is_allocated) return NULL;
     size_t end = first + count;
     size_t used = first >= high_water ? 0 : (end < high_water ? end : high_water) - first;
-    if (part->file != NO_FILE && used < count && !has_room((count - used) * UNIT)) exit_disk_full();
     char *block = part->start + first * UNIT;
     // Units that were never allocated are already zero.
     if (zeroed) memset(block, 0, used * UNIT);
@@ -168,12 +197,25 @@ size_t file_heap_size(const void *block) {
     return part->counts[((const char *)block - part->start) / UNIT] * UNIT;
 }
 
-// Freed pages are kept for reuse, because a new page of the file costs many times as much as remapping an old one.
+/// Drops the content of a freed part of the file, which would be written to the disk and read back for the next block.
+///
+/// While the file fits into the page cache, its pages are kept, because a new one costs far more than remapping one.
+static void discard(size_t first, size_t count) {
+    if (!is_read_from_disk(file_heap_peak() / UNIT)) return;
+    off_t start = (off_t)(first * UNIT), length = (off_t)(count * UNIT);
+    fallocate(on_disk.file, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, start, length);
+    if (is_file_optional) fallocate(on_disk.file, 0, start, length);
+}
+
 void file_heap_free(void *block) {
     region *part = region_of(block);
     size_t first = ((char *)block - part->start) / UNIT;
+    size_t count = part->counts[first];
+    if (part->file == NO_FILE && count >= MIN_RETURNED_UNITS) madvise(block, count * UNIT, MADV_DONTNEED);
+    if (part->file != NO_FILE && count >= MIN_DISCARDED_UNITS) discard(first, count);
     pthread_mutex_lock(&lock);
-    extents_free(&part->space, first, part->counts[first]);
+    extents_free(&part->space, first, count);
+    part->allocated -= count;
     pthread_mutex_unlock(&lock);
 }
 

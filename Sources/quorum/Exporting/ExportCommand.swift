@@ -96,7 +96,7 @@ struct ExportCommand: AsyncParsableCommand {
         Self.tuneAllocators()
         let progressLine = ExportProgressLine(printsLines: progress, isQuiet: json)
         do {
-            try memory.apply(json: json)
+            try memory.apply(to: InputSize(versionIn: location.folder), json: json)
             var folder = location.folder
             folder.readsInOrder = true
             let publication = try await folder.withStoreAndMedia { store, media in

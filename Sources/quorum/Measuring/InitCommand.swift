@@ -20,6 +20,9 @@ struct InitCommand: AsyncParsableCommand {
     @OptionGroup
     var data: DataOptions
 
+    @OptionGroup(title: "Memory")
+    var memory: MemoryOptions
+
     @Option(help: ArgumentHelp("The file to write; - for standard output.", valueName: "file"))
     var out = "quorum.yaml"
 
@@ -45,6 +48,7 @@ struct InitCommand: AsyncParsableCommand {
                         + "or choose another file with \(option: .out)",
                     path: out)
             }
+            try memory.apply(to: InputSize(data), json: json)
             let threads = ProcessInfo.processInfo.activeProcessorCount
             let text = try SettingsDraft(await data.input(threads: threads), source: source, threads: threads).text
             if json, out == StandardOutput.name { return print(try CommandOutput.json(["settings": text])) }

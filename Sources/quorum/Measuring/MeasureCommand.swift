@@ -1,4 +1,5 @@
 import ArgumentParser
+import CSystemCalls
 import DataMeasures
 import Foundation
 
@@ -104,11 +105,13 @@ struct MeasureCommand: AsyncParsableCommand {
         let status = StatusLine(isShown: !output.quiet && !output.printsJSON, printsLines: progress)
         var file: SettingsFile?
         do {
-            try memory.apply(json: output.printsJSON)
+            let size = InputSize(data, embedding: embedding)
+            try memory.apply(to: size, json: output.printsJSON)
             file = try described.read()
             var command = self
             if let file {
                 command.data.fill(from: file)
+                if size.plainBytes == 0 { try memory.requireRoom(for: InputSize(command.data)) }
                 // A run without checks is only for cleaning.
                 if checks.checks != "none" { command.output.fill(failOn: file.failOn, compare: file.compare) }
             }
@@ -130,10 +133,7 @@ struct MeasureCommand: AsyncParsableCommand {
         let isSilent = try checkOutputs() || output.quiet
         let rowFolder = try rows.map { try FlaggedRowFolder($0) }
         status.show("Reading \(data.source)", fraction: 0)
-        // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
-        try await data.withInput(
-            threads: memory.memory == nil ? settings.threads : 1, vectorColumn: embedding.column
-        ) {
+        try await data.withInput(threads: settings.threads, vectorColumn: embedding.column) {
             input, recordings, tasks in
             var settings = settings
             if let recordings { settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings) }
@@ -143,6 +143,8 @@ struct MeasureCommand: AsyncParsableCommand {
             settings.embeddings = try await embedding.embeddings(
                 of: input, threads: settings.threads, status: first)
             settings.heard = try await recognition.texts(of: input, status: first)
+            // Otherwise malloc keeps the freed arrays of one check after another, which adds a sixth to the peak.
+            if settings.checks == nil { keep_free_memory(1 << 20) }
             settings.triesRepair = !shouldClean
             settings.takesSnapshot =
                 output.compare != nil || output.writeBaseline != nil || output.json != nil && settings.checks != []

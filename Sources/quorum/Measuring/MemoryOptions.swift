@@ -1,11 +1,14 @@
 import ArgumentParser
 import BoundedMemory
+import Foundation
+import QuorumCore
 
 /// Options that limit a command's memory.
 struct MemoryOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Limit resident memory, for example to 4GB or 512MiB. What does not fit spills to a temporary file.",
+            "Limit resident memory, for example to 4GB or 512MiB (default: what is available). What does not fit "
+                + "spills to a temporary file.",
             valueName: "size"))
     var memory: String?
 
@@ -13,33 +16,64 @@ struct MemoryOptions: ParsableArguments {
         help: ArgumentHelp("A folder on disk for the temporary file (default: TMPDIR or /var/tmp).", valueName: "dir"))
     var temporary: String?
 
-    /// The limit, if there is one.
-    var bytes: Int? { memory.flatMap(ByteSize.bytes) }
+    /// What the checks need beside the data, and how many times its size the data usually takes.
+    private static let (fixedBytes, usualExpansion) = (500_000_000, 3)
+    private static let machine = MachineMemory()
 
-    /// A line that reports peak memory and disk usage; nil without a limit.
+    /// The limit that was given, or else the memory that was available at the start.
+    var bytes: Int? { (try? bound())?.bytes }
+
+    /// A line that reports peak memory and disk usage, if there was a limit or the data was spilled.
     var usageSummary: String? {
-        guard memory != nil else { return nil }
         let peaks = MemoryBound.peaks
+        guard memory != nil || peaks.file > 0 else { return nil }
         return "Took \(peaks.memory / 1_000_000) MB of memory and \(peaks.file / 1_000_000) MB of disk"
     }
 
-    /// Enforces the limit, if there is one. This restarts the program, so a command must call it first.
+    /// Enforces the limit, unless none was given and the input certainly fits. This restarts the program, so a
+    /// command must call it first.
     ///
     /// - Parameter json: Whether to print fatal errors as JSON too.
-    func apply(json: Bool) throws {
-        guard let memory else {
-            guard temporary == nil else {
-                throw CommandFailure("usage", "--temporary has no effect without a limit; add --memory")
+    func apply(to input: InputSize, json: Bool) throws {
+        guard let bound = try bound() else { return }
+        // A mistaken folder is reported even if it would not be needed.
+        let isRequested = memory != nil || temporary.map { !FileManager.default.isWritableFile(atPath: $0) } == true
+        guard isRequested || input.upperBound.map({ $0 + Self.fixedBytes > bound.bytes }) ?? true else { return }
+        do {
+            try bound.enforce { code, message in
+                let lines = try? CommandFailure(code, message).lines(json: json)
+                return lines ?? (error: "error: \(message)\n", output: "")
             }
-            return
+        } catch {
+            guard !isRequested else { throw error }
+            if input.plainBytes * Self.usualExpansion > bound.bytes {
+                Self.warn("the data may not fit into memory, and cannot be kept on disk: \(error)")
+            }
         }
-        guard let bytes else {
+        try requireRoom(for: input)
+    }
+
+    /// Refuses an input that memory and disk cannot hold together, and warns of one that they may not.
+    func requireRoom(for input: InputSize) throws {
+        guard let bound = try bound(), case (let memory, let disk) = bound.room,
+            input.plainBytes * Self.usualExpansion > memory + disk
+        else { return }
+        let message =
+            "\(input.plainBytes / 1_000_000) MB of data need about \(Self.usualExpansion) times as much room, but there are "
+            + "\(memory / 1_000_000) MB of memory and \(disk / 1_000_000) MB of free disk space in \(bound.folder); "
+            + "free some space, or choose another disk with \(option: .temporary)"
+        guard input.plainBytes <= memory + disk else { throw CommandFailure("disk_full", message, path: bound.folder) }
+        Self.warn(message)
+    }
+
+    private func bound() throws -> MemoryBound? {
+        guard let memory else { return Self.machine.map { MemoryBound(fitting: $0, folder: temporary) } }
+        guard let bytes = ByteSize.bytes(memory) else {
             throw CommandFailure(
                 "usage", "--memory: '\(memory)' is not a size; write a number and a unit, such as 4GB or 512MiB")
         }
-        try MemoryBound(bytes: bytes, folder: temporary).enforce { code, message in
-            let lines = try? CommandFailure(code, message).lines(json: json)
-            return lines ?? (error: "error: \(message)\n", output: "")
-        }
+        return try MemoryBound(bytes: bytes, folder: temporary)
     }
+
+    private static func warn(_ message: String) { FileHandle.standardError.write(Data("warning: \(message)\n".utf8)) }
 }

@@ -62,14 +62,12 @@ struct SearchCommand: AsyncParsableCommand {
     func run() async throws {
         let status = StatusLine(isShown: !json, printsLines: progress)
         do {
-            try memory.apply(json: json)
+            try memory.apply(to: InputSize(data, embedding: embedding), json: json)
             guard limit > 0 else { throw CommandFailure("usage", "--limit: \(limit) is too few; give 1 or more") }
             let query = try query()
             let threads = ProcessInfo.processInfo.activeProcessorCount
             status.show("Reading \(data.source)", fraction: 0)
-            // With a memory limit, read on one thread: parallel reading allocates blocks too small to spill to disk.
-            let input = try await data.input(
-                threads: memory.memory == nil ? threads : 1, vectorColumn: embedding.column)
+            let input = try await data.input(threads: threads, vectorColumn: embedding.column)
             let found = try await search(for: query, in: input, threads: threads, status: status)
             status.finish()
             if json {

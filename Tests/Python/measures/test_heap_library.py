@@ -1,4 +1,4 @@
-"""The heap that replaces malloc and read is loaded into a run with --memory, and into no other."""
+"""The heap that replaces malloc and read is loaded into a run that may have to spill, and into no other."""
 
 import json
 import os
@@ -36,13 +36,18 @@ def measure(program, folder, *options, environment=None):
 
 
 @pytest.mark.parametrize("is_limited", [False, True])
-def test_only_a_run_with_a_limit_loads_the_heap(is_limited, limit, tmp_path):
+def test_small_data_loads_the_heap_only_under_a_limit(is_limited, limit, tmp_path):
+    environment = {**os.environ, "LD_DEBUG": "files"}
+    result = measure(quorum_binary(), tmp_path, *(limit if is_limited else []), environment=environment)
+    assert (result.returncode, LIBRARY in result.stderr) == (0, is_limited)
+
+
+def test_data_of_unknown_size_loads_the_heap(tmp_path):
     pipe = tmp_path / "data.csv"
     os.mkfifo(pipe)
-    command = [quorum_binary(), "measure", pipe, "--quiet", *(limit if is_limited else [])]
     # Opening the pipe blocks until the command has started up and opens its data.
-    with subprocess.Popen(command) as process, pipe.open("w") as data:
-        assert (LIBRARY in Path(f"/proc/{process.pid}/maps").read_text()) == is_limited
+    with subprocess.Popen([quorum_binary(), "measure", pipe, "--quiet"]) as process, pipe.open("w") as data:
+        assert LIBRARY in Path(f"/proc/{process.pid}/maps").read_text()
         assert Path(f"/proc/{process.pid}/comm").read_text() == "quorum\n"
         data.write(DATA)
     assert process.returncode == 0

@@ -92,11 +92,69 @@ def test_memory_stays_below_the_bound(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_words_of_many_texts_fit_the_smallest_bound(tmp_path):
+@pytest.mark.parametrize("limit, may_refuse", [("256MB", True), ("768MB", False)])
+def test_every_check_of_many_texts_under_a_small_limit(limit, may_refuse, tmp_path):
     schema = REPOSITORY / "Benchmarks/schemas/texts.yaml"
     subprocess.run([quorum_binary(), "generate", schema, "--out", tmp_path / "texts"], check=True)
-    output = run(tmp_path / "texts", "--checks", "leakage.semantic", "--memory", "256MB", "--temporary", tmp_path)
-    assert taken(output.stdout)[1] > 256_000_000
+    reports = []
+    for bound in (["--memory", limit, "--temporary", tmp_path], []):
+        result = run(tmp_path / "texts", "--json", tmp_path / "report.json", *bound, expect=(1, 2))
+        if result.returncode == 2:
+            assert may_refuse and "too few for this data" in result.stderr, result.stderr
+            return
+        assert not bound or taken(result.stdout)[1] > 100_000_000
+        reports.append(json.loads((tmp_path / "report.json").read_text())["checks"])
+    assert reports[0] == reports[1]
+
+
+@pytest.mark.slow
+def test_a_limit_under_which_a_check_only_pages_is_refused(tmp_path):
+    path = tmp_path / "data.parquet"
+    numbers = numpy.random.default_rng(1).integers(1 << 60, size=20_000_000)
+    pyarrow.parquet.write_table(pyarrow.table({"amount": numbers}), path)
+    result = run(path, "--checks", "duplicates.exact", "--memory", "256MB", "--temporary", tmp_path, expect=(2,))
+    assert "too few for this data" in result.stderr and "raise --memory" in result.stderr
+
+
+def in_container(*arguments, used=0, cached=0, **variables):
+    """Runs `quorum measure` in a mount namespace whose cgroup files claim a limit of 4 GB."""
+    if subprocess.run(["unshare", "-rm", "true"], capture_output=True, check=False).returncode:
+        pytest.skip("this user cannot create a mount namespace")
+    script = f"""
+        mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup
+        echo 4000000000 > memory.max; echo max > memory.high; echo {used} > memory.current
+        printf 'inactive_file {cached}\\nactive_file 0\\n' > memory.stat
+        exec "$@"
+    """
+    command = ["unshare", "-rm", "sh", "-ec", script, "sh", quorum_binary(), "measure", *arguments]
+    return subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, check=False)
+
+
+def test_a_container_with_little_free_memory_spills_by_itself(tmp_path):
+    path = tmp_path / "data.jsonl"
+    WRITERS["jsonl"](texts(), path)
+    arguments = [path, "--checks", CHECKS, "--json", "-"]
+    roomy = in_container(*arguments, used=3_800_000_000, cached=3_000_000_000)
+    tight = in_container(*arguments, used=3_800_000_000, TMPDIR=str(tmp_path))
+    assert roomy.stderr == ""
+    assert f"some of the data is kept in {tmp_path}" in tight.stderr
+    assert json.loads(roomy.stdout)["checks"] == json.loads(tight.stdout)["checks"]
+
+
+def test_data_that_memory_and_disk_cannot_hold_is_refused_unread(small_disk, tmp_path):
+    path = tmp_path / "data.csv"
+    path.touch()
+    os.truncate(path, 5_000_000_000)
+    result = in_container(path, "--json", "-", TMPDIR=str(small_disk))
+    assert (result.returncode, json.loads(result.stdout)["error"]["code"]) == (2, "disk_full")
+    assert "5000 MB of data" in result.stderr and str(small_disk) in result.stderr
+
+
+def test_without_a_stated_limit_a_small_disk_is_no_error(small_disk, tmp_path):
+    path = tmp_path / "data.jsonl"
+    WRITERS["jsonl"](pandas.concat([texts()] * 12), path)
+    result = in_container(path, "--checks", "stats.labels", used=3_800_000_000, TMPDIR=str(small_disk))
+    assert result.returncode == 0, result.stderr
 
 
 def test_nothing_stays_after_a_failure(tmp_path):
@@ -135,7 +193,7 @@ def test_nothing_stays_however_it_ends(end, tmp_path):
     (["--memory", "99999999TB"], ["'99999999TB' is not a size"]),
     (["--memory", "10MB"], ["too few", "256MB"]),
     (["--memory", "1GB", "--temporary", "/nowhere"], ["/nowhere", "No such file", "--temporary"]),
-    (["--temporary", "/tmp"], ["--memory"]),
+    (["--temporary", "/nowhere"], ["/nowhere", "No such file"]),
 ])
 def test_bad_bounds_are_named(tmp_path, flags, words):
     path = tmp_path / "data.csv"
@@ -171,6 +229,35 @@ def small_disk(tmp_path):
     subprocess.run(["umount", place], check=True)
 
 
+def with_heap(source, folder):
+    sources, headers = REPOSITORY / "Sources/Native/HeapLibrary", REPOSITORY / "Sources/Native/CFileHeap/include"
+    program, main = folder / "program", folder / "main.c"
+    main.write_text(source)
+    subprocess.run(["clang", "-O1", "-I", headers, main, *sources.glob("*.c"), "-o", program], check=True)
+    return program
+
+
+FREED_BETWEEN = """
+#include "CFileHeap.h"
+#include <stdio.h>
+#include <stdlib.h>
+
+int main(int count, char **words) {
+    if (file_heap_open(words[1], 1 << 18, 1 << 16, true, "", "") != 0) return 3;
+    size_t small = 5 << 16, large = 130 << 20;
+    volatile char *before = malloc(small), *freed = malloc(large), *after = malloc(small);
+    before[small - 1] = freed[0] = freed[large - 1] = after[0] = 7;
+    free((void *)freed);
+    volatile char *reused = malloc(large);
+    printf("%d %d %d %d", before[small - 1], reused[0], reused[large - 1], after[0]);
+}
+"""
+
+
+def test_a_large_freed_block_is_dropped_without_its_neighbours(tmp_path):
+    assert subprocess.check_output([with_heap(FREED_BETWEEN, tmp_path), tmp_path], text=True) == "7 0 0 7"
+
+
 # Takes a block while there is room, fills the disk, and only then fills the block.
 FILLED_LATE = """
 #include "CFileHeap.h"
@@ -182,7 +269,7 @@ FILLED_LATE = """
 #include <unistd.h>
 
 int main(int count, char **words) {
-    if (file_heap_open(words[1], 1 << 18, 1 << 16, "the disk is full", "{}") != 0) return 3;
+    if (file_heap_open(words[1], 1 << 18, 1 << 16, false, "the disk is full", "{}") != 0) return 3;
     size_t length = 8 << 20;
     char *block = malloc(length), part[1 << 16] = "x", name[4096];
     snprintf(name, sizeof name, "%s/filler", words[1]);
@@ -204,11 +291,8 @@ int main(int count, char **words) {
 @pytest.mark.parametrize("way", ["write", "read", "pread"])
 def test_a_disk_that_fills_up_is_named(way, small_disk, tmp_path):
     """Whoever touches the page without room: the program, or the system that fills a buffer for it."""
-    sources, headers = REPOSITORY / "Sources/Native/HeapLibrary", REPOSITORY / "Sources/Native/CFileHeap/include"
-    program, data, main = tmp_path / "program", tmp_path / "data", tmp_path / "main.c"
-    main.write_text(FILLED_LATE)
+    program, data = with_heap(FILLED_LATE, tmp_path), tmp_path / "data"
     data.write_bytes(b"x" * (8 << 20))
-    subprocess.run(["clang", "-O1", "-I", headers, main, *sources.glob("*.c"), "-o", program], check=True)
     done = subprocess.run([program, small_disk, data, way], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr, done.stdout) == (2, "the disk is full", "{}")
 

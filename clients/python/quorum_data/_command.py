@@ -65,8 +65,7 @@ class Command:
         self.add_options(separator=separator, encoding=encoding, sheet=sheet)
 
     def limit_memory(self, memory: str | None) -> None:
-        if memory is not None:
-            self.add_options(memory=memory, temporary=self._temporary)
+        self.add_options(memory=memory, temporary=self._temporary)
 
     def input_path(self, name: str) -> Path:
         """Return a new temporary path. With any extension added, it appears in messages and reports as `name`."""
