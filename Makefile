@@ -1,7 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
 .PHONY: image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
-.PHONY: bench-pages bench-rules bench-server bench-spark chaos docs
+.PHONY: bench-pages bench-rules bench-scale bench-server bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -105,6 +105,12 @@ bench-pages: ## Load times of every page and of the task searches, in a project 
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/pages.py --tasks $(or $(TASKS),1000000)
 	@.venv/bin/python Benchmarks/search.py --tasks $(or $(TASKS),1000000)
+
+bench-scale: ## The default report on four shapes of data (BASELINE=another quorum), and on 10 GB in a 4 GB container
+	@scripts/setup.sh
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/scale.py shapes $(if $(BASELINE),--baseline $(BASELINE))
+	@.venv/bin/python Benchmarks/scale.py container
 
 bench-server: ## Label cycles per second with 1 to 256 clients, 10,000 and 1,000,000 tasks; LABEL_STUDIO=1 compares
 	@scripts/setup.sh
