@@ -277,7 +277,10 @@ let package = Package(
         .tests("ConsensusTests", uses: ["Consensus", "QuorumCore", "Statistics", "TextSimilarity"], hasFixtures: true),
         .tests(
             "DataMeasuresTests",
-            uses: ["CoreAlgorithms", "DataMeasures", "DatasetReader", "QuorumCore", "TableIO", "TextSimilarity"]),
+            uses: [
+                "CoreAlgorithms", "DataMeasures", "DatasetReader", "QuorumCore", "SemanticSimilarity", "TableIO",
+                "TextSimilarity",
+            ]),
         .tests("DatasetReaderTests", uses: ["DatasetReader", "TableIO"]),
         .tests("DurableFilesTests", uses: ["DurableFiles"]),
         .tests("ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", .crypto]),

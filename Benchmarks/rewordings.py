@@ -1,6 +1,7 @@
-"""`duplicates.semantic` on vectors with planted pairs: beside SemHash, and alone on a million.
+"""`duplicates.semantic` on 100,000 and a million vectors with planted pairs, beside SemHash.
 
-    rewordings.py [--vectors 1000000] [--peer-vectors 60000]
+    rewordings.py [--vectors 1000000] [--peer-vectors 100000]    SemHash runs on the sizes up to --peer-vectors
+    rewordings.py --embeddings FILE.npy                          The recall of the index on real embeddings
 """
 
 import argparse
@@ -11,7 +12,7 @@ from pathlib import Path
 
 import numpy as np
 
-from common import Command, report, timed
+from common import Command, Run, report, timed
 from measure_peers import environment, quorum
 
 DIMENSION = 384
@@ -49,34 +50,70 @@ def planted(count: int) -> np.ndarray:
     return vectors
 
 
-def compare(folder: Path, count: int, peer: Path | None) -> None:
-    table, vectors, result = folder / "rows.csv", folder / "vectors.npy", folder / "result.json"
-    table.write_text("x\n" + "".join(f"{row}\n" for row in range(count)))
-    np.save(vectors, planted(count))
-    commands: dict[str, Command] = {
-        "Quorum": quorum(table, result, "duplicates.semantic", "--vectors", str(vectors), "--examples", str(count))}
-    if peer:
-        commands["SemHash"] = [peer, "-c", SEMHASH, vectors, result]
-    truth = {(row, PAIRS + row) for row in range(PAIRS)}
-    rows = []
+def write(folder: Path, vectors: np.ndarray) -> Command:
+    """Saves the vectors, and returns the command that lists their pairs."""
+    (folder / "rows.csv").write_text("x\n" + "".join(f"{row}\n" for row in range(len(vectors))))
+    np.save(folder / "vectors.npy", vectors)
+    options = "--vectors", str(folder / "vectors.npy"), "--examples", str(len(vectors))
+    return quorum(folder / "rows.csv", folder / "result.json", "duplicates.semantic", *options)
+
+
+def take_pairs(folder: Path) -> set[frozenset[int]]:
+    examples = json.loads((folder / "result.json").read_text())["checks"][0]["examples"]
+    (folder / "result.json").unlink()
+    return {frozenset((each["row"], each["twin_row"])) for each in examples}
+
+
+def compare(folder: Path, count: int, with_peer: bool) -> Run:
+    commands = {"Quorum": write(folder, planted(count))}
+    if with_peer:
+        cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"))
+        peer = environment(cache / "quorum-semhash", ["semhash==0.5.0"])
+        commands["SemHash"] = [peer, "-c", SEMHASH, folder / "vectors.npy", folder / "result.json"]
+    truth = {frozenset((row, PAIRS + row)) for row in range(PAIRS)}
+    rows, runs = [], []
     for name, command in commands.items():
-        run = timed(command)
-        examples = json.loads(result.read_text())["checks"][0]["examples"]
-        result.unlink()
-        found = {tuple(sorted((each["row"], each["twin_row"]))) for each in examples}
+        runs.append(run := timed(command))
+        found = take_pairs(folder)
         rows.append([name, run.wall, run.cpu, run.peak_mb, f"{len(found & truth) / PAIRS:.3f}", len(found - truth)])
     report(f"{count:,} vectors", ["tool", "wall s", "CPU s", "peak MB", "recall", "false pairs"], rows)
+    return runs[0]
+
+
+def exact_pairs(vectors: np.ndarray) -> set[frozenset[int]]:
+    """Applies the manual's rule for long texts to all pairs. It assumes a mean similarity of at most 0.35."""
+    nearest, outstanding = [], []
+    for start in range(0, len(vectors), 1000):
+        for row, scores in enumerate(vectors[start : start + 1000] @ vectors.T, start):
+            scores[row] = -1
+            nearest.append(scores.argmax())
+            if scores[nearest[row]] >= 0.8:
+                best = np.argpartition(-scores, range(8))[:8]
+                limit = max(0.8, scores[best[4:]].clip(0).mean() + 0.2)
+                outstanding += [(row, int(twin)) for twin in best[:4] if scores[twin] >= limit]
+    return {frozenset((row, twin)) for row, twin in outstanding if nearest[twin] == row}
+
+
+def recall(folder: Path, embeddings: Path) -> None:
+    vectors = unit(np.unique(np.load(embeddings).astype(np.float32), axis=0))
+    timed(write(folder, vectors))
+    found, exact = take_pairs(folder), exact_pairs(vectors)
+    row = [len(exact), f"{len(found & exact) / len(exact):.3f}", len(found - exact)]
+    report(f"{len(vectors):,} embeddings", ["exact pairs", "recall", "other pairs"], [row])
 
 
 def main() -> None:
-    arguments = argparse.ArgumentParser()
-    arguments.add_argument("--vectors", type=int, default=1_000_000)
-    arguments.add_argument("--peer-vectors", type=int, default=60_000)
-    chosen = arguments.parse_args()
-    cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"))
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--vectors", type=int, default=1_000_000)
+    parser.add_argument("--peer-vectors", type=int, default=100_000)
+    parser.add_argument("--embeddings", type=Path)
+    options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        compare(Path(folder), chosen.peer_vectors, environment(cache / "quorum-semhash", ["semhash==0.5.0"]))
-        compare(Path(folder), chosen.vectors, None)
+        if options.embeddings:
+            return recall(Path(folder), options.embeddings)
+        counts = options.vectors // 10, options.vectors
+        tenth, whole = (compare(Path(folder), count, count <= options.peer_vectors) for count in counts)
+    print(f"Ten times as many: {whole.wall / tenth.wall:.1f} times as long, {whole.cpu / tenth.cpu:.1f} times the CPU")
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ struct Neighbour {
 
 /// The same number of neighbours for each query, the most similar first.
 struct Neighbours: Sendable {
-    private let count: Int
+    let count: Int
     private var all: [Neighbour]
 
     init(queries: Int, count: Int) {
