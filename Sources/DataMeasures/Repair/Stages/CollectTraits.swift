@@ -26,7 +26,14 @@ extension Cleaning {
     /// Finds the traits of every group, and the texts that are similar.
     func collectTraits(_ parts: Partitioned<KeyedPart>) -> Traits {
         let classes = rules.comparesTexts ? SimilarClasses(data) : nil
-        let texts = classes?.parts ?? data.parts.map { KeyedPart($0) { _, _ in nil } }
+        var texts = classes?.parts ?? data.parts.map { KeyedPart($0) { _, _ in nil } }
+        if isLocal, rules.comparesTexts {
+            texts = data.parts.map { whole in
+                let similar = whole.similarRows(.inputs)
+                let paired = (similar.near + similar.contained).flatMap { [$0.a, $0.b] }
+                return sharedValues(similar.classOfRow, in: whole, including: paired)
+            }
+        }
         let found = parts.zip(texts).map { traits(of: $0, texts: $1) }
         // The copies of a row have the same links, which would all go to one task.
         let links = found.map { isLocal ? $0.links : Self.distinct($0.links) }
@@ -47,7 +54,9 @@ extension Cleaning {
 
     private func traits(of part: KeyedPart, texts: KeyedPart) -> PartTraits {
         var found = PartTraits()
-        found.links.reserveCapacity(part.rowCount * (rules.relations.count + (rules.comparesTexts ? 1 : 0)))
+        if !isLocal {
+            found.links.reserveCapacity(part.rowCount * (rules.relations.count + (rules.comparesTexts ? 1 : 0)))
+        }
         func add(_ trait: RowKey, split: Int, row: Int, dropsRows: Bool = true) {
             if rules.flagged != nil, rules.flag(of: part.data.address(split, row: row)) != nil { return }
             found.links.append(Link(group: part.key(split, row)!, trait: trait))
@@ -71,15 +80,18 @@ extension Cleaning {
     }
 
     private func values(of relation: RowRelation, in part: MeasuredData) -> KeyedPart {
-        guard isLocal else { return relation.keys(in: part) }
-        // One machine leaves out the values that only one row has. A preserved row needs them to be its own relative.
-        let codes = relation.codes(in: part)
+        isLocal ? sharedValues(relation.codes(in: part), in: part) : relation.keys(in: part)
+    }
+
+    /// One machine leaves out the values that only one row has. A preserved row needs them to be its own relative.
+    private func sharedValues(_ codes: [[Int32]], in whole: MeasuredData, including kept: [Int32] = []) -> KeyedPart {
         var rows = [Int32](repeating: 0, count: Int(codes.joined().max() ?? 0) + 1)
         for code in codes.joined() where code >= 0 { rows[Int(code)] += 1 }
+        for code in kept { rows[Int(code)] = .max }
         let shared = zip(codes, rules.isPreserved).map { codes, isPreserved in
             isPreserved ? codes : codes.map { $0 >= 0 && rows[Int($0)] > 1 ? $0 : -1 }
         }
-        return KeyedPart(whole: part, groups: shared)
+        return KeyedPart(whole: whole, groups: shared)
     }
 
     private func similarTexts(_ classes: SimilarClasses) -> SimilarTexts {
