@@ -3,7 +3,7 @@ package struct MachineMemory: Sendable {
     /// What is free, or only holds cached files.
     package private(set) var available: Int
     /// What the process could have at most if all others ended, swap included. Beyond it, the kernel kills.
-    private(set) var ceiling: Int
+    package private(set) var ceiling: Int
 
     /// The files of a version of control groups (cgroups), which containers use.
     private struct Hierarchy {

@@ -37,7 +37,8 @@ struct MemoryOptions: ParsableArguments {
     func apply(to input: InputSize, json: Bool) throws {
         guard let bound = try bound() else { return }
         // A mistaken folder is reported even if it would not be needed.
-        let isRequested = memory != nil || temporary.map { !FileManager.default.isWritableFile(atPath: $0) } == true
+        let isUsable = temporary.map { FileManager.default.isWritableFile(atPath: $0) && bound.room.disk > 0 } ?? true
+        let isRequested = memory != nil || !isUsable
         guard isRequested || input.upperBound.map({ $0 + Self.fixedBytes > bound.bytes }) ?? true else { return }
         do {
             try bound.enforce { code, message in
@@ -71,6 +72,10 @@ struct MemoryOptions: ParsableArguments {
         guard let bytes = ByteSize.bytes(memory) else {
             throw CommandFailure(
                 "usage", "--memory: '\(memory)' is not a size; write a number and a unit, such as 4GB or 512MiB")
+        }
+        // The kernel would kill the process before it reached such a limit.
+        if let machine = Self.machine, bytes > machine.ceiling {
+            return MemoryBound(fitting: machine, folder: temporary)
         }
         return try MemoryBound(bytes: bytes, folder: temporary)
     }

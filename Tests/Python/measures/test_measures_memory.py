@@ -130,10 +130,11 @@ def in_container(*arguments, used=0, cached=0, **variables):
     return subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, check=False)
 
 
-def test_a_container_with_little_free_memory_spills_by_itself(tmp_path):
+@pytest.mark.parametrize("limit", [[], ["--memory", "1TB"]])
+def test_a_container_with_little_free_memory_spills_by_itself(limit, tmp_path):
     path = tmp_path / "data.jsonl"
     WRITERS["jsonl"](texts(), path)
-    arguments = [path, "--checks", CHECKS, "--json", "-"]
+    arguments = [path, "--checks", CHECKS, "--json", "-", *limit]
     roomy = in_container(*arguments, used=3_800_000_000, cached=3_000_000_000)
     tight = in_container(*arguments, used=3_800_000_000, TMPDIR=str(tmp_path))
     assert roomy.stderr == ""
@@ -204,13 +205,14 @@ def test_bad_bounds_are_named(tmp_path, flags, words):
         assert word in result.stderr and word in message
 
 
-def test_a_folder_in_memory_is_refused(tmp_path):
+@pytest.mark.parametrize("limit", [[], ["--memory", "1GB"]])
+def test_a_folder_in_memory_is_refused(limit, tmp_path):
     kinds = {line.split()[1]: line.split()[2] for line in Path("/proc/mounts").read_text().splitlines()}
     if kinds.get("/dev/shm") != "tmpfs":
         pytest.skip("/dev/shm is not in memory here")
     path = tmp_path / "data.csv"
     path.write_text("a\n1\n")
-    result = run(path, "--memory", "1GB", "--temporary", "/dev/shm", expect=(2,))
+    result = run(path, *limit, "--temporary", "/dev/shm", expect=(2,))
     assert "/dev/shm is itself in memory" in result.stderr
 
 
