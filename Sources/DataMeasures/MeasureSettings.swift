@@ -31,6 +31,8 @@ public struct MeasureSettings: Sendable {
     package var declared: Declarations?
     /// Whether to find out if cleaning would succeed, so that the report can offer it as a repair.
     package var triesRepair = false
+    /// False in a job, even one that fits into one process, so that the size of the data does not choose the checks.
+    var runsInMemoryChecks = true
     /// The vectors to compare the rows by, instead of their words.
     package var embeddings: Embeddings?
     /// A recogniser's output to compare transcripts with. If nil, a column is looked for by its name.

@@ -43,10 +43,12 @@ def assert_same(report, expected):
 
 def test_the_report_is_that_of_one_machine(spark, folder):
     before = stored_rdds(spark)
-    checks = measure(*read(spark, folder), label="label", buckets=3).to_dict()["checks"]
+    in_rounds = measure(*read(spark, folder), label="label", buckets=3)
+    assert_same(measure(*read(spark, folder), label="label"), in_rounds)
+    checks = in_rounds.to_dict()["checks"]
     distributed = [check["id"] for check in checks if "one machine" not in check["summary"]]
     assert "leakage.semantic" not in distributed and "leakage.near_overlap" in distributed
-    report = measure(*read(spark, folder), label="label", buckets=3, checks=distributed)
+    report = measure(*read(spark, folder), label="label", checks=distributed)
     assert_same(report, on_one_machine(folder, label="label", checks=distributed))
     assert not report and report["leakage.exact_overlap"].verdict == "fail"
     assert "leakage.exact_overlap" in report.to_html() and "leakage.exact_overlap" in report.to_markdown()
@@ -68,11 +70,26 @@ def test_the_frame_is_read_once_and_small_partitions_are_merged(spark, folder, c
 
     frames = [frame.mapInArrow(count, frame.schema) for frame in read(spark, folder)]
     with caplog.at_level(logging.INFO, "quorum_data.spark"):
-        report = measure(*frames, checks="duplicates.exact", scratch=scratch)
+        report = measure(*frames, checks="duplicates.exact", buckets=1, scratch=scratch)
     assert rows_read.value == sum(report.splits.values()) == 845
     assert {"on the driver" in message for message in caplog.messages if ", reduce:" in message} == {True}
     assert sum(frame.rdd.getNumPartitions() for frame in frames) > 2
     assert {f"2 tasks on the {mapper}" in message for message in caplog.messages if ", map:" in message} == {True}
+
+
+def test_many_small_partitions_keep_their_order_and_need_no_round(spark, tmp_path, caplog, scratch):
+    table = leaky_splits()["train"][["text", "label"]]
+    table.to_json(tmp_path / "rows.jsonl", orient="records", lines=True)
+    spark.conf.set("spark.sql.files.maxPartitionBytes", "8000")
+    try:
+        frame = spark.read.schema(spark.createDataFrame(table).schema).json(str(tmp_path / "rows.jsonl"))
+        assert frame.rdd.getNumPartitions() > 4
+        with caplog.at_level(logging.INFO, "quorum_data.spark"):
+            report = measure(frame, scratch=scratch, **FEW_CHECKS)
+    finally:
+        spark.conf.unset("spark.sql.files.maxPartitionBytes")
+    assert not caplog.messages
+    assert_same(report, quorum_data.measure(table, **FEW_CHECKS))
 
 
 def test_measuring_through_spark_connect(connect, folder, tmp_path, as_if_large):

@@ -39,7 +39,7 @@ extension InMemoryCheck {
     func missingInput(in outline: DatasetOutline) -> MissingInput? { nil }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        if let whole = try data.parts.whole { return measure(whole) }
+        if let whole = try data.inMemory { return measure(whole) }
         return missingInput(in: data.outline).map(CheckOutcome.missingInput)
             ?? .skipped("this check runs only on one machine, in quorum measure")
     }

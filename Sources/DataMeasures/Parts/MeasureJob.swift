@@ -50,18 +50,20 @@ package struct MeasureJob: Codable {
     /// The report of a job that is done. It has no checks if the job cleans.
     package func report(_ plan: Plan) throws -> Report { try rounds().output(of: plan)(plan.seconds) }
 
+    /// The number of files that `report(on:threads:)` takes; nil if the job cleans, or a split has several parts.
+    package var directInputCount: Int? { cleaning == nil && layout.isOnePartPerTable ? layout.partCount : nil }
+
+    /// Makes the job's report in this process, without rounds.
+    package func report(on inputs: [String], threads: Int) throws -> Report {
+        let dataset = try Dataset(layout, inputs: inputs, roles: roles, options: options, threads: threads)
+        return Measures.run(dataset, settings: settings(threads: threads))
+    }
+
     /// The measurement, whose output makes the report when it is given the running time.
     ///
     /// - Parameter input: The file with the part of a map task, if the plan does not list it.
     package func rounds(input: String? = nil, threads: Int = 1) -> Rounds<(_ seconds: Double) -> Report> {
-        var settings = MeasureSettings(
-            checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
-            identityTerms: identityTerms, lexicon: lexicon)
-        settings.declared = declared
-        let options = ReadingOptions(
-            tables: TableOptions(separator: separator, hasHeader: hasHeader, encoding: encoding, sheet: sheet),
-            exactLabels: exactLabels)
-        return Rounds { [settings] job in
+        Rounds { [settings = settings(threads: threads)] job in
             let dataset = try PartitionedDataset(
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
@@ -78,5 +80,19 @@ package struct MeasureJob: Codable {
             }
             return { Report(of: data, Measures.results(of: outcomes), snapshot: snapshot, seconds: $0) }
         }
+    }
+
+    private var options: ReadingOptions {
+        ReadingOptions(
+            tables: TableOptions(separator: separator, hasHeader: hasHeader, encoding: encoding, sheet: sheet),
+            exactLabels: exactLabels)
+    }
+
+    private func settings(threads: Int) -> MeasureSettings {
+        var settings = MeasureSettings(
+            checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
+            identityTerms: identityTerms, lexicon: lexicon)
+        (settings.declared, settings.takesSnapshot, settings.runsInMemoryChecks) = (declared, takesSnapshot, false)
+        return settings
     }
 }

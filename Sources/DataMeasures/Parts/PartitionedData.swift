@@ -25,6 +25,11 @@ final class PartitionedData: MeasurementContext {
     /// The number of rows in all splits.
     var rowCount: Int { splits.reduce(0) { $0 + $1.rowCount } }
 
+    /// All rows, for a check that jobs skip. Nil in a job.
+    var inMemory: MeasuredData? {
+        get throws { settings.runsInMemoryChecks ? try parts.whole : nil }
+    }
+
     /// The value for `Measurement.rows`. Complete lists of rows are made only on one machine.
     func flaggedRows(_ list: @escaping (MeasuredData) -> [FlaggedRow]) throws -> (() -> [FlaggedRow])? {
         try parts.whole.map { whole in { list(whole) } }

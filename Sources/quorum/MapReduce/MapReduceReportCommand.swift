@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import Foundation
 import MapReduce
 
 /// `quorum mapreduce report`: writes the report of a finished job.
@@ -9,6 +10,12 @@ struct MapReduceReportCommand: ParsableCommand {
 
     @Option(help: ArgumentHelp("The last plan of the job.", valueName: "file"))
     var plan: String
+
+    @Option(
+        help: ArgumentHelp(
+            "Skip the rounds, and measure these parts in this process. Repeat it for each split, in order.",
+            valueName: "file"))
+    var input: [String] = []
 
     @OptionGroup
     var output: ReportOptions
@@ -21,10 +28,18 @@ struct MapReduceReportCommand: ParsableCommand {
             var output = output
             output.fill(failOn: job.failOn, compare: job.compare)
             let gate = try output.gate()
-            var report = try job.report(plan)
+            var report = try input.isEmpty ? job.report(plan) : measureInputs(of: job)
             try output.write(&report, gate: gate)
             if !isSilent { output.printSummary(report) }
             try output.enforceGate(report, gate)
         }
+    }
+
+    private func measureInputs(of job: MeasureJob) throws -> Report {
+        guard input.count == job.directInputCount else {
+            throw CommandFailure(
+                "usage", "--input: start the job without --clean and with one part for each split, and pass every part")
+        }
+        return try job.report(on: input, threads: ProcessInfo.processInfo.activeProcessorCount)
     }
 }

@@ -47,6 +47,28 @@ def advance_to(job, step):
         mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
 
 
+@pytest.mark.parametrize("has_split_column", [False, True])
+def test_a_report_without_rounds_equals_that_of_the_rounds(tmp_path, has_split_column):
+    table = pandas.concat([reviews(1, 90), reviews(1, 30)], ignore_index=True)
+    # A shuffled selection of the rows of two files.
+    table = table.assign(__quorum_file=["b", "a"] * 60, __quorum_row=table.index * 3).sample(frac=1, random_state=0)
+    splits = {"train": table[:80], "test": table[80:]}
+    if has_split_column:
+        splits = {"data": pandas.concat([rows.assign(split=name) for name, rows in splits.items()])}
+    for name, rows in splits.items():
+        rows.to_parquet(tmp_path / f"{name}.parquet", index=False)
+    job = Job(tmp_path / "job", [tmp_path / f"{name}.parquet" for name in splits])
+    job.start(*(f"--parts={name}=1" for name in splits), "--checks", "duplicates,leakage,labels.errors")
+    direct = mapreduce("report", "--plan", job.plan, *(f"--input={path}" for path in job.inputs), "--json", "-",
+                       expect=(1,))
+    assert_same_report(json.loads(direct.stdout), job.finish().report())
+
+
+def test_a_report_without_rounds_needs_every_row(job, tmp_path):
+    inputs = [f"--input={tmp_path}/{split}-000.parquet" for split in ("train", "test")]
+    assert "one part for each split" in mapreduce("report", "--plan", job.plan, *inputs, expect=(2,)).stderr
+
+
 @pytest.mark.slow
 def test_the_shell_loop_of_the_manual_gives_the_report_of_one_machine(tmp_path, files):
     script = re.search(r"```sh\n(.*?)```", (REPOSITORY / "docs/scale/mapreduce.md").read_text(), re.DOTALL)[1]

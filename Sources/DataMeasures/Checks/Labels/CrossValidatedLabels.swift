@@ -27,7 +27,7 @@ struct CrossValidatedLabels {
         if let reason = try kind.reasonForNoClasses(in: label) ?? reasonToSkip(data, classes: kind.count) {
             return .skipped(reason)
         }
-        guard let whole = try data.parts.whole else {
+        guard let whole = try data.inMemory else {
             return .skipped("without probabilities, this check runs only on one machine, in quorum measure")
         }
         let models = try LabelModel.all(for: data, whole)

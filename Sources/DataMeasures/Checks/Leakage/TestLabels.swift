@@ -15,7 +15,7 @@ struct TestLabels: InMemoryCheck {
     private static let column = RoleNames.labelSource
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        if let whole = try data.parts.whole { return measure(whole) }
+        if let whole = try data.inMemory { return measure(whole) }
         return skipped(data) ?? .skipped("this check runs only on one machine, in quorum measure")
     }
 

@@ -80,6 +80,8 @@ package struct PartLayout: Codable, Sendable {
 
     package var partCount: Int { tables.reduce(0) { $0 + $1.partCount } }
 
+    package var isOnePartPerTable: Bool { partCount == tables.count }
+
     /// What errors call the whole dataset.
     var origin: String { splits.map { $0.origin ?? $0.name }.joined(separator: ", ") }
 
@@ -97,6 +99,11 @@ package struct PartLayout: Codable, Sendable {
     func name(ofPart part: Int) -> String {
         let place = locate(part)
         return place.file ?? "part \(part) (\(tables[place.table].name))"
+    }
+
+    /// Rejects a split column if the parts already say which split a row is in.
+    func requireApplicableSplitColumn(_ roles: ColumnRoles) throws(DatasetError) {
+        if !mayDivide || splits.count > 1 { try DatasetFiles.requireNoSplitColumn(roles, origin) }
     }
 
     /// Rejects splits whose files are not tables.

@@ -20,7 +20,7 @@ package struct PartitionedDataset {
     package init(
         _ layout: PartLayout, input: String?, roles: ColumnRoles, options: ReadingOptions, threads: Int, job: Job
     ) throws {
-        if !layout.mayDivide || layout.splits.count > 1 { try DatasetFiles.requireNoSplitColumn(roles, layout.origin) }
+        try layout.requireApplicableSplitColumn(roles)
         var tables = try PartitionedTables(layout, input: input, options: options, threads: threads, job: job)
         let decided = try job.remember("reading.decisions") {
             Decisions(

@@ -122,7 +122,8 @@ def clean(
         if scratch is not None:
             _refuse_variants(dataset.frames)
         with dataset.exchange(scratch, start.folder) as exchange:
-            plan = dataset.run(start, exchange, roles, thresholds, buckets)
+            plan = dataset.start(start, exchange, roles, thresholds, buckets)
+            dataset.run(plan, exchange)
             with spark_job(dataset.session, "quorum clean: list the changes"):
                 changes = Changes(exchange, dataset.splits.values())
         report.add_options(plan=plan, fail_on="none", json="-")

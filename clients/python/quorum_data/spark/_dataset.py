@@ -13,7 +13,8 @@ from .._types import StrPath
 from ._connect import is_connect
 from ._exchange import Exchange
 from ._folder_exchange import FolderExchange
-from ._job import run_rounds
+from ._job import collect, is_small, run_rounds
+from ._round import part_file
 from ._shuffle_exchange import ShuffleExchange
 from ._split import Split, check_frame
 from ._tasks import spark_job
@@ -42,6 +43,7 @@ class Dataset:
         self.session = next(iter(self.frames.values())).sparkSession
         self.splits = {name: Split(name, frame) for name, frame in self.frames.items()}
         self._reference = None if reference is None else Split("reference", reference)
+        self._tables = list(filter(None, [*self.splits.values(), self._reference]))
 
     def exchange(self, scratch: StrPath | None, temporary: Path) -> AbstractContextManager[Exchange]:
         """Return the place for the job's parts and records. `temporary` is a folder on the driver."""
@@ -54,7 +56,7 @@ class Dataset:
             )
         return closing(ShuffleExchange(self.session, temporary))
 
-    def run(
+    def start(
         self,
         command: Command,
         exchange: Exchange,
@@ -62,7 +64,7 @@ class Dataset:
         thresholds: Thresholds | None,
         buckets: int | None,
     ) -> Path:
-        """Read the frames, complete `quorum mapreduce start` and run its job. Return the path of the last plan."""
+        """Read the frames, and complete and run `quorum mapreduce start`. Return the path of the plan."""
         plan = command.folder / "plan"
         for role, columns in roles.items():
             listed = columns if columns is None or isinstance(columns, str) else column_list(columns)
@@ -70,18 +72,26 @@ class Dataset:
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         command.add_paths(thresholds=thresholds, plan=plan)
-        tables = list(filter(None, [*self.splits.values(), self._reference]))
-        self._load(tables, exchange)
+        self._load(exchange)
         command.add_options(parts=[f"{name}={len(split.parts)}" for name, split in self.splits.items()])
         command.add_options(reference_parts=self._reference and len(self._reference.parts), buckets=buckets)
         command.add_flags(json=True)
         command.run_silent()
-        run_rounds(self.title, plan, exchange, tables)
         return plan
 
-    def _load(self, tables: Sequence[Split], exchange: Exchange) -> None:
+    def run(self, plan: Path, exchange: Exchange) -> None:
+        run_rounds(self.title, plan, exchange, self._tables)
+
+    def collect_if_small(self, exchange: Exchange, folder: Path) -> list[Path]:
+        """Return a file for each split if one process can measure them without rounds, and otherwise none."""
+        if not is_small(self._tables) or any(len(split.parts) > 1 for split in self._tables):
+            return []
+        parts = collect(self.title, exchange, self._tables)
+        return [part_file(part, files, folder / f"part-{part.number}") for part, files in parts]
+
+    def _load(self, exchange: Exchange) -> None:
         first = 0
-        for split in tables:
+        for split in self._tables:
             with spark_job(self.session, f"{self.title}: read {split.name}"):
                 split.number_parts(exchange.load(split), first)
             first += len(split.parts)

@@ -65,6 +65,14 @@ def origin_columns(frame: DataFrame) -> tuple[Column, Column] | None:
     return None
 
 
+def file_bytes(frame: DataFrame) -> int | None:
+    """Return the size of the frame's files, if it is a selection of their rows."""
+    plan = frame._jdf.queryExecution().analyzed()
+    if not set(_steps(plan)) <= _ROW_WISE | _SAMPLING | _REPARTITIONING:
+        return None
+    return sum(leaf.relation().sizeInBytes() for leaf in _items(plan.collectLeaves()))
+
+
 def quoted(name: str) -> Column:
     """Return a column whose name may contain dots."""
     return F.col("`" + name.replace("`", "``") + "`")

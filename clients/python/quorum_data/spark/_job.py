@@ -14,32 +14,41 @@ from ._tasks import spark_job
 
 #: The driver runs a reduce round itself up to these sizes, because that is quicker than a stage.
 _DRIVER_BYTES, _DRIVER_TASKS = 8 << 20, 64
-#: Up to this size of the data, it runs all rounds.
+#: Up to this size of the data, it does all the work.
 _SMALL_JOB_BYTES = 32 << 20
 _DRIVER_THREADS = 4
 _LOG = logging.getLogger("quorum_data.spark")
 
 
+def is_small(splits: Sequence[Split]) -> bool:
+    return sum(split.bytes for split in splits) <= _SMALL_JOB_BYTES
+
+
+def collect(title: str, exchange: Exchange, splits: Sequence[Split]) -> list[tuple[Part, dict[int, Path]]]:
+    """Bring the rows to the driver. Return each part with the files of its split's partitions."""
+    parts = []
+    for split in splits:
+        with spark_job(exchange.session, f"{title}: collect {split.name}"):
+            files = exchange.files(split)
+        parts += [(part, files) for part in split.parts]
+    return parts
+
+
 def run_rounds(title: str, plan: Path, exchange: Exchange, splits: Sequence[Split]) -> None:
     """Advance the plan in its file until it is done."""
-    local: list[tuple[Part, dict[int, Path]]] = []
-    if sum(split.bytes for split in splits) <= _SMALL_JOB_BYTES:
-        for split in splits:
-            with spark_job(exchange.session, f"{title}: collect {split.name}"):
-                files = exchange.files(split)
-            local += [(part, files) for part in split.parts]
+    local = collect(title, exchange, splits) if is_small(splits) else []
     stored: Counter[str] = Counter()
     while (round := Round.of(plan)).step != "done":
         description = f"{title}: round {round.number}, {round.step}"
         start = time.monotonic()
         read = sum(stored[channel] for channel in round.channels)
-        is_small = bool(local) or round.step == "reduce" and round.tasks <= _DRIVER_TASKS and read <= _DRIVER_BYTES
+        is_local = bool(local) or round.step == "reduce" and round.tasks <= _DRIVER_TASKS and read <= _DRIVER_BYTES
         with spark_job(exchange.session, description):
-            sizes = _run_on_driver(round, plan, exchange, local) if is_small else exchange.run(round, plan)
+            sizes = _run_on_driver(round, plan, exchange, local) if is_local else exchange.run(round, plan)
         merge(plan, exchange.folder.summaries(round.number), plan)
         stored.update(sizes)
         exchange.writers.update(dict.fromkeys(sizes, round.number))
-        place = "driver" if is_small else "executors"
+        place = "driver" if is_local else "executors"
         figures = description, round.tasks, place, time.monotonic() - start, sizes.total()
         _LOG.info("%s: %d tasks on the %s took %.1f s and wrote %d bytes", *figures, extra={"channels": sizes})
 

@@ -77,13 +77,16 @@ def measure(
         start.add_options(checks=comma_separated(checks), probabilities=probabilities, examples=examples)
         start.add_flags(exact_labels=exact_labels)
         dataset = Dataset("quorum measure", train, validation, test, reference)
-        with dataset.exchange(scratch, start.folder) as exchange:
-            plan = dataset.run(start, exchange, roles, thresholds, buckets)
-
         html, markdown = report.folder / "report.html", report.folder / "report.md"
         baseline = report.folder / "baseline.json"
-        report.add_options(plan=plan, html=html, markdown=markdown, write_baseline=baseline)
-        return Report(report.run(), report.read(html), report.read(markdown), {}, None, report.read(baseline))
+        with dataset.exchange(scratch, start.folder) as exchange:
+            plan = dataset.start(start, exchange, roles, thresholds, buckets)
+            inputs = dataset.collect_if_small(exchange, start.folder) if buckets is None else []
+            if not inputs:
+                dataset.run(plan, exchange)
+            report.add_options(plan=plan, input=inputs, html=html, markdown=markdown, write_baseline=baseline)
+            result = report.run()
+        return Report(result, report.read(html), report.read(markdown), {}, None, report.read(baseline))
 
 
 def _rehearse(report: Command, may_get_baseline: bool) -> None:

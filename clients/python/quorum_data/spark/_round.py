@@ -28,12 +28,16 @@ class Round:
         return cls(header["round"], header["step"], header["tasks"], header["channels"])
 
 
+def part_file(part: Part, files: Mapping[int, Path], stem: Path) -> Path:
+    """Return one file with a part's rows. `files` has the Arrow stream of each of its partitions."""
+    if len(part.partitions) == 1:
+        return files[part.partitions[0]]
+    tables = [pa.ipc.open_stream(files[partition].read_bytes()).read_all() for partition in part.partitions]
+    return Path(write_stream(tables, tables[0].schema, stem))
+
+
 def map_part(plan: Path, part: Part, files: Mapping[int, Path], out: Path, threads: int) -> None:
-    """Run a map task. `files` has the Arrow stream of each of the part's partitions."""
-    rows = files[part.partitions[0]]
-    if len(part.partitions) > 1:
-        tables = [pa.ipc.open_stream(files[partition].read_bytes()).read_all() for partition in part.partitions]
-        rows = Path(write_stream(tables, tables[0].schema, out.with_name(f"{out.name}-rows")))
+    rows = part_file(part, files, out.with_name(f"{out.name}-rows"))
     try:
         _task(plan, out, number=part.number, input=rows, threads=threads)
     except CommandError as error:

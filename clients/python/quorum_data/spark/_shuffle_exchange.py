@@ -18,7 +18,7 @@ from ._exchange import Exchange, Parser
 from ._frames import StoredFrame
 from ._records import SCHEMA, SUMMARY, Bucket, Piece, assemble, cut, pieces, pieces_in, record_pieces
 from ._round import Round, map_part, merge, reduce_bucket
-from ._split import Part, PartWriter, Size, Split
+from ._split import Part, PartWriter, Size, Split, by_partition
 from ._stored_output import StoredOutput
 from ._tasks import Batches, arrow_batches, task_context, task_folder
 
@@ -43,7 +43,11 @@ class ShuffleExchange(Exchange):
         self._plans: list[Broadcast[bytes]] = []
 
     def load(self, split: Split) -> dict[int, Size]:
-        self._parts[split] = StoredFrame(split.measured().mapInArrow(functools.partial(_load, split.writer), _PIECES))
+        rows = split.measured()
+        if split.has_small_files:
+            # Starting a Python task takes longer than reading a small partition.
+            rows = rows.coalesce(self.session.sparkContext.defaultParallelism)
+        self._parts[split] = StoredFrame(rows.mapInArrow(functools.partial(_load, split.writer), _PIECES))
         counts = self._parts[split].frame.where(F.col("channel") == SUMMARY).collect()
         return {row["bucket"]: Size(row["size"], row["offset"]) for row in counts}
 
@@ -168,6 +172,11 @@ class _Tasks:
 
 
 def _load(writer: PartWriter, batches: Batches) -> Iterator[pa.RecordBatch]:
+    for partition in by_partition(batches):
+        yield from _load_partition(writer, partition)
+
+
+def _load_partition(writer: PartWriter, batches: Batches) -> Iterator[pa.RecordBatch]:
     """Turn a partition into the pieces of its file, and a summary with its rows as `size` and its bytes as `offset`."""
     with task_folder() as folder:
         if written := writer.write(batches, folder / "part"):

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
+import numpy
 import pyarrow as pa
 from pyspark.sql import Column, DataFrame
 from pyspark.sql import functions as F
@@ -16,7 +17,7 @@ from pyspark.sql import functions as F
 from .._errors import CommandError
 from .._frames.arrow import write_stream
 from . import _connect
-from ._frames import has_stable_order, origin_columns, pinned, sort_order
+from ._frames import file_bytes, has_stable_order, origin_columns, pinned, sort_order
 
 FILE, ROW = "__quorum_file", "__quorum_row"
 #: A row's partition in the upper bits and its index there in the lower ones, as in `monotonically_increasing_id`.
@@ -24,7 +25,7 @@ POSITION = "position"
 INDEX_BITS = 33
 _LISTED_FILES = 3
 #: Every part costs a process in every pass, so consecutive partitions are merged up to this size.
-_PART_BYTES = 16 << 20
+_PART_BYTES = 32 << 20
 
 
 class Size(NamedTuple):
@@ -114,6 +115,7 @@ class Split:
         self.name = name
         self.columns: list[str] = frame.columns
         self.size = self.bytes = 0
+        self.has_small_files = False
         self.parts: list[Part] = []
         find_origin = _connect.origin_columns if _connect.is_connect(frame) else origin_columns
         origin = None if FILE in self.columns or ROW in self.columns else find_origin(frame)
@@ -125,6 +127,7 @@ class Split:
         if _connect.is_connect(frame):
             self.rows = rows.withColumn(POSITION, F.monotonically_increasing_id())
             return
+        self.has_small_files = 0 < (file_bytes(frame) or 0) <= _PART_BYTES
         rows = pinned(rows)
         if not has_stable_order(rows):
             rows = rows.sortWithinPartitions(*self._stable_order(frame))
@@ -136,7 +139,7 @@ class Split:
             raise CommandError(f"{self.name}: the table has no rows", "empty")
         self.size, self.bytes = (sum(values) for values in zip(*sizes.values(), strict=True))
         # Merging moves all rows once, which pays only if the partitions are small on the whole.
-        limit = _PART_BYTES if 2 * self.bytes <= len(sizes) * _PART_BYTES else 0
+        limit = _PART_BYTES if self.bytes <= max(1, len(sizes) / 4) * _PART_BYTES else 0
         held = Size(0, 0)
         for partition, size in sorted(sizes.items()):
             if not self.parts or held.bytes + size.bytes > limit:
@@ -164,6 +167,20 @@ class Split:
             yield column.isNull() != has_nulls_first
             yield column.asc() if ascends else column.desc()
         yield F.xxhash64(F.to_json(F.struct(*self._ids.values())))
+
+
+def by_partition(batches: Iterable[pa.RecordBatch]) -> Iterator[Iterator[pa.RecordBatch]]:
+    """Separate the partitions of `Split.measured` again, after they have been coalesced."""
+
+    def slices() -> Iterator[tuple[int, pa.RecordBatch]]:
+        for batch in batches:
+            partitions = batch[POSITION].to_numpy() >> INDEX_BITS
+            starts = numpy.flatnonzero(numpy.diff(partitions, prepend=-1)).tolist()
+            for start, end in itertools.pairwise([*starts, len(batch)]):
+                yield partitions[start], batch.slice(start, end - start)
+
+    for _, group in itertools.groupby(slices(), key=lambda each: each[0]):
+        yield (batch for _, batch in group)
 
 
 def variant_columns(frame: DataFrame) -> list[str]:
