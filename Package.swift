@@ -2,7 +2,7 @@
 import PackageDescription
 
 // The targets are listed by their folders in Sources, from the top layer down. A target uses only targets below it.
-// docs/architecture.md says what each one does.
+// docs/explanation/architecture.md says what each one does.
 let package = Package(
     name: "Quorum",
     products: [

@@ -5,7 +5,7 @@
 #   docker compose logs server        shows the set-up link
 #   docker compose up --detach --scale worker=3
 #
-# Put a TLS reverse proxy in front of it; see docs/operate/proxy.md.
+# Put a TLS reverse proxy in front of it; see docs/reference/operating/proxy.md.
 
 x-quorum: &quorum
   build: .

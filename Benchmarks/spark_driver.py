@@ -95,7 +95,7 @@ def start_spark() -> Any:
         "spark.executor.extraJavaOptions": "-XX:+UseSerialGC",
         "spark.ui.enabled": "false",
         "spark.ui.showConsoleProgress": "false",
-        # As docs/scale/cost.md advises.
+        # As docs/reference/scale/cost.md advises.
         "spark.rdd.compress": "false",
         "spark.shuffle.compress": "false",
         "spark.sql.execution.arrow.maxBytesPerBatch": "4m",

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `swift build` with the options that shorten a clean build; docs/decisions/0018-build-time.md has the measurements.
+# `swift build` with the options that shorten a clean build; docs/explanation/decisions/0018-build-time.md has the measurements.
 #
 #   scripts/build.sh release [ARGUMENTS]    .build/release, with Swift's runtime linked in
 #   scripts/build.sh debug [ARGUMENTS]      .build/debug, for the tests and the demo: with assertions, barely optimised

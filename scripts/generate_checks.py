@@ -1,4 +1,4 @@
-"""Copies each check's title and advice from the program to the pages' catalogue and to docs/checks.md."""
+"""Copies each check's title and advice from the program to the pages' catalogue and to docs/reference/checks/index.md."""
 
 import argparse
 import json
@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-CATALOGUE, MANUAL = ROOT / "static/locales/en.json", ROOT / "docs/checks.md"
+CATALOGUE, MANUAL = ROOT / "static/locales/en.json", ROOT / "docs/reference/checks/index.md"
 
 
 def generate(quorum: str) -> dict[Path, str]:

@@ -1,6 +1,6 @@
 """Prints the manual's page of default thresholds, as the program reports them.
 
-    python scripts/generate_thresholds.py .build/debug/quorum > docs/checks/thresholds.md
+    python scripts/generate_thresholds.py .build/debug/quorum > docs/reference/checks/thresholds.md
 """
 
 import argparse

@@ -1,4 +1,4 @@
-# Builds the wheel and the image for a tag such as 1.1.0, and publishes them. See docs/versioning.md#make-a-release.
+# Builds the wheel and the image for a tag such as 1.1.0, and publishes them. See docs/reference/operating/versioning.md#make-a-release.
 name: Release
 
 on:

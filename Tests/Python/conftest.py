@@ -23,7 +23,7 @@ from support.speech_projects import freeze_speech_projects
 from support.text_projects import freeze_text_projects
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
-# `make test-races` sets this to "test" and to "requests"; see docs/pages.md.
+# `make test-races` sets this to "test" and to "requests"; see docs/explanation/pages.md.
 SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
 # Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
 DELAY_REQUESTS = """{

@@ -75,7 +75,7 @@ def test_the_manuals_mlflow_example_logs_name_hash_and_source(python_in, exports
     options = {"folder": [], "s3": ["--out", url], "hub": ["--push", REPOSITORY]}[place]
     with Hub() as hub:
         publish(folder, *options, "--mlflow", "words.json", cwd=tmp_path, env=hub.environment | storage.environment)
-    example = re.search(r"```python\n(.*?)```", (ROOT / "docs/exports/tracking.md").read_text(), re.DOTALL)[1]
+    example = re.search(r"```python\n(.*?)```", (ROOT / "docs/reference/exports/tracking.md").read_text(), re.DOTALL)[1]
     variables = {"MLFLOW_TRACKING_URI": (tmp_path / "runs").as_uri(), "MLFLOW_ALLOW_FILE_STORE": "true"}
     done = run(python_in("tracking"), "-c", example + READ_MLFLOW_RUN, cwd=tmp_path, env=NO_TELEMETRY | variables)
     name, digest, source = json.loads(done.stdout)

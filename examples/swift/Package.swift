@@ -4,7 +4,7 @@ import PackageDescription
 let package = Package(
     name: "QuorumExamples",
     dependencies: [
-        // In your own package, use Quorum's git URL and a version, as docs/swift.md shows.
+        // In your own package, use Quorum's git URL and a version, as docs/reference/pipelines/swift.md shows.
         .package(name: "quorum", path: "../..")
     ],
     targets: [

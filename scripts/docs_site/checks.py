@@ -1,6 +1,6 @@
 """A page for every check.
 
-The table in docs/checks.md says what it finds and what to do, the doc comment of its Swift type and the section that
+The table in docs/reference/checks/index.md says what it finds and what to do, the doc comment of its Swift type and the section that
 the table links to say how it works, and the program reports its thresholds.
 """
 

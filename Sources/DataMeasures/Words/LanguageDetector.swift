@@ -3,7 +3,7 @@ internal import DatasetReader
 
 /// Detects the language of texts with CLD2. Thread-safe.
 ///
-/// The library is loaded on first use (docs/decisions/0016-libraries-when-needed.md).
+/// The library is loaded on first use (docs/explanation/decisions/0016-libraries-when-needed.md).
 struct LanguageDetector: Sendable {
     enum Answer: Hashable, Codable {
         /// A BCP 47 tag.

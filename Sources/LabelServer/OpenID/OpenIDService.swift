@@ -8,7 +8,7 @@ import QuorumCore
 /// Logs users in through an OpenID Connect provider and maps their identities to accounts.
 ///
 /// Accounts are matched only by issuer and subject, never by name or email address
-/// (docs/decisions/0014-accounts-by-subject.md).
+/// (docs/explanation/decisions/0014-accounts-by-subject.md).
 struct OpenIDService: Sendable {
     /// The parameters that the provider passes to the callback URL.
     struct AuthorizationResponse: Sendable {

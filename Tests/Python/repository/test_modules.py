@@ -1,4 +1,4 @@
-"""The layout that docs/architecture.md describes."""
+"""The layout that docs/explanation/architecture.md describes."""
 
 import re
 
@@ -69,7 +69,7 @@ def test_a_module_declares_exactly_what_it_imports():
 
 
 def test_the_manual_lists_the_modules_in_the_same_order():
-    table = (REPOSITORY / "docs/architecture.md").read_text().split("## Modules")[1].split("\n## ")[0]
+    table = (REPOSITORY / "docs/explanation/architecture.md").read_text().split("## Modules")[1].split("\n## ")[0]
     cells = [row.split("|")[2] for row in table.splitlines() if row.startswith("| ")]
     assert re.findall(r"`(\w+)`", "".join(cells)) == [name for name in TARGETS if "Native/" not in TARGETS[name][0]]
 

@@ -71,7 +71,7 @@ def test_a_report_without_rounds_needs_every_row(job, tmp_path):
 
 @pytest.mark.slow
 def test_the_shell_loop_of_the_manual_gives_the_report_of_one_machine(tmp_path, files):
-    script = re.search(r"```sh\n(.*?)```", (REPOSITORY / "docs/scale/mapreduce.md").read_text(), re.DOTALL)[1]
+    script = re.search(r"```sh\n(.*?)```", (REPOSITORY / "docs/reference/scale/mapreduce.md").read_text(), re.DOTALL)[1]
     script = script.replace("--label label", "--label label " + " ".join(CHECKS))
     script = script.replace("--html report.html", "--json report.json")
     path = f"{Path(quorum_binary()).parent}:/usr/bin:/bin"

@@ -1,4 +1,4 @@
-/// Says whether a neighbour stands out enough to be a rewording. `docs/checks/rewordings.md` has the measurements.
+/// Says whether a neighbour stands out enough to be a rewording. `docs/reference/checks/paraphrases.md` has the measurements.
 ///
 /// Similarity alone cannot tell: in a dataset of intents, half of the texts have a close neighbour. They have many,
 /// though, whereas a reworded text has one or a few that are much closer than the rest.

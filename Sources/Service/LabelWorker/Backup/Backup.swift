@@ -46,7 +46,7 @@ package struct Backup: Codable, Sendable {
             throw ServerError(
                 .dataFolder,
                 "\(data) has no \(databaseName): either it is not a data folder, or it uses PostgreSQL, "
-                    + "which you back up with pg_dump (docs/operate/backup.md).")
+                    + "which you back up with pg_dump (docs/reference/operating/backup.md).")
         }
         return try await withStagedFolder(backupPath) { stagingFolder in
             let (copy, unmigrated) = ("\(stagingFolder)/\(databaseName)", "\(stagingFolder)/unmigrated.sqlite")
