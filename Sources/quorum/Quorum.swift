@@ -7,17 +7,38 @@ import QuorumCore
 struct Quorum: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quorum",
-        abstract: "Cut recordings into chunks, label them by quorum, measure the data, export it for training.",
+        abstract: "Check, clean, label and export datasets for machine learning.",
         version: offersVersionFlag ? QuorumVersion.current : "",
-        subcommands: [
-            ServeCommand.self, WorkerCommand.self, JobCommand.self, ProjectCommand.self, UserCommand.self,
-            TokenCommand.self, VersionCommand.self, ChunkCommand.self, InitCommand.self, MeasureCommand.self,
-            MapReduceCommand.self, SearchCommand.self, LookupCommand.self, DataCheckCommand.self,
-            ConsensusCommand.self, ExportCommand.self, LineageCommand.self, ImportCommand.self, AuditCommand.self,
-            GenerateCommand.self, BackupCommand.self,
-            RestoreCommand.self, EraseCommand.self, PersonCommand.self, InventoryCommand.self, MediaCommand.self,
-            RecutCommand.self, EvaluationCommand.self, LearnCommand.self,
-            PredictCommand.self, EvaluateCommand.self, AlignCommand.self, JoinChunksCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Data checking",
+                subcommands: [
+                    MeasureCommand.self, InitCommand.self, SearchCommand.self, EvaluateCommand.self,
+                    MapReduceCommand.self,
+                ]),
+            CommandGroup(
+                name: "Data preparation",
+                subcommands: [ChunkCommand.self, PredictCommand.self, AlignCommand.self, GenerateCommand.self]),
+            CommandGroup(
+                name: "Labeling",
+                subcommands: [ServeCommand.self, ProjectCommand.self, ImportCommand.self, ConsensusCommand.self]),
+            CommandGroup(
+                name: "Export",
+                subcommands: [ExportCommand.self, VersionCommand.self, LineageCommand.self]),
+            CommandGroup(
+                name: "Administration",
+                subcommands: [
+                    UserCommand.self, TokenCommand.self, BackupCommand.self, RestoreCommand.self, WorkerCommand.self,
+                    JobCommand.self, MediaCommand.self, AuditCommand.self, PersonCommand.self, EraseCommand.self,
+                    InventoryCommand.self,
+                ]),
+            // These are hidden. Left ungrouped, they would make ArgumentParser omit its pointer to `quorum help`.
+            CommandGroup(
+                name: "Internal",
+                subcommands: [
+                    DataCheckCommand.self, EvaluationCommand.self, JoinChunksCommand.self, LearnCommand.self,
+                    LookupCommand.self, RecutCommand.self,
+                ]),
         ]
     )
 

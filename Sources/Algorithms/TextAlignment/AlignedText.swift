@@ -33,7 +33,7 @@ package struct AlignedText: Sendable {
 
         package var explanation: Message {
             "it does not match the recording: only \(Int(share * 100)) % of the words agree; "
-                + "check that it is the text that is read, and that the recogniser knows the language"
+                + "check that it is the text that is read, and that the ASR model knows the language"
         }
     }
 

@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import MapReduce
 
 private let rowsAreVotes =
-    "rows are votes, and votes on the same task share their text and position; measure the consensus instead"
+    "rows are answers, and answers to the same task share their text and position; measure the consensus instead"
 
 extension PartitionedData {
     /// The reason to skip checks that treat rows as independent examples, or `nil` if the rows are not votes.

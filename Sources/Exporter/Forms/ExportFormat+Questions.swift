@@ -78,7 +78,7 @@ extension ExportFormat {
         if info.forms == .subject, !question.options.isEmpty { return "\(rawValue) would lose its options" }
         if info.forms == .subject, question.on != nil { return nil }
         guard medium == form.medium, form.fileFields.allSatisfy({ info.forms.holds($0.type) }) else {
-            return "\(rawValue) would lose the pictures or recordings that it is about"
+            return "\(rawValue) would lose the images or recordings that it is about"
         }
         return nil
     }

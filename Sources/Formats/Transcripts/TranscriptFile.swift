@@ -75,7 +75,7 @@ package struct TranscriptFile: Sendable {
         }
         do {
             return try read(path, encoding: encoding).0.error(
-                "it is not a timed transcript; give a recogniser's JSON, a table with start, end and text, or an SRT, "
+                "it is not a timed transcript; give an ASR model's JSON, a table with start, end and text, or an SRT, "
                     + "WebVTT, ASS, TextGrid, EAF, CHAT, TRS, CTM, STM or RTTM file")
         } catch {
             return error

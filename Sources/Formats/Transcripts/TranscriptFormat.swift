@@ -60,7 +60,7 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
     /// Completes "read as".
     package var title: Message {
         switch self {
-        case .whisper: "a recogniser's JSON"
+        case .whisper: "an ASR model's JSON"
         case .whisperTable: "a table of timed segments"
         case .srt: "SubRip captions"
         case .vtt: "WebVTT captions"

@@ -72,7 +72,7 @@ struct DataCheckController: Controller {
 
         Endpoint(
             .post, "data-checks/:check/project", name: "create_data_check_project",
-            summary: "Create a project from the rows whose labels are doubted",
+            summary: "Create a project from the rows whose labels are likely wrong",
             access: .admin(scopes: [.manage]),
             body: .json(DoubtProjectDraft.self),
             response: .json(DataCheckJSON.self, status: .created)

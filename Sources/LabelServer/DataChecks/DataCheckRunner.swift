@@ -65,7 +65,7 @@ final class DataCheckRunner: Sendable {
             guard result.isSuccess else {
                 // A message about the data may quote it, so only crashes are logged.
                 if result.endedBySignal { logger.warning("A data check was stopped or crashed") }
-                throw JobFailure(result, subject: "The data set", redacting: [(data.path, "the data folder")])
+                throw JobFailure(result, subject: "The dataset", redacting: [(data.path, "the data folder")])
             }
             try await keep(JSONDecoder().decode(Output.self, from: Data(result.output.utf8)), output)
         }

@@ -52,7 +52,7 @@ struct DataCheckService: Sendable {
     func create(for owner: User) async throws -> DataCheck {
         try await lock.withLock("create") {
             guard try await folders.all(of: owner.id).count < Self.maxChecks else {
-                throw DomainError.conflict("You can keep \(Self.maxChecks) data sets for checking; delete one first.")
+                throw DomainError.conflict("You can keep \(Self.maxChecks) datasets for checking; delete one first.")
             }
             return try await folders.create(for: owner.id, at: .now)
         }
@@ -115,7 +115,8 @@ struct DataCheckService: Sendable {
         try await change(id, of: owner) { check in
             try requireNoProject(check)
             guard let outcome = check.outcome, outcome.doubtedTasks > 0 else {
-                throw DomainError.conflict("No label is doubted, so there is nothing to ask; check the data set first.")
+                throw DomainError.conflict(
+                    "There are no likely wrong labels to send to people; check the dataset first.")
             }
             let folder = folders.path(of: check) + "/results/doubted"
             let (labels, tasks) = try await blocking {
@@ -144,7 +145,7 @@ struct DataCheckService: Sendable {
     func correct(_ id: DataCheck.ID, of owner: User) async throws -> DataCheck {
         try await change(id, of: owner) { check in
             guard let linked = check.project, let settings = check.settings else {
-                throw DomainError.conflict("The doubted rows have no project yet; create it first.")
+                throw DomainError.conflict("The likely wrong labels have no project yet; create it first.")
             }
             let project = try await store.projects.project(linked)
             (check.state, check.failure, check.corrected) = (.correcting, nil, nil)
@@ -283,17 +284,18 @@ struct DataCheckService: Sendable {
 
     private func requireNoProject(_ check: DataCheck) throws {
         guard check.project == nil else {
-            throw DomainError.conflict("A project decides this data set's doubted rows; check the files anew instead.")
+            throw DomainError.conflict(
+                "A project is reviewing this dataset's likely wrong labels; start a new check instead.")
         }
     }
 
     private func requireRoom(for name: String, in check: DataCheck) throws {
         try requireNoProject(check)
         guard !check.files.contains(where: { $0.name == name }) else {
-            throw DomainError.conflict("The data set already has a file called \"\(name)\"; rename this one.")
+            throw DomainError.conflict("The dataset already has a file called \"\(name)\"; rename this one.")
         }
         guard check.files.count < Self.maxFiles else {
-            throw DomainError.conflict("A data set can have \(Self.maxFiles) files here; join some of them.")
+            throw DomainError.conflict("A dataset can have \(Self.maxFiles) files here; join some of them.")
         }
     }
 }

@@ -39,7 +39,7 @@ struct FlagController: Controller {
 
         Endpoint(
             .get, "tasks/:task/notes", name: "list_task_notes",
-            summary: "List the comments that experts shared with everybody who answers a task",
+            summary: "List the comments that reviewers shared with everybody who answers a task",
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .json([FlagJSON.Comment].self, under: "notes")
         ) { _, context in

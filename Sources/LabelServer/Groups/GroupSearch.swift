@@ -29,7 +29,7 @@ struct GroupSearch: Sendable {
         let project = try await store.projects.project(id)
         if basis == .text, !project.form.fieldsInMetadata.isEmpty, project.form.fields.contains(where: \.type.isFile) {
             throw DomainError.invalid(
-                "basis", "Tasks with recordings or pictures can only be grouped by their answers.")
+                "basis", "Tasks with recordings or images can only be grouped by their answers.")
         }
         let dependsOnWording = project.questions.contains {
             $0.isVoted && ($0.kind.hasTextPair || $0.hasWords || $0.each != nil || $0.question.needsContent)

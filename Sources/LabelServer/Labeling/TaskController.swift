@@ -41,7 +41,7 @@ struct TaskController: Controller {
 
         Endpoint(
             .get, "tasks/:task/fields/:field/:position", name: "get_task_file",
-            summary: "Download a picture or a recording in a task's field",
+            summary: "Download an image or a recording in a task's field",
             access: .member(.see, via: .task, scopes: [.read, .annotate]),
             response: .file("*/*")
         ) { request, context in

@@ -44,7 +44,7 @@ struct TaskExplanation: Sendable {
                 return
             }
             let isOutdated = detail.task.state == .contested && vote.text != nil
-            reason = isOutdated ? vote.reason + " An expert must still confirm the label." : vote.reason
+            reason = isOutdated ? vote.reason + " A reviewer must still confirm the label." : vote.reason
             words = vote.slots.map { slot in
                 Word(
                     settled: slot.isSettled,
@@ -56,13 +56,13 @@ struct TaskExplanation: Sendable {
     /// The explanation for a task that was not decided by a vote.
     private static func reasonWithoutVote(_ detail: TaskDetail) -> String? {
         if detail.isReplaced { return "A cut of this chunk was moved, so a new task has replaced this one." }
-        if detail.task.state == .discarded { return "An expert discarded this task." }
+        if detail.task.state == .discarded { return "A reviewer discarded this task." }
         guard let consensus = detail.consensus else { return nil }
         if consensus.method == ConsensusLabel.gold { return "A gold task: its correct answer is known." }
         if consensus.method == ConsensusLabel.predicted {
             return "A confident model prediction was accepted; no annotator was asked."
         }
         guard consensus.method == ConsensusLabel.adjudicated else { return nil }
-        return "Decided by an expert; \(consensus.support) of \(consensus.votes) answers match."
+        return "Decided by a reviewer; \(consensus.support) of \(consensus.votes) answers match."
     }
 }

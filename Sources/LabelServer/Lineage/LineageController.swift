@@ -19,7 +19,7 @@ struct LineageController: Controller {
     var endpoints: [Endpoint] {
         Endpoint(
             .get, "projects/:project/lineage", name: "get_lineage",
-            summary: "Find the versions and exports that contain a file, a group, a person's votes or an example",
+            summary: "Find the versions and exports that contain a file, a group, a person's answers or an example",
             access: .member(.results, scopes: [.read]),
             query: [source, group, annotator, example],
             response: .json(LineageJSON.self)

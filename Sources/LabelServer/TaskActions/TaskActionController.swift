@@ -14,7 +14,7 @@ struct TaskActionController: Controller {
     var endpoints: [Endpoint] {
         Endpoint(
             .post, "projects/:project/task-actions", name: "act_on_tasks",
-            summary: "Discard or label tasks, ask for more votes, or serve skipped ones again",
+            summary: "Discard or label tasks, ask for more answers, or serve skipped ones again",
             access: .member(.adjudicate, scopes: [.annotate]),
             body: .json(TaskActionDraft.self),
             response: .json(TaskActionJSON.self, status: .created)

@@ -42,12 +42,12 @@ package struct ModelQuestion: Sendable, Hashable {
         guard form.kind == .form, !protocols.contains(api) else { return nil }
         return switch api {
         case .transcriptions where !SegmentDraft.all(of: form).isEmpty:
-            "A recogniser cannot choose the labels of segments; choose a Label Studio backend."
+            "An ASR model cannot choose the labels of segments; choose a Label Studio backend."
         case .chat where form.chatQuestions.isEmpty: "A chat model cannot mark segments; choose another protocol."
         case .transcriptions: "This form asks for no transcript of its first field; choose a chat model."
         case .chat: "A chat model hears only a form's first field, but this form has other recordings."
         case .labelStudio:
-            "A Label Studio backend gets no pictures or further recordings, and answers no rankings or questions about "
+            "A Label Studio backend gets no images or further recordings, and answers no rankings or questions about "
                 + "each turn or item; choose another protocol."
         }
     }

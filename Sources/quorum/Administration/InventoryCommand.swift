@@ -5,7 +5,7 @@ import LabelStore
 struct InventoryCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "inventory",
-        abstract: "List what a server can store about people, and what erasure does to it.",
+        abstract: "List the kinds of personal data that a server stores, and how each is erased.",
         discussion: "Prints JSON Lines, with one line for each text column of the database and each kind of file.")
 
     func run() throws {

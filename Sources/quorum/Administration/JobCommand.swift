@@ -7,7 +7,7 @@ import QuorumCore
 /// `quorum job`: lists and cancels background jobs.
 struct JobCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "job", abstract: "List or cancel a server's jobs.",
+        commandName: "job", abstract: "List or cancel a server's background jobs.",
         subcommands: [JobListCommand.self, JobCancelCommand.self])
 }
 

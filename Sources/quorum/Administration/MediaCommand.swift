@@ -10,7 +10,7 @@ import QuorumCore
 struct MediaCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "media",
-        abstract: "Verify, move or claim a service's stored files.",
+        abstract: "Verify, move or claim a server's media files.",
         subcommands: [MediaVerifyCommand.self, MediaMoveCommand.self, MediaClaimCommand.self])
 
     struct Options: ParsableArguments {

@@ -5,7 +5,7 @@ import LabelStore
 struct PersonCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "person",
-        abstract: "List all personal data stored about a user or a speaker.",
+        abstract: "List all personal data about a user or a speaker, as for a GDPR access request.",
         discussion: "Prints one JSON object per record, with its kind and values. Times are milliseconds since 1970.")
 
     @OptionGroup var location: DataFolderOptions

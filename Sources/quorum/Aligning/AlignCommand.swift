@@ -10,17 +10,17 @@ import TextAlignment
 struct AlignCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "align",
-        abstract: "Divide a text without times, such as a book, among the chunks of its recording.",
+        abstract: "Align an untimed text, such as a book, with its recording (forced alignment).",
         discussion: """
-            The text is matched with timed words. They come from a transcript (--transcript), or from a speech \
-            recogniser (--model), whose output is kept beside --out as NAME.heard.jsonl. The same \
+            The text is matched with timed words. They come from a transcript (--transcript), or from an ASR \
+            model (--model), whose output is kept beside --out as NAME.heard.jsonl. The same \
             command continues an interrupted run.
 
             Writes one JSON line for each chunk, and lists what the reader skipped and added. Skipped text is in no \
             chunk. Words that need checking have a confidence below 0.5. Add the result to a project with \
             quorum import FILE --as predictions.
 
-            Exits with 0 on success, 1 if the recogniser failed, and 2 for bad input or a text that does not match.
+            Exits with 0 on success, 1 if the ASR model failed, and 2 for bad input or a text that does not match.
             """)
 
     @Argument(help: ArgumentHelp("The true text: plain, Markdown, HTML, DOCX, EPUB or PDF.", valueName: "text"))
@@ -46,7 +46,7 @@ struct AlignCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The text's encoding, such as windows-1252 (default: detected).", valueName: "name"))
     var encoding: String?
 
-    @OptionGroup(title: "Recogniser") var model: ModelOptions
+    @OptionGroup(title: "ASR model") var model: ModelOptions
 
     @OptionGroup(title: "Limits and prices") var limits: ModelLimitOptions
 
@@ -61,7 +61,7 @@ struct AlignCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard (transcript != nil) != model.isSpecified else {
-            throw ValidationError("Give either --transcript, or a recogniser with --model.")
+            throw ValidationError("Give either --transcript, or an ASR model with --model.")
         }
         if model.isSpecified, recording == nil { throw ValidationError("Give the recording after the text.") }
         guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
@@ -100,7 +100,7 @@ struct AlignCommand: AsyncParsableCommand {
             FileHandle.standardError.write(Data((summary.text + "\n").utf8))
             throw CommandFailure(
                 summary.stopped?.code ?? "incomplete",
-                summary.stopped?.message ?? "the recogniser left chunks out; run the command again", exitCode: 1)
+                summary.stopped?.message ?? "the ASR model left chunks out; run the command again", exitCode: 1)
         }
         return try await finder.reading(of: nil, transcript: heard)
     }

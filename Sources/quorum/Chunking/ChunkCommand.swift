@@ -7,7 +7,7 @@ public import QuorumCore
 struct ChunkCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "chunk",
-        abstract: "Cut recordings into chunks at pauses, and texts into passages.",
+        abstract: "Split recordings into chunks at pauses, and texts into passages.",
         discussion: """
             Reads WAV, FLAC, MP3, M4A, MP4, MOV, MKV, WebM, Ogg, Opus, AAC, NIST SPHERE and more, and plain text, \
             Markdown, HTML, DOCX, EPUB, PDF, captions and tables. \

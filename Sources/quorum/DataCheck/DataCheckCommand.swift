@@ -63,7 +63,8 @@ struct DataCheckCommand: ParsableCommand {
 
     struct Measure: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "measure", abstract: "Write the report, the cleaned splits and the doubted rows.")
+            commandName: "measure",
+            abstract: "Write the report, the cleaned splits and the rows with likely wrong labels.")
 
         @OptionGroup var step: Step
 

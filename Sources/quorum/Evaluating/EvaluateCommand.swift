@@ -8,7 +8,7 @@ import QuorumCore
 struct EvaluateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "evaluate",
-        abstract: "Score models on the test split, and say whether and where they differ.",
+        abstract: "Score models on the test split, and compare them.",
         usage: "quorum evaluate [<data>] <predictions> ... [<options>]",
         discussion: """
             The data is read as by quorum measure. Each file of predictions is the output of quorum predict, or any \

@@ -13,7 +13,7 @@ import QuorumCore
 struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write a frozen dataset version as shards for training.",
+        abstract: "Export a frozen dataset version for training.",
         usage: """
             quorum export [<options>] --project <project> --version <version> --format <format> --out <destination>
             quorum export <subcommand>
@@ -186,7 +186,8 @@ struct ExportCommand: AsyncParsableCommand {
         }
         for split in manifest.splits {
             let shards = split.shards == 1 ? "1 shard" : "\(split.shards) shards"
-            print("\(split.name.rawValue): \(split.rows) examples, \(split.bytes) bytes, \(shards)")
+            let examples = split.rows == 1 ? "1 example" : "\(split.rows) examples"
+            print("\(split.name.rawValue): \(examples), \(split.bytes) bytes, \(shards)")
         }
         if let question = manifest.options?.question { print("Question: \(question)") }
         if let model = manifest.options?.filter.sinceModel { print("Since model: \(model)") }

@@ -6,7 +6,7 @@ import Foundation
 struct GenerateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "generate",
-        abstract: "Generate random tables, with duplicates and leaks planted at known rates.",
+        abstract: "Generate synthetic tables with known rates of duplicates and leakage.",
         discussion: """
               quorum generate schema.yaml --out data
               quorum generate --like reviews.csv --rows train=90000,test=10000 --leaks 0.02 --out data

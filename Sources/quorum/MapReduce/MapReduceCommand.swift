@@ -4,7 +4,7 @@ import ArgumentParser
 struct MapReduceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mapreduce",
-        abstract: "Measure a dataset in parts, as tasks that Spark, Ray, Dask, Beam or a shell loop runs.",
+        abstract: "Check a large dataset in parts, with Spark, Ray, Dask, Beam or a shell loop.",
         discussion: """
             'start' writes a plan, whose first line says in JSON how many tasks the round has. Run each with 'task', \
             and 'merge' their records into the next plan, until its step is "done". 'report' then writes the same \

@@ -18,7 +18,7 @@ struct CleaningOptions: ParsableArguments {
     @Flag(help: "Clean a single split without dividing it into train, validation and test.")
     var noSplit = false
 
-    @Flag(help: "Also keep rewordings and similar pictures in one split. Only on one machine.")
+    @Flag(help: "Also keep paraphrases and similar images in one split. Only on one machine.")
     var joinSimilar = false
 
     @Option(

@@ -9,7 +9,7 @@ import QuorumCore
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Write a settings file for quorum measure, with the roles and rules that a dataset suggests.",
+        abstract: "Write a settings file for quorum measure, with column roles and rules inferred from a dataset.",
         discussion: """
             The data passes the rules that are written. Read the file, correct it, add your own rules and commit it:
 

@@ -11,7 +11,7 @@ struct MeasureCommand: AsyncParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "measure",
-        abstract: "Check a dataset for duplicates, leakage between splits, label problems and low agreement.",
+        abstract: "Check a dataset for duplicates, leakage, contamination and label errors, or clean it.",
         discussion: """
             The data can be a file (CSV, TSV, JSONL, Parquet, Arrow, WebDataset tar), a folder with splits (a Hugging \
             Face repository, save_to_disk output, or recordings with a metadata file), separate files per split, or a \

@@ -10,7 +10,7 @@ import QuorumCore
 struct RecogniserOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "What a speech recogniser heard: a column (default: one such as pred_text), or a file of predictions.",
+            "What an ASR model heard: a column (default: one such as pred_text), or a file of predictions.",
             valueName: "column or file"))
     var heard: String?
 
@@ -20,7 +20,7 @@ struct RecogniserOptions: ParsableArguments {
                 + "\(LocalWhisper.names).", valueName: "name"))
     var recogniser: String?
 
-    @Option(help: ArgumentHelp("The recogniser's server, such as http://localhost:8000/v1.", valueName: "url"))
+    @Option(help: ArgumentHelp("The ASR model's server, such as http://localhost:8000/v1.", valueName: "url"))
     var recogniserEndpoint: String?
 
     func texts(of input: Dataset, status: StatusLine) async throws -> HeardTexts? {
@@ -45,7 +45,7 @@ struct RecogniserOptions: ParsableArguments {
         else {
             throw CommandFailure(
                 "usage",
-                "a recogniser takes \(option: .recogniser, "NAME"), \(option: .recogniserEndpoint) with an address "
+                "an ASR model takes \(option: .recogniser, "NAME"), \(option: .recogniserEndpoint) with an address "
                     + "such as http://localhost:8000/v1, and \(option: .heard, "FILE.jsonl") for its output; these "
                     + "need no endpoint: "
                     + LocalWhisper.names)

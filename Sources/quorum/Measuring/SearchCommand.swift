@@ -8,7 +8,7 @@ import PictureDecoder
 struct SearchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",
-        abstract: "Find the examples in a dataset that are most similar to a text, a recording, a picture or a row.",
+        abstract: "Find the examples that are most similar to a text, a recording, an image or a row.",
         discussion: """
             Select the data as for quorum measure. Every row is compared:
 
@@ -30,7 +30,7 @@ struct SearchCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A recording to search for.", valueName: "file"))
     var sound: String?
 
-    @Option(help: ArgumentHelp("A picture to search for.", valueName: "file"))
+    @Option(help: ArgumentHelp("An image to search for.", valueName: "file"))
     var picture: String?
 
     @Option(
@@ -126,7 +126,7 @@ struct SearchCommand: AsyncParsableCommand {
         default:
             throw CommandFailure(
                 "usage",
-                "give one thing to search for: a text (--for), a recording (--sound), a picture (--picture) "
+                "give one thing to search for: a text (--for), a recording (--sound), an image (--picture) "
                     + "or a row (--row)")
         }
     }

@@ -9,7 +9,7 @@ import QuorumCore
 struct PredictCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "predict",
-        abstract: "Run a model over recordings, texts, tables or a frozen version.",
+        abstract: "Transcribe or pre-annotate data with a model, such as Whisper or an LLM.",
         usage: "quorum predict [<file> ...] --out <file> --model <name> [--endpoint <url>] [<options>]",
         discussion: """
             Recordings and videos are cut at pauses and transcribed. For texts and tables, give the question with \

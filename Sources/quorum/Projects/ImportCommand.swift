@@ -19,7 +19,7 @@ struct ImportCommand: AsyncParsableCommand {
 
             FILE may also be a folder, a zip or tar archive, or s3://BUCKET/PREFIX. Each clip of a corpus (NeMo, \
             AudioFolder, Common Voice, LJSpeech, Kaldi, Lhotse, LibriSpeech or an export) becomes a task, with its \
-            transcript or label as a draft, or as --as says. Other files in it are imported one by one.
+            transcript or label as a suggestion, or as --as says. Other files in it are imported one by one.
 
             --as items: one row per item, with the column text (or a and b for pairs). Optional: id, group (kept \
             within one split), prediction, score, scores and model.
@@ -35,7 +35,7 @@ struct ImportCommand: AsyncParsableCommand {
 
             Timed transcripts (the JSON of Whisper and its relatives, Amazon Transcribe, Deepgram, AssemblyAI and \
             Vosk, tables with start, end and text, SRT, WebVTT, ASS, TextGrid, EAF, CHAT, TRS, CTM, \
-            STM and RTTM) go to the recording that they are named after, as drafts unless --as says otherwise. \
+            STM and RTTM) go to the recording that they are named after, as suggestions unless --as says otherwise. \
             They also answer a form's segments, as Lhotse's supervisions and AudioSet's strong labels do.
 
             Other columns are kept as the item's metadata.

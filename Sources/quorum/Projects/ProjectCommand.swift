@@ -7,7 +7,7 @@ import QuorumCore
 /// `quorum project`: manages projects directly in the database.
 struct ProjectCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "project", abstract: "List, show and create projects.",
+        commandName: "project", abstract: "List, show and create labeling projects.",
         discussion: "Works on the database of a server, which may be running.",
         subcommands: [ProjectListCommand.self, ProjectShowCommand.self, ProjectCreateCommand.self])
 }

@@ -12,7 +12,7 @@ import OTLPTracing
 struct ServeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "serve",
-        abstract: "Serve the labeling pages and their API.",
+        abstract: "Start the server, with its web pages and its API.",
         discussion: """
             State is stored in the data folder. On first start, the server prints a link for creating the first admin. \
             It shuts down gracefully on SIGTERM and Ctrl-C.

@@ -8,7 +8,7 @@ import QuorumCore
 struct LineageCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lineage",
-        abstract: "Find the versions and exports that contain a file, a group, a person's votes or an example.",
+        abstract: "Find the versions and exports that contain a file, a group, a person's answers or an example.",
         discussion: "To trace an exported example back to its source, read lineage.jsonl in the export.")
 
     @Option(help: ArgumentHelp("A recording or other file, by name, id or SHA-256.", valueName: "file"))
@@ -17,7 +17,7 @@ struct LineageCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A speaker or author, by the group name in uploads and imports.", valueName: "name"))
     var group: String?
 
-    @Option(help: ArgumentHelp("A person's votes and decisions, by account name or pseudonym.", valueName: "name"))
+    @Option(help: ArgumentHelp("A person's answers and decisions, by account name or pseudonym.", valueName: "name"))
     var annotator: String?
 
     @Option(help: ArgumentHelp("An example, by its id in an export.", valueName: "id"))

@@ -40,7 +40,7 @@ struct VersionOptions: ParsableArguments {
     }
 
     private func summary(of version: DatasetVersion, in history: VersionHistory) -> String {
-        var line = "\(version.name): \(version.exampleCount) examples"
+        var line = "\(version.name): \(version.exampleCount) example\(version.exampleCount == 1 ? "" : "s")"
         if version.erasedCount > 0 { line += " (\(version.erasedCount) erased since)" }
         line += ", \(version.createdAt.iso8601), \(version.digest)"
         if let parent = history.parent(of: version) { line += ", parent \(parent.name)" }

@@ -29,7 +29,7 @@ extension FinishedExport {
     func summary(matches: Int? = nil) -> String {
         var line = "\(format) at \(destination): "
         if let matches { line += "\(matches) of " }
-        line += "\(exampleCount) examples"
+        line += exampleCount == 1 ? "1 example" : "\(exampleCount) examples"
         if erasedCount > 0 { line += " (\(erasedCount) erased since)" }
         line += ", \(createdAt.iso8601)"
         if let verdict { line += ", gate: \(verdict)" }

@@ -7,7 +7,7 @@ import QuorumCore
 struct ConsensusCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "consensus",
-        abstract: "Aggregate annotators' votes into one label per task, with a confidence.",
+        abstract: "Aggregate annotators' answers into one label per task, with a confidence.",
         discussion: """
             VOTES is a table with one row per vote and columns for the task (task, item, …), the annotator (worker, \
             annotator, …) and the answer (label, answer, …); use the column options for other names. Tables with one \

@@ -12,7 +12,7 @@ struct SemanticDuplicates: InMemoryCheck {
 
     static let warnSurplus = Threshold(
         "duplicates.semantic.surplus_warn", 0.02,
-        "share of rows that reword another at which the check warns; most collections of texts have a few",
+        "share of rows that paraphrase another at which the check warns; most collections of texts have a few",
         within: 0...1)
     var thresholds: [Threshold] { [Self.warnSurplus] }
 
@@ -57,7 +57,7 @@ struct SemanticDuplicates: InMemoryCheck {
         guard !worst.pairs.isEmpty else { return "no paraphrases were found within a split" }
         let split = data.splits[worst.split]
         return "\(Wording.count(worst.pairs.count)) of \(Wording.count(split.rowCount, "row")) in \(split.name) "
-            + "\(worst.pairs.count == 1 ? "seems" : "seem") to reword another"
+            + "\(worst.pairs.count == 1 ? "seems" : "seem") to paraphrase another"
     }
 
     private func table(_ data: MeasuredData) -> FindingTable<RewordedRows> {

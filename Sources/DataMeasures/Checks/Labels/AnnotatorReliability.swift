@@ -8,7 +8,7 @@ internal import TableIO
 struct AnnotatorReliability: InMemoryCheck {
     let id = "labels.workers"
     let title = "Annotator reliability"
-    let advice = "Review these annotators' answers, and exclude their votes if they are spam."
+    let advice = "Review these annotators' answers, and exclude them if they are spam."
 
     /// The number of answers to shared tasks that an annotator needs before being assessed.
     private static let minAnswers = 20
@@ -24,10 +24,10 @@ struct AnnotatorReliability: InMemoryCheck {
             return .missingInput(.votes)
         }
         guard let coded = EncodedVoteColumns(votes) else {
-            return .skipped("the votes lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
+            return .skipped("the answers lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
         }
         guard (0..<coded.votes.itemCount).contains(where: { coded.votes.votes(of: $0).count > 1 }) else {
-            return .skipped("no task has two votes")
+            return .skipped("no task has two answers")
         }
         guard votes.question?.matching.hasSimilarity != true else {
             return .skipped("these answers are no classes; see the annotators on the project's Quality page")

@@ -123,7 +123,7 @@ struct CrossValidatedLabels {
         if count == 0 { return "no label stands out as wrong" }
         return audit.isSignificant
             ? "\(Wording.count(count, "likely error")) in \(labels)"
-            : "\(Wording.count(count)) of \(labels) in doubt, which the model's own mistakes can explain"
+            : "\(Wording.count(count)) of \(labels) flagged, which the model's own mistakes can explain"
     }
 
     private var omissions: [String] {

@@ -11,7 +11,7 @@ struct LabelAgreement: InMemoryCheck {
     let id = "labels.agreement"
     let title = "Inter-annotator agreement"
     let advice =
-        "Add rules for the disputed cases to the guidelines, and talk to whoever often differs. The figure rises "
+        "Add rules for the contested cases to the guidelines, and talk to whoever often differs. The figure rises "
         + "only as people answer more tasks alike."
 
     private static let maxChartedAnnotators = 12
@@ -40,10 +40,10 @@ struct LabelAgreement: InMemoryCheck {
 
     private func measure(_ votes: Dataset.Votes, includingUnsettled: Bool, exampleLimit: Int) -> CheckOutcome {
         guard let columns = EncodedVoteColumns(votes, includingUnsettled: includingUnsettled) else {
-            return .skipped("the votes lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
+            return .skipped("the answers lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
         }
         let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
-        guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two votes") }
+        guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two answers") }
         let answers = (0..<Int32(labels.count)).map { labels.value($0) }
         let figure = Self.agreement(of: votes, coded, answers: answers)
         if figure.metric.givesPartialCredit {
@@ -105,7 +105,7 @@ struct LabelAgreement: InMemoryCheck {
         return Measurement(
             verdict: verdict(of: alpha ?? mean, votes),
             summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(mean)) "
-                + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))"
+                + "(\(Wording.count(coded.voteCount, "answer")) on \(Wording.count(coded.itemCount, "task")))"
                 + contestedNote(votes),
             values: [
                 "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
@@ -135,7 +135,7 @@ struct LabelAgreement: InMemoryCheck {
             default: ""
             }
         return "\(alpha); pairwise agreement \(Wording.percent(figure.whole.observed ?? 0)) "
-            + "(\(Wording.count(coded.voteCount, "vote")) on \(Wording.count(coded.itemCount, "task")))" + method
+            + "(\(Wording.count(coded.voteCount, "answer")) on \(Wording.count(coded.itemCount, "task")))" + method
     }
 
     private func figures(_ findings: AgreementFindings, _ coded: CodedVotes) -> [Figure] {
@@ -146,8 +146,8 @@ struct LabelAgreement: InMemoryCheck {
         }
         figures.append(
             .bars(
-                title: "Tasks by number of votes",
-                tasksByVoteCount.sorted { $0.key < $1.key }.map { (Wording.count($0.key, "vote"), $0.value) }))
+                title: "Tasks by number of answers",
+                tasksByVoteCount.sorted { $0.key < $1.key }.map { (Wording.count($0.key, "answer"), $0.value) }))
         if let pairs = findings.pairs, !pairs.isEmpty {
             figures.append(AgreementFindings.pairTable.figure("Pairs of annotators", pairs.prefix(30)))
             figures.append(heatMap(pairs))

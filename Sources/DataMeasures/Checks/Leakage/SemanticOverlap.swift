@@ -110,7 +110,7 @@ struct SemanticOverlap: InMemoryCheck {
     private func table(_ data: MeasuredData) -> FindingTable<RewordedRows> {
         [
             .text("from", heading: "Split") { data.splits[$0.split].name },
-            .text("in", heading: "Reworded in") { data.input[table: $0.other].name },
+            .text("in", heading: "Paraphrased in") { data.input[table: $0.other].name },
             .count("rows", heading: "Rows") { $0.rows.count },
             .count("twin_rows", heading: "Rows there") { $0.twins.count },
             .proportion("rows_interval", heading: "Share") { ($0.rows.count, of: data.splits[$0.split].rowCount) },

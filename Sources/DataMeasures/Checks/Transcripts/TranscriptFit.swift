@@ -20,7 +20,7 @@ struct TranscriptFit: InMemoryCheck {
         "labels.transcripts.slowest", 1, "letters per second of sound below which a transcript is incomplete")
     static let errorMargin = Threshold(
         "labels.transcripts.error_margin", 0.35,
-        "share of wrong characters by which a row must exceed the recogniser's usual share", within: 0...1)
+        "share of wrong characters by which a row must exceed the ASR model's usual share", within: 0...1)
     var thresholds: [Threshold] { [Self.maxShiftP, Self.maxPace, Self.minPace, Self.errorMargin] }
 
     /// Allowances for a word that is cut tightly, and for noise around one.
@@ -135,7 +135,7 @@ struct TranscriptFit: InMemoryCheck {
         let finding =
             errors.canJudge
             ? "\(origin) \(usual), and far more in \(Wording.count(errors.outliers.count, "row"))"
-            : "\(origin) \(usual): most transcripts are wrong, or the recogniser is too weak to judge them"
+            : "\(origin) \(usual): most transcripts are wrong, or the ASR model is too weak to judge them"
         return finding + (unheard > 0 ? "; it has nothing for \(Wording.count(unheard, "row"))" : "")
     }
 

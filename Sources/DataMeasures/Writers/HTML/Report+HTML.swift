@@ -43,8 +43,8 @@ extension Report {
         switch verdict {
         case .pass:
             skippedOverlapChecks
-                ? "No check found a flaw, but leakage was not checked."
-                : acceptedCount > 0 ? "Every flaw that was found is accepted." : "No check found a flaw."
+                ? "No check found a problem, but leakage was not checked."
+                : acceptedCount > 0 ? "Every finding is accepted." : "No check found a problem."
         case .warn: "Look at this before you train."
         case .fail: "Do not train on this yet."
         case .skipped: "Nothing could be measured."

@@ -12,7 +12,11 @@ extension Report {
     package func text(_ style: TerminalStyle, listsAllChecks: Bool) -> String {
         var text = ReportLines(style: style)
         let rows = inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", ")
-        text.add("\(headline)  (rows: \(rows))", after: verdict)
+        if checks.isEmpty, verdict == .skipped {
+            text.add("No checks were run  (rows: \(rows))", hanging: 8)
+        } else {
+            text.add("\(headline)  (rows: \(rows))", after: verdict)
+        }
         if let shape { text.add("the examples are \(shape)", indent: 8, hanging: 2) }
         let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
         for note in notes where isComplete || !MissingInputNotes.isDetail(note) {

@@ -42,7 +42,7 @@ struct ChatFormat: FineTuningFormat {
             ColumnValue(messages: Self.messages(of: $0.example, guidelines: project.guidelines), as: type)
         }
         let images = ExportColumn(
-            "images", .list(of: .string), "the pictures of the first user message, relative to this folder"
+            "images", .list(of: .string), "the images of the first user message, relative to this folder"
         ) {
             .list($0.files.map { .string($0.path) })
         }

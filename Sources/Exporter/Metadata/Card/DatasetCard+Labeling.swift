@@ -82,7 +82,7 @@ extension DatasetCard {
 
     private var decisions: String {
         let names: [(LabelSource, String)] = [
-            (.people, "annotator consensus"), (.expert, "an expert's decision"),
+            (.people, "annotator consensus"), (.expert, "a reviewer's decision"),
             (.model, "an accepted model prediction"), (.gold, "the known answer of a gold task"),
         ]
         let rows = names.compactMap { decider, name -> [String]? in

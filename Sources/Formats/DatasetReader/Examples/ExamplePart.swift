@@ -71,7 +71,7 @@ package struct ExamplePart: Codable, Equatable, Sendable {
         case .attachments: "the attachments in '\(source)'"
         case .sharedStart(let other): "the shared start of '\(source)' and '\(other)'"
         case .ownEnd: "the end of '\(source)'"
-        case .pictures: "the pictures in '\(source)'"
+        case .pictures: "the images in '\(source)'"
         case .recordings: "the recordings in '\(source)'"
         }
     }

@@ -83,7 +83,7 @@ extension ExampleSchema {
             input[index].hasContent = sizes[part.column]!.unread < sizes[part.column]!.rows
         }
         guard unread > 0 else { return nil }
-        return "the pictures of \(unread) row\(unread == 1 ? "" : "s") are not files that can be read here, so they "
+        return "the images of \(unread) row\(unread == 1 ? "" : "s") are not files that can be read here, so they "
             + "are compared by their names and not by their bytes"
     }
 }

@@ -81,7 +81,7 @@ extension ExampleSchema.Shape {
         case .retrieval: "queries with passages"
         case .translation: "translations"
         case .tokens: "tokens with tags"
-        case .picture: "pictures"
+        case .picture: "images"
         }
     }
 
@@ -90,7 +90,7 @@ extension ExampleSchema.Shape {
         switch self {
         case .completion, .chat, .preference: "prompt"
         case .translation, .tokens: "sentence"
-        case .picture: "picture"
+        case .picture: "image"
         default: "input"
         }
     }

@@ -65,7 +65,7 @@ package struct FolderContents {
             throw DatasetError(
                 "empty", folder,
                 "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
-                    + "splits, nor recordings or pictures"
+                    + "splits, nor recordings or images"
                     + "\(advice)")
         }
     }

@@ -116,7 +116,7 @@ package struct PartLayout: Codable, Sendable {
             guard areExamples || ParallelFiles.areParallel(split.files) else { continue }
             throw DatasetError(
                 "not_supported", origin,
-                "parallel files, and texts, pictures or recordings without a manifest are not measured in parts; use "
+                "parallel files, and texts, images or recordings without a manifest are not measured in parts; use "
                     + "quorum measure")
         }
     }

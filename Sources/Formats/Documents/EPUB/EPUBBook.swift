@@ -20,7 +20,7 @@ enum EPUBBook {
         let missing = paths.filter { contents[$0] == nil }
         guard !extract.paragraphs.isEmpty else {
             guard missing.isEmpty else { throw damaged }
-            throw TableError(.empty, name, "this e-book has no text; if its pages are pictures, run OCR on them first")
+            throw TableError(.empty, name, "this e-book has no text; if its pages are images, run OCR on them first")
         }
         if let example = missing.first {
             extract.warnings.append(

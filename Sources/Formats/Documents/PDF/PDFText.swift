@@ -19,7 +19,7 @@ enum PDFText {
                 !garbled.isEmpty
                 ? "its fonts do not say which characters they show, so its text cannot be read; \(ocr)"
                 : pages.contains { $0.imageShare > 0 }
-                    ? "this PDF is a scan, with pictures of pages but no text layer; \(ocr)"
+                    ? "this PDF is a scan, with images of pages but no text layer; \(ocr)"
                     : "this PDF has no text layer; if it shows text, \(ocr)"
             throw TableError(.empty, name, problem)
         }
@@ -27,7 +27,7 @@ enum PDFText {
             pages[$0].glyphs.all == 0 && pages[$0].objects >= minOutlineObjects && !isScanned(pages[$0])
         }
         let problems: [([Int], Message)] = [
-            (scanned, "scanned or a picture, so any text in it is missing; \(ocr)"),
+            (scanned, "scanned or an image, so any text in it is missing; \(ocr)"),
             (outlined, "drawn without a text layer, so any text in it is missing; \(ocr)"),
             (garbled, "left out, because the fonts do not say which characters they show; \(ocr)"),
             (pages.indices.filter { pages[$0].isDamaged }, "damaged, and left out; get a fresh copy"),

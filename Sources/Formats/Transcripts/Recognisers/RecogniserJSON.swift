@@ -118,7 +118,7 @@ struct RecogniserJSON {
         guard let list = lists.first(where: { $0.contains { $0.text != nil } }) else {
             if words.contains(where: { $0.time != nil }) { return Self.utterances(of: words, values["text"]) }
             guard !lists.isEmpty, lists.allSatisfy(\.isEmpty), values["text"]?.letters.isEmpty ?? true else {
-                throw text.error("it has no segments with times and text; have the recogniser write timestamps")
+                throw text.error("it has no segments with times and text; have the ASR model write timestamps")
             }
             return []
         }

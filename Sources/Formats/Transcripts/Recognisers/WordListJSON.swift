@@ -79,7 +79,7 @@ struct WordListJSON {
         if let failure { throw text.error(at: failure.offset, "it is not valid JSON: \(failure.error.message)") }
         let present = service.words.filter { lists[$0] != nil }
         guard let path = present.first(where: { lists[$0]?.joined().isEmpty == false }) ?? present.first else {
-            throw text.error("it has no segments with times and text; have the recogniser write timestamps")
+            throw text.error("it has no segments with times and text; have the ASR model write timestamps")
         }
         var words = words(at: path)
         Self.fillInSpeakers(of: &words, from: service.turns.flatMap { lists[$0]?.first } ?? [])

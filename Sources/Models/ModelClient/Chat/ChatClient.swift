@@ -86,7 +86,7 @@ final class ChatClient: Predictor {
         var urls: [String] = []
         for file in question.pictures(of: item) {
             guard let key = file["key"]?.text, let type = file["type"]?.text, let bytes = try await audio.picture(key)
-            else { throw ModelError(.unreadableAudio, detail: "the file of a picture is missing") }
+            else { throw ModelError(.unreadableAudio, detail: "the file of an image is missing") }
             urls.append("data:\(type);base64,\(Data(bytes).base64EncodedString())")
         }
         return urls

@@ -72,7 +72,7 @@ struct SetContents {
             var reason: Message?
             let isPicture = MediaPath.isPicture(member)
             if isPicture && namedTypes.contains(.image) || Self.isRecording(member) && namedTypes.contains(.audio) {
-                account.note("its pictures and recordings were taken only where a row names them")
+                account.note("its images and recordings were taken only where a row names them")
             } else if isPicture, form?.showsOnlyPicture == true {
                 files.append(File(path: set.path(of: member), name: member, member: member))
             } else if let objection = form?.objectionToCutting, isPicture || isDocument || Self.isRecording(member) {
@@ -82,7 +82,7 @@ struct SetContents {
             } else if Self.descriptions.contains(name) {
                 reason = "about the data, not a part of it"
             } else if isPicture {
-                reason = "pictures cannot be labeled without a form that shows them"
+                reason = "images cannot be labeled without a form that shows them"
             } else if FileSet.isArchive(member) {
                 reason = "too deep within other archives; unpack those first"
             } else if isDocument, medium != .audio {

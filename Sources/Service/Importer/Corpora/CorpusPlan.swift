@@ -155,7 +155,7 @@ struct CorpusPlan {
         if let hypothesis = clip.hypothesis, !hypothesis.allSatisfy(\.isWhitespace) {
             if subject == .predictions {
                 given = hypothesis
-                account.note("the drafts are the recogniser's transcripts; the corpus's own were not taken")
+                account.note("the suggestions are the ASR model's transcripts; the corpus's own were not taken")
             } else if !example.predictions.contains(where: { $0.model == "pred_text" }) {
                 example.predictions.insert(try draft(hypothesis, by: "pred_text", of: clip), at: 0)
             }

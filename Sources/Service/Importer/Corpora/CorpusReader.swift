@@ -186,11 +186,12 @@ final class CorpusReader {
     private func report(_ fields: ClipFields, withAnswers: Bool) {
         let isTranscription = project?.form.plainKind == .transcription
         let subject = layout?.subject(settings.subject) ?? settings.subject
-        let answers: Message = [.annotations: "answers", .gold: "gold answers"][subject] ?? "drafts"
+        let answers: Message = [.annotations: "answers", .gold: "gold answers"][subject] ?? "suggestions"
         let isTextLabel = !isTranscription && fields.names[.label] == nil && [.kaldi, .quorum].contains(layout)
         let roles: [(ClipFields.Role, Message)] = [
             (.transcript, isTranscription || isTextLabel ? answers : "metadata"),
-            (.label, isTranscription ? "metadata" : answers), (.hypothesis, isTranscription ? "drafts" : "metadata"),
+            (.label, isTranscription ? "metadata" : answers),
+            (.hypothesis, isTranscription ? "suggestions" : "metadata"),
             (.speaker, "speakers"), (.group, "groups"), (.language, "languages"), (.split, "splits"),
         ]
         for (role, meaning) in roles where withAnswers || ![.transcript, .label].contains(role) {

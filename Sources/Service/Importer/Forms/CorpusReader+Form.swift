@@ -45,7 +45,7 @@ extension CorpusReader {
             let isField = form[field: name] != nil
             if rest.removeValue(forKey: name) != nil {
                 let subject = layout?.subject(settings.subject) ?? settings.subject
-                account.take(name, as: isField ? "a field" : subject.use ?? "drafts")
+                account.take(name, as: isField ? "a field" : subject.use ?? "suggestions")
             } else if isField, record[name] == nil {
                 account.leaveOut(field: name, "the field stays empty, because the clips have no such column")
             }

@@ -4,13 +4,13 @@ internal import TableIO
 
 extension ImportFormat {
     /// A picture is a table of one row, with its folder as a further column.
-    static let picture = ImportFormat(name: "picture", title: "a picture", kind: .form) { input, subject in
+    static let picture = ImportFormat(name: "picture", title: "an image", kind: .form) { input, subject in
         subject == .items && MediaPath.isPicture(input.name)
     } open: { input, context in
         let form = context.project.form
         guard form.showsOnlyPicture else {
             throw ImportError(
-                "invalid", input.path, "a picture alone cannot fill the project's fields; import a table that names it")
+                "invalid", input.path, "an image alone cannot fill the project's fields; import a table that names it")
         }
         var context = context
         context.settings.neighbours = NeighbourFiles(FileSet(file: input.path, named: input.name, context.settings))

@@ -32,7 +32,7 @@ extension NewFieldFile {
         }
         guard let type = Self.mediaType(of: Array(data.prefix(16))), type.hasPrefix(field.type.rawValue) else {
             let wanted: Message =
-                field.type == .image ? "PNG, JPEG or WebP picture" : "WAV, FLAC, MP3, Ogg or M4A recording"
+                field.type == .image ? "PNG, JPEG or WebP image" : "WAV, FLAC, MP3, Ogg or M4A recording"
             throw CellError("\"\(name)\" is not a \(wanted); convert it to one")
         }
         let sha256 = Array(SHA256.hash(data: data)).hexadecimal

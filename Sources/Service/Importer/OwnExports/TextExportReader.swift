@@ -173,7 +173,7 @@ final class TextExportReader: ItemReader {
             take(as: "gold answers")
             item.gold = label
         } else if settings.subject == .predictions || settings.columns.prediction == field {
-            take(as: "drafts")
+            take(as: "suggestions")
             item.predictions = [
                 try fields.prediction(
                     label: label, score: nil, scores: nil, model: settings.model ?? Self.author, labelField: field,

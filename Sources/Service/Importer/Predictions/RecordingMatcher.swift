@@ -204,7 +204,7 @@ struct RecordingMatcher {
         guard !isComplete else { return nil }
         return contribution.isDraft
             ? (row, "the rows cover only a part of the task's audio")
-            : (row, "the task has speech or other sound that no segment covers; import the transcript as drafts")
+            : (row, "the task has speech or other sound that no segment covers; import the transcript as suggestions")
     }
 
     /// - Returns: Whether anything was added.
@@ -223,7 +223,7 @@ struct RecordingMatcher {
             guard project.form.plainKind != .form else {
                 about.purpose = .gold
                 let isPartial = (try? project.question.canonical(text, in: about)) != nil
-                let partial: Message = "\(error.reason.withoutFix); import the file as drafts or gold"
+                let partial: Message = "\(error.reason.withoutFix); import the file as suggestions or gold"
                 leaveOut(contribution, row, isPartial ? partial : error.reason.withoutPeriod)
                 return false
             }

@@ -53,7 +53,7 @@ struct RecordingTally {
             ),
             (
                 !removedModels.isEmpty,
-                "the drafts of \(names(removedModels)) went with the old tasks; import them again"
+                "the suggestions of \(names(removedModels)) went with the old tasks; import them again"
             ),
             (
                 estimated > 0,
@@ -68,10 +68,10 @@ struct RecordingTally {
                 "several people speak in \(mixedSpeakers) task\(plural: mixedSpeakers); \(option: .cut, "speakers") "
                     + "parts them"
             ),
-            (!otherModels.isEmpty, "the drafts of \(names(otherModels)) are kept, but are no longer the latest"),
+            (!otherModels.isEmpty, "the suggestions of \(names(otherModels)) are kept, but are no longer the latest"),
             (
                 staleDrafts > 0,
-                "the file has no words for \(staleDrafts) task\(plural: staleDrafts), whose earlier drafts stay"
+                "the file has no words for \(staleDrafts) task\(plural: staleDrafts), whose earlier suggestions stay"
             ),
             (
                 dividedSegments > 0,
@@ -90,8 +90,8 @@ struct RecordingTally {
             (replacedGold > 0, "replaced the gold answers of \(replacedGold) task\(plural: replacedGold)"),
         ]
         let replaced: [Message] = replacedDrafts.sorted { $0.key < $1.key }.map {
-            "replaced \($1) earlier draft\(plural: $1) of \"\($0)\"; to compare two transcripts, give each its own "
-                + "\(option: .model)"
+            "replaced \($1) earlier suggestion\(plural: $1) of \"\($0)\"; to compare two transcripts, give each "
+                + "its own \(option: .model)"
         }
         let recorded: [Message] = languages.sorted { $0.key < $1.key }.map {
             "recorded the language \($0) for \($1) recording\(plural: $1)"

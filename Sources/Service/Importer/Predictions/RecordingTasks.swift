@@ -10,7 +10,7 @@ struct RecordingTasks {
     /// By how many seconds a stated time may miss the end of a recording without remark.
     static let maxOvershoot = 1.0
     static let overshootReason: Message =
-        "it goes on after the end of its recording; check that the recording is whole, or import it as drafts"
+        "it goes on after the end of its recording; check that the recording is whole, or import it as suggestions"
 
     struct Chunk {
         let task: TaskID

@@ -71,7 +71,7 @@ struct DividedTimeline {
             where time.clamped(to: tasks.chunks[index].time).length > RecordingCuts.minLength - RecordingTasks.precision
             {
                 shares[index].problem = (
-                    row, "the task has a stretch that the file excludes from scoring; label it, or import drafts"
+                    row, "the task has a stretch that the file excludes from scoring; label it, or import suggestions"
                 )
             }
         }

@@ -32,7 +32,7 @@ struct SegmentCorpus: Sendable {
         let fields = ItemFields(path: set.origin, project: importer.project, settings: importer.settings)
         let isDraft = [.items, .predictions].contains(importer.settings.subject)
         if !isDraft, let loss = account.leftOut.only(.record).lines.first {
-            throw ImportError("invalid", set.origin, "\(loss); correct that, or import the file as drafts")
+            throw ImportError("invalid", set.origin, "\(loss); correct that, or import the file as suggestions")
         }
         var indices: [Clip.Content: Int] = [:]
         for clip in corpus.clips {

@@ -34,8 +34,8 @@ final class UntimedTextReader: ItemReader {
         guard fits, [.items, .predictions].contains(context.settings.subject) else {
             throw ImportError(
                 "invalid", input.path,
-                "a text without times can only give drafts in a transcription project, because the reader may have "
-                    + "said something else; import it as predictions")
+                "a text without times can only give suggestions in a transcription project, because the reader "
+                    + "may have said something else; import it as predictions")
         }
         let document = try Document(path: input.path, name: input.name, encoding: context.settings.tables.encoding)
         self.input = input
@@ -63,7 +63,8 @@ final class UntimedTextReader: ItemReader {
         if account.companion.heardTasks > 0 { return try aligned(with: tasks) }
         guard tasks.count == 1, Double(text.utf8.count) <= (tasks[0].end - tasks[0].start) * Self.maxBytesPerSecond
         else {
-            return try wait(for: .timedWords, "its recording has no drafts yet; connect a model or add a transcript")
+            return try wait(
+                for: .timedWords, "its recording has no suggestions yet; connect a model or add a transcript")
         }
         account.note("The recording is one task, which gets the whole text.")
         return items([(tasks[0].task, text.split(whereSeparator: \.isWhitespace).joined(separator: " "), nil, [])])
@@ -94,7 +95,7 @@ final class UntimedTextReader: ItemReader {
             // What has been heard so far may be an introduction that the text does not have.
             guard unheard <= tasks.count / 2 else {
                 return try wait(
-                    for: .timedWords, "most of its recording has no drafts yet, and the rest does not match")
+                    for: .timedWords, "most of its recording has no suggestions yet, and the rest does not match")
             }
             throw ImportError("mismatch", input.path, error.explanation)
         }
@@ -102,7 +103,9 @@ final class UntimedTextReader: ItemReader {
         if unheard > 0 {
             account.companion.need = .timedWords
             account.note(
-                "Tasks without a draft to align with: \(unheard) of \(tasks.count). Their text may count as skipped.")
+                "Tasks without a suggestion to align with: \(unheard) of \(tasks.count). "
+                    + "Their text may count as skipped."
+            )
         }
         report(aligned)
         return items(zip(tasks, aligned.drafts(for: ranges).drafts).map { ($0.task, $1.text, $1.score, $1.words) })
@@ -121,7 +124,7 @@ final class UntimedTextReader: ItemReader {
     private func items(_ drafts: [(task: TaskID, text: String, score: Double?, words: [WordConfidence])])
         -> [ImportedItem]
     {
-        account.take("text", as: "drafts")
+        account.take("text", as: "suggestions")
         account.keepsMore = true
         return drafts.compactMap { task, text, score, words in
             guard text.unicodeScalars.count <= AnswerSchema.maxTranscriptLength else {

@@ -140,7 +140,7 @@ final class TranscriptReader: ItemReader {
             throw ImportError("empty", input.path, "it has no speech; nothing was imported")
         }
         if case .draft = role { return }
-        if let loss = file.losses.first { throw refusal("\(loss); correct that, or import the file as drafts") }
+        if let loss = file.losses.first { throw refusal("\(loss); correct that, or import the file as suggestions") }
     }
 
     nonisolated(nonsending) private func checkLanguage(
@@ -201,12 +201,13 @@ final class TranscriptReader: ItemReader {
         }
         let field = target?.question.name ?? "text"
         switch role {
-        case .draft(let model): account.take(field, as: "drafts of the model \"\(model)\" for \(recordings)")
+        case .draft(let model): account.take(field, as: "suggestions of the model \"\(model)\" for \(recordings)")
         case .answer(let annotator, _): account.take(field, as: "answers of \"\(annotator)\" for \(recordings)")
         case .gold: account.take(field, as: "gold answers for \(recordings)")
         }
         if context.settings.subject == .items {
-            account.note("people will check these drafts; \(option: .as, "annotations") takes a transcript as answers")
+            account.note(
+                "people will check these suggestions; \(option: .as, "annotations") takes a transcript as answers")
         }
     }
 

@@ -102,7 +102,7 @@ extension ProjectDraft {
         let experts = draft?.experts ?? 1
         guard AdjudicationPolicy.expertRange.contains(experts) else {
             throw DomainError.invalid(
-                "adjudication.experts", "A contested task needs one or two experts, not \(experts).")
+                "adjudication.experts", "A contested task needs one or two reviewers, not \(experts).")
         }
         guard let input = draft?.errorKinds else {
             return AdjudicationPolicy(

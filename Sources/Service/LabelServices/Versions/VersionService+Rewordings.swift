@@ -11,7 +11,7 @@ extension VersionService {
     func tieRewordings(in preview: SplitPreview, of project: ProjectID, by user: User) async throws {
         guard !preview.hasOnlyRecordings else {
             throw DomainError.invalid(
-                "tie_rewordings", "These tasks have no texts to compare; freeze without keeping rewordings together.")
+                "tie_rewordings", "These tasks have no texts to compare; freeze without keeping paraphrases together.")
         }
         let sets = try await blocking { try preview.rewordings() }
         guard !sets.isEmpty else { return }
@@ -46,7 +46,7 @@ extension SplitPreview {
         guard splits(tying: sets).count >= splits(tying: []).count else {
             throw DomainError.invalid(
                 "tie_rewordings",
-                "Keeping rewordings together would leave a split empty; freeze without it, and read the report.")
+                "Keeping paraphrases together would leave a split empty; freeze without it, and read the report.")
         }
         return sets.map(tasks(of:))
     }

@@ -23,7 +23,7 @@ package struct DataCheckFolders: Sendable {
     /// - Throws: `DomainError` if the owner has no such check.
     package func check(_ id: DataCheck.ID, of owner: UserID) async throws -> DataCheck {
         guard let check = try await blocking({ read(path(id, owner)) }) else {
-            throw DomainError.notFound("This data set is no longer on the server; drop its files again.")
+            throw DomainError.notFound("This dataset is no longer on the server; drop its files again.")
         }
         return check
     }

@@ -139,6 +139,7 @@ extension LabelingStore.Transaction {
             AND reopened = 1 AND closed_at IS NULL AND served_at IS NULL
             """, locked.task.project, locked.assignment.annotator, locked.task.id, answer)
         guard isUnseen else { return }
-        throw StoreError(.conflict, "An expert has sent this answer back with a remark; take the next task to read it.")
+        throw StoreError(
+            .conflict, "A reviewer has sent this answer back with a remark; take the next task to read it.")
     }
 }

@@ -95,7 +95,7 @@ extension ReviewStore.Transaction {
     ) throws(StoreError) -> AdjudicationID {
         if !isCorrection, try hasOpinion(expert, on: task) {
             throw StoreError(
-                .conflict, "You have already decided this task; undo that first, or wait for the other expert.")
+                .conflict, "You have already decided this task; undo that first, or wait for the other reviewer.")
         }
         let id: AdjudicationID = try fetchOne(
             """

@@ -63,7 +63,7 @@ extension ReviewStore.Transaction {
         guard let isCorrection = try later?.decode(Bool.self) else { return nil }
         return isCorrection
             ? .correctedSince(task.id)
-            : StoreError(.conflict, "An expert has decided this task again since; undo that decision first.")
+            : StoreError(.conflict, "A reviewer has decided this task again since; undo that decision first.")
     }
 
     /// Undoes an adjudication without an obstacle, and restores what it replaced. The caller must then decide the task.

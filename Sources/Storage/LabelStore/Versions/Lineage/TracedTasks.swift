@@ -63,7 +63,7 @@ extension VersionStore.Transaction {
         }
         // An unknown name gets the same error, so that members cannot discover accounts outside their project.
         throw StoreError(
-            .notFound, "There are no votes by \"\(name)\"; give an account name or a pseudonym such as annotator-7.",
+            .notFound, "There are no answers by \"\(name)\"; give an account name or a pseudonym such as annotator-7.",
             field: "annotator")
     }
 
