@@ -70,14 +70,14 @@ import Testing
         let gold = [Samples.example(8, support: 0, votes: 0, method: ConsensusLabel.gold)]
         let body = try card(of: people + experts + models + gold).body
         for fact in [
-            "consensus | 2 | 25.0%", "expert's decision | 1 | 12.5%", "model prediction | 4 | 50.0%",
+            "consensus | 2 | 25.0%", "reviewer's decision | 1 | 12.5%", "model prediction | 4 | 50.0%",
             "gold task | 1 | 12.5%", "66.7% of the examples that have answers", "did not see each other's answers",
         ] {
             #expect(body.contains(fact), "\(fact)")
         }
         #expect(try card(of: people, blind: 4).body.contains("For 2 of these, the annotator may have seen"))
         let accepted = try card(of: models).body
-        #expect(!accepted.contains("annotator") && !accepted.contains("On average") && !accepted.contains("an expert"))
+        #expect(!accepted.contains("annotator") && !accepted.contains("On average") && !accepted.contains("reviewer"))
     }
 
     @Test func namesCannotBreakTheCard() throws {

@@ -130,7 +130,7 @@ def test_what_does_not_fit_is_no_answer(site):
     form = recorded(site, [EVENTS, WORDS], cut=True)
     for row, words in [
         ("1\t2\tCat", "is not a label"), ("500\t900\tDog", "after the end"), ("2\tsoon\tDog", "a later end"),
-        ("1\t2\tDog", "as drafts or gold"), ("1\t2\t", "no label"),
+        ("1\t2\tDog", "as suggestions or gold"), ("1\t2\t", "no label"),
     ]:
         with refused(422, words):
             form.load(f"{AUDIOSET}talk\t{row}\n", "strong.tsv", "annotations")

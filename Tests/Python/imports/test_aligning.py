@@ -144,7 +144,7 @@ def test_the_output_is_imported_into_a_project_with_other_cuts(site, tmp_path):
     project = talk_project(site)
     import_predictions(site, project, tmp_path / "drafts.jsonl")
     assert drafts(site, project) == WORDS
-    assert "only give drafts" in import_file(site, project, tmp_path / "talk.txt", "--as=gold")["error"]["message"]
+    assert "give suggestions" in import_file(site, project, tmp_path / "talk.txt", "--as=gold")["error"]["message"]
 
 
 def test_a_corrected_text_needs_no_new_requests(tmp_path):

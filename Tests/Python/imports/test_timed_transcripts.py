@@ -103,7 +103,7 @@ def test_a_second_or_corrected_transcript_says_what_it_changed(site, load):
     corrected = talk.whisper().replace("Fifth", "Filth")
     assert 'the model "whisper"' in json.dumps(load(project, "talk.json", talk.whisper())["fields"]).replace("\\", "")
     assert load(project, "talk.json", talk.whisper())["predictions_present"] == 1
-    assert 'replaced 1 earlier draft of "whisper"' in said(load(project, "talk.json", corrected))
+    assert 'replaced 1 earlier suggestion of "whisper"' in said(load(project, "talk.json", corrected))
     other = load(project, "talk.large-v3.json", talk.whisper())
     assert "whisper-large-v3" in json.dumps(other["fields"]) and '"whisper" are kept' in said(other)
 

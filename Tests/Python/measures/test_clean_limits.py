@@ -59,6 +59,11 @@ def test_values_of_mixed_types_are_kept_as_json_with_a_warning(tmp_path):
     assert last[1]["content"] == '[{"type":"text","text":"A part."}]'
 
 
+def test_cleaning_without_checks_is_not_reported_as_skipped(tmp_path):
+    done = run(save(examples("text", 40, 1), tmp_path / "a.jsonl"), *NO_CHECKS, "--write-clean", tmp_path / "clean")
+    assert done.stdout.startswith("No checks were run")
+
+
 def test_values_that_parquet_cannot_hold_as_they_came_are_named(tmp_path):
     rows = [row | {"hash": 2**63 + number, "size": [2**60 + 1, 0.5][number % 2], "score": [1, 0.5][number % 2]}
             for number, row in enumerate(examples("text", 40, 1))]

@@ -188,4 +188,4 @@ def test_votes_are_recognised_but_not_measured(tmp_path):
     assert report["settings"]["votes"] == "columns 'task', 'worker' and 'label' of the file"
     summaries = {check["id"]: check["summary"] for check in report["checks"]}
     assert "only on one machine" in summaries["labels.agreement"]
-    assert summaries["duplicates.near"].startswith("rows are votes")
+    assert summaries["duplicates.near"].startswith("rows are answers")

@@ -114,7 +114,7 @@ def test_bad_files_and_choices_are_explained(site):
             check.add(name, b"text\nA\n")
     with pytest.raises(AssertionError, match="at least one of the uploaded"):
         check.run(files=[{"name": "other.csv", "split": "train"}])
-    with pytest.raises(AssertionError, match="No label is doubted"):
+    with pytest.raises(AssertionError, match="no likely wrong labels"):
         check.ask()
     failed = check.run()
     assert failed["state"] == "failed" and failed["failure"].startswith("a.parquet: ")
