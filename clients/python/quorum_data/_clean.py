@@ -123,8 +123,8 @@ def clean(
         keep: Splits that must not change, such as a benchmark's test set.
         divide: Whether to divide a table without splits. If not, the result has the one split `data`.
         max_loss: The share of its distinct rows that a split may lose. The default is 0.5.
-        join_similar: Also keep rewordings and similar pictures in one split. `embed` or `vectors` finds more
-            rewordings.
+        join_similar: Also keep paraphrases and similar images in one split. `embed` or `vectors` finds more
+            paraphrases.
         reference: Benchmarks. Training rows that hold one of their items are dropped.
         time: The column of times. Training loses the rows that are later than the start of another split, and a table
             without splits is divided by time.

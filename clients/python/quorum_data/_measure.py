@@ -93,9 +93,9 @@ def measure(
         embed_endpoint: A server with OpenAI's `/v1/embeddings`. Its key is read from `QUORUM_MODEL_KEY`.
         vectors: The rows' embeddings: a column, a `.npy` file, or an array. For several splits, pass arrays or files
             as for `y`. The reference's go by the name `reference`.
-        heard: What a speech recogniser heard: a column, or a file of predictions.
-        recogniser: A model that transcribes the recordings into the file `heard`, or continues it.
-        recogniser_endpoint: The recogniser's server.
+        heard: What an ASR model heard: a column, or a file of predictions.
+        recogniser: An ASR model that transcribes the recordings into the file `heard`, or continues it.
+        recogniser_endpoint: The ASR model's server.
         thorough: Also run the checks that a large dataset skips to save time.
         exact_labels: Distinguish labels that differ only in case or whitespace, or as 1 and 1.0.
         checks: The checks or families to run, such as `["leakage", "duplicates.exact"]`. The default is all.

@@ -60,8 +60,8 @@ def predict(
         QuorumWarning: Some items failed, and have no row.
 
     Example:
-        >>> drafts = quorum_data.predict("talk.wav", endpoint=endpoint, model="whisper", out="drafts.jsonl")
-        >>> drafts["source"][0], drafts["model"][0]
+        >>> transcripts = quorum_data.predict("talk.wav", endpoint=endpoint, model="whisper", out="transcripts.jsonl")
+        >>> transcripts["source"][0], transcripts["model"][0]
         ('talk.wav', 'whisper')
     """
     source = Source("data", data)

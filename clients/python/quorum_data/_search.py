@@ -41,14 +41,14 @@ def search(
     temporary: StrPath | None = None,
     progress: bool | None = None,
 ) -> FrameT:
-    """Find the rows that are most similar to a text, a recording, a picture or another row.
+    """Find the rows that are most similar to a text, a recording, an image or another row.
 
     The arguments that are not listed here are those of `measure`.
 
     Args:
         text: A text to search for.
         sound: A recording to search for.
-        picture: A picture file to search for.
+        picture: An image file to search for.
         row: A row to search for, by the `split` and `position` that results show, such as `("test", 17)`. The
             position is enough if the data is one table.
         limit: The maximum number of rows.
