@@ -4,10 +4,17 @@ site_dir: .build/site
 strict: true
 hooks: [scripts/docs_hooks.py]
 # With `offline`, the site and its search also work when opened as files.
-plugins: [search, offline]
+plugins:
+  - search:
+      # Punctuation ends a word, so that "SSO" finds "(SSO)". The text is HTML, and so has entities.
+      separator: '(?:&\w+;|[\s\-,.:;!?=/()\[\]"])+'
+      # With the default of 1,000, one word in a heading outranks all the other words in a text.
+      fields: {title: {boost: 5}}
+  - offline
 extra:
   generator: false
-  polyfills: [assets/iframe-worker.js]
+  # These run before the theme's own script.
+  polyfills: [assets/iframe-worker.js, assets/search-query.js]
 extra_css: [assets/site.css]
 
 theme:
@@ -38,43 +45,29 @@ nav:
   - Home: index.md
   - Installation: install.md
   - Tutorials: [tutorials/]
-  - Labeling:
-      - data-lead.md
-      - projects/
-      - annotator.md
-      - segments.md
-      - consensus.md
-  - Checking data:
-      - measuring.md
-      - checking-in-the-browser.md
-      - cleaning.md
-      - flagged-rows.md
-      - search.md
-      - shapes.md
-      - data-files.md
-      - dataset-layouts.md
-      - embeddings.md
-      - ci.md
-      - settings.md
-      - baselines.md
-  - Checks:
-      - checks.md
-      - check/
-      - Methods: [checks/]
-  - Exports: [exports.md, exports/]
-  - Pipelines: [chunking.md, documents.md, aligning.md, predict.md, evaluating.md, python.md, swift.md]
-  - At scale: [scale/spark.md, scale/]
-  - Commands: [commands/index.md, commands/]
+  - How-to guides: [how-to/index.md, how-to/]
+  - Reference:
+      - Labeling: [reference/labeling/index.md, reference/labeling/]
+      - Checking data: [reference/checking/index.md, reference/checking/]
+      - Checks:
+          - reference/checks/index.md
+          - reference/checks/
+          - All checks: [reference/checks/all/]
+      - Exports: [reference/exports/index.md, reference/exports/]
+      - Pipelines: [reference/pipelines/]
+      - At scale: [reference/scale/spark.md, reference/scale/]
+      - Operating: [reference/operating/index.md, reference/operating/]
+      - Commands: [reference/commands/index.md, reference/commands/]
+      - reference/
   - HTTP API:
       - api.md
       - api/
       - Python client: repository/clients/python/README.md
-  - Operating: [operate.md, operate/, security.md, versioning.md]
-  - Glossary: glossary.md
+  - Explanation:
+      - explanation/quorum.md
+      - explanation/
+      - Decisions: [explanation/decisions/index.md, explanation/decisions/]
   - Developing:
       - repository/CONTRIBUTING.md
-      - architecture.md
-      - pages.md
       - dependencies.md
       - repository/Benchmarks/README.md
-      - Decisions: [decisions/index.md, decisions/]

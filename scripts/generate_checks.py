@@ -1,4 +1,4 @@
-"""Copies each check's title and advice from the program to the pages' catalogue and to docs/reference/checks/index.md."""
+"""Copies each check's title and advice from the program to the pages' catalogue and to the manual's list of checks."""
 
 import argparse
 import json

@@ -1,7 +1,7 @@
 """A page for every check.
 
-The table in docs/reference/checks/index.md says what it finds and what to do, the doc comment of its Swift type and the section that
-the table links to say how it works, and the program reports its thresholds.
+The table in docs/reference/checks/index.md says what it finds and what to do, the doc comment of its Swift type and
+the section that the table links to say how it works, and the program reports its thresholds.
 """
 
 import posixpath
@@ -14,6 +14,7 @@ from generate_thresholds import thresholds
 from .markup import escaped, page, section, table, with_links
 from .swift_source import SwiftSource, SwiftType
 
+FOLDER = "reference/checks"
 ROW = re.compile(r"^\| \[?`(?P<id>[\w.]+)`(?:\]\((?P<method>\S+)\))? \| (?P<finds>.+) \| (?P<advice>.+) \|$", re.M)
 #: A Swift name, such as `RowKey` or `textIsAnswer`.
 SYMBOL = r"`[A-Za-z.]*[A-Z][a-z][A-Za-z.]*`"
@@ -25,12 +26,12 @@ def generate(program: Path, source: SwiftSource, written: dict[str, str]) -> dic
     """The pages, and the list of checks with its links led to them."""
     types = {found.constants["id"]: found for found in source.types if {"id", "title"} <= found.constants.keys()}
     limits = thresholds(subprocess.check_output([program, "measure", "--print-thresholds"], text=True))
-    overview = written["checks.md"]
-    pages = {"checks.md": ROW.sub(r"| [`\g<id>`](check/\g<id>.md) | \g<finds> | \g<advice> |", overview)}
+    overview = written[f"{FOLDER}/index.md"]
+    pages = {f"{FOLDER}/index.md": ROW.sub(r"| [`\g<id>`](all/\g<id>.md) | \g<finds> | \g<advice> |", overview)}
     for row in ROW.finditer(overview):
         name = row["id"]
         rows = [[f"`{key}`", default, escaped(meaning)] for check, key, default, meaning in limits if check == name]
-        pages[f"check/{name}.md"] = page(
+        pages[f"{FOLDER}/all/{name}.md"] = page(
             f"---\ntitle: {name}\n---",
             f"# {types[name].constants['title']}",
             f"```sh\nquorum measure DATA --checks {name}\n```",
@@ -39,7 +40,7 @@ def generate(program: Path, source: SwiftSource, written: dict[str, str]) -> dic
             "## How it works", method(types[name]), details(row["method"], written),
             "## Thresholds",
             table(["threshold", "default", "meaning"], rows) if rows else "This check has none that you can change.",
-            "`--thresholds FILE` [changes them](../measuring.md#change-thresholds)." if rows else "",
+            "`--thresholds FILE` [changes them](../../checking/index.md#change-thresholds)." if rows else "",
         )
     return pages
 
@@ -63,4 +64,5 @@ def details(link: str | None, written: dict[str, str]) -> str:
     def moved(target: str) -> str:
         return posixpath.join("..", posixpath.dirname(path), posixpath.basename(path) * (target[0] == "#") + target)
 
-    return page("### Details", with_links(section(written[path], name), moved)).strip()
+    text = section(written[posixpath.normpath(f"{FOLDER}/{path}")], name)
+    return page("### Details", with_links(text, moved)).strip()

@@ -17,8 +17,8 @@ def generate(program: Path) -> dict[str, str]:
     commands = subcommands(root)
     rows = ([f"[`{each['commandName']}`]({each['commandName']}.md)", escaped(each["abstract"])] for each in commands)
     overview = page("# Commands", "`quorum COMMAND --help` prints the same texts.", table(["command", "purpose"], rows))
-    pages = {f"commands/{each['commandName']}.md": page(*describe(each, level=1)) for each in commands}
-    return {"commands/index.md": overview} | pages
+    pages = {f"reference/commands/{each['commandName']}.md": page(*describe(each, level=1)) for each in commands}
+    return {"reference/commands/index.md": overview} | pages
 
 
 def subcommands(command: JSON) -> list[JSON]:

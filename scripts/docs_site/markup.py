@@ -8,7 +8,7 @@ CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\]\((?P<target>(?!https?:|mailto
 
 
 def links(text: str) -> list[str]:
-    """The targets of the relative links and pictures."""
+    """The targets of the relative links and images."""
     return [match["target"] for match in CODE_OR_LINK.finditer(text) if match["target"]]
 
 

@@ -19,7 +19,8 @@ def expanded(entries: list[Any], pages: dict[str, str]) -> list[Any]:
                     for name, value in entry.items()
                 }
             elif entry.endswith("/"):
-                yield from in_linked_order([path for path in pages.keys() - listed if path.startswith(entry)], opening)
+                paths = [path for path in pages.keys() - listed if f"{posixpath.dirname(path)}/" == entry]
+                yield from in_linked_order(paths, opening)
             else:
                 yield entry
 
