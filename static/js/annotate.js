@@ -93,7 +93,7 @@ function showFrame() {
     element("progress", { id: "own-progress", "aria-label": t("desk.progress"), hidden: true }),
     element("p", { class: "note number", id: "tasks-left", hidden: true }),
     element("p", { class: "note muted number", id: "counter" }),
-    accountLinks(session, { topic: "annotator", onShortcuts: openShortcuts }),
+    accountLinks(session, { topic: "reference/labeling/annotator", onShortcuts: openShortcuts }),
   );
   byId("guidelines").hidden = project.guidelines.trim() === "";
   // On a narrow screen they stand above the task, and would push it out of sight.

@@ -8,7 +8,8 @@ import { showMarkdown } from "./ui/markdown.js";
 
 const folder = new URL("../manual/", import.meta.url).href;
 const { api, notice } = await Session.open();
-const file = `${folder}${new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/) ?? "data-lead"}.md`;
+const requested = new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/);
+const file = `${folder}${requested ?? "reference/labeling/index"}.md`;
 await notice.attempt(async () => {
   const text = (await (await api.file(file)).text()).replace(/<\/?kbd>/g, "`").replace(/<!--.*?-->/gs, "");
   showMarkdown(byId("text"), (await api.post("/markdown", { texts: [text] })).html[0], adapt);

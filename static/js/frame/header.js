@@ -35,7 +35,7 @@ export function accountLinks(session, { topic, onShortcuts } = {}) {
   const manual = (page, text) => element("a", { href: `/manual?page=${page}`, target: "_blank" }, text);
   const help = menu({ class: "button small", id: "help" }, t("frame.help"), () => [
     topic && manual(topic, t("frame.about-page")),
-    manual("data-lead", t("frame.manual")),
+    manual("reference/labeling/index", t("frame.manual")),
     actionButton(null, t("terms.title"), openTerms),
     onShortcuts && actionButton(null, t("desk.shortcuts"), onShortcuts),
   ]);
