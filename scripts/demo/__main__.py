@@ -1,4 +1,4 @@
-"""The demo: real speech, simulated people, a quorum, a leak that is caught, shards, training, drafts, a server."""
+"""The demo: real speech, simulated people, a quorum, a caught leak, shards, training, suggestions, a server."""
 
 import fcntl
 import os

@@ -1,4 +1,4 @@
-"""The demo's second project: Whisper writes the drafts of whole sentences, and people correct them."""
+"""The demo's second project: Whisper suggests transcripts of whole sentences, and people correct them."""
 
 import textwrap
 import time
@@ -13,13 +13,13 @@ from stages import Stages, note
 
 MODEL = "openai/whisper-tiny.en"
 GUIDELINES = f"""Write what you hear, word for word. Case and punctuation do not count.
-If a model has written a draft, listen to the end and correct it.
+If a model has suggested a transcript, listen to the end and correct it.
 Where nobody speaks, write {NOTHING}."""
 
 
 def run(stages: Stages, folder: Path, admin: Client, people: list[tuple[Person, Client]]) -> int:
     """Returns the project's ID."""
-    with stages.stage("Let Whisper draft a noisy recording, and the SIMULATED people correct it (2 of 3 must agree)"):
+    with stages.stage("Let Whisper pre-annotate noisy speech, and SIMULATED people correct it (2 of 3 must agree)"):
         project = admin.create_project({
             "name": "Noisy line", "kind": "transcription", "guidelines": GUIDELINES, "labels": [], "policy": "2/3",
             "chunking": {"min": 1, "max": 6, "pause": 0.6},
@@ -46,7 +46,7 @@ def _connect(admin: Client, project: int) -> None:
         _wait_for_run(admin, project, seconds=180)
     except (JobFailed, TimedOut) as error:
         admin.api.disconnect_model(project)
-        note(f"No model, so the demo goes on WITHOUT DRAFTS: {textwrap.shorten(str(error), 160, placeholder=' …')}")
+        note(f"No model, so there are NO SUGGESTIONS: {textwrap.shorten(str(error), 160, placeholder=' …')}")
         note("You can connect a model on the project's Model page.")
 
 

@@ -20,7 +20,7 @@ def show(tasks: list[Task], ears: Ears, most: int) -> None:
     single = [normalised(vote["answer"]) == truth(ears, task) for task in tasks for vote in task["annotations"]]
     note(
         f"{len(settled)} of {len(tasks)} tasks settled, with {len(single) / len(tasks):.1f} answers each instead of "
-        f"{most}; {len(tasks) - len(settled)} left for an expert"
+        f"{most}; {len(tasks) - len(settled)} left for a reviewer"
     )
     note(
         f"exactly right: {100 * len(right) / len(settled):.0f} % of the labels, "
@@ -33,13 +33,13 @@ def show(tasks: list[Task], ears: Ears, most: int) -> None:
 
 
 def show_word_errors(tasks: list[Task], ears: Ears, drafts: dict[int, str]) -> None:
-    """Prints the word error rate of the drafts, and of the labels that people made with and without them."""
+    """Prints the word error rate of the suggestions, and of the labels that people made with and without them."""
     labels = {task["id"]: _consensus(task)["label"] for task in tasks if task["state"] == "settled"}
     said = {task["id"]: truth(ears, task) for task in tasks}
     rows = {
-        "before people: the model's drafts": drafts,
-        "after people: labels from those drafts": {task: labels[task] for task in labels if task in drafts},
-        "labels typed without a draft": {task: labels[task] for task in labels if task not in drafts},
+        "before people: the model's suggestions": drafts,
+        "after people: labels from suggestions": {task: labels[task] for task in labels if task in drafts},
+        "labels typed without a suggestion": {task: labels[task] for task in labels if task not in drafts},
     }
     for title, texts in rows.items():
         if texts:
@@ -48,7 +48,7 @@ def show_word_errors(tasks: list[Task], ears: Ears, drafts: dict[int, str]) -> N
             words = counts.substitutions + counts.deletions + counts.hits
             note(f"{title:40}{100 * counts.wer:5.1f} % word errors ({errors} of {words})")
     for task in [task for task in labels if task in drafts and normalised(drafts[task]) != said[task]][:1]:
-        note(f"  {'draft':8}{drafts[task]}")
+        note(f"  {'model':8}{drafts[task]}")
         note(f"  {'label':8}{labels[task]}")
 
 

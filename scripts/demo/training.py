@@ -1,4 +1,4 @@
-"""The exports in a training job: read by datasets and webdataset, fed by a DataLoader to a small recogniser."""
+"""The exports in a training job: read by datasets and webdataset, fed by a DataLoader to a small ASR model."""
 
 import io
 import itertools

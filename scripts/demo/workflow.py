@@ -96,7 +96,7 @@ def run(
         shards = training.Manifest.read(demo.export("webdataset"))
         note(training.count_webdataset(shards))
 
-    with stages.stage("Train a small recogniser (CTC) on the shards for a few steps"):
+    with stages.stage("Train a small ASR model (CTC) on the shards for a few steps"):
         losses, held_out = training.train(shards)
         note(
             f"loss after {len(losses)} steps: {losses[0]:.1f} -> {losses[-1]:.1f} on train, "
