@@ -34,7 +34,7 @@ def test_help_leads_into_the_manual(site, new_page):
     expect(page.locator("#project-name")).to_be_visible()
     page.get_by_role("button", name="Help").click()
     page.goto(page.get_by_role("link", name="About this page").get_attribute("href"))
-    expect(page.get_by_role("heading", level=1)).to_contain_text("People")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Inviting people")
     assert faults_of(page) == []
     page.get_by_role("link", name="role", exact=True).click()
     expect(page.locator("#roles")).to_be_in_viewport()
