@@ -747,7 +747,7 @@ class LabelingAPI(Resource):
         return cast(MoveCutResponse, response.body)
 
     def get_task_file(self, task: int, field: str, position: str) -> Iterator[bytes]:
-        """Download a picture or a recording in a task's field.
+        """Download an image or a recording in a task's field.
 
         `GET /api/v1/tasks/{task}/fields/{field}/{position}`
         Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope
@@ -766,7 +766,7 @@ class LabelingAPI(Resource):
         return cast(Flag, response.body)
 
     def list_task_notes(self, task: int) -> ListTaskNotesResponse:
-        """List the comments that experts shared with everybody who answers a task.
+        """List the comments that reviewers shared with everybody who answers a task.
 
         `GET /api/v1/tasks/{task}/notes`
         Project members with one of these roles: viewer, annotator, reviewer, manager, owner. API tokens need the scope

@@ -122,7 +122,7 @@ class QualityAPI(Resource):
         return cast(DataCheck, response.body)
 
     def create_data_check_project(self, check: int, body: CreateDataCheckProjectRequest) -> DataCheck:
-        """Create a project from the rows whose labels are doubted.
+        """Create a project from the rows whose labels are likely wrong.
 
         `POST /api/v1/data-checks/{check}/project`
         Admins only. API tokens need the scope manage.

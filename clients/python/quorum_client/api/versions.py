@@ -128,7 +128,7 @@ class VersionsAPI(Resource):
         annotator: str | None = None,
         example: str | None = None,
     ) -> Lineage:
-        """Find the versions and exports that contain a file, a group, a person's votes or an example.
+        """Find the versions and exports that contain a file, a group, a person's answers or an example.
 
         `GET /api/v1/projects/{project}/lineage`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
