@@ -32,18 +32,36 @@ def test_links_resolve(page):
         assert not anchor or anchor in anchors(target), link
 
 
+def test_help_menus_lead_to_pages_that_exist():
+    scripts = "".join(path.read_text() for path in (REPOSITORY / "static/js").rglob("*.js"))
+    topics = set(re.findall(r'(?:topic: |manual\()"([\w/-]+)"', scripts))
+    assert topics
+    assert not [topic for topic in topics if not (DOCS / f"{topic}.md").exists()]
+
+
+def test_troubleshooting_quotes_messages_that_exist():
+    """The first column of its tables has the messages, with `…` for the parts that vary."""
+    files = [*(REPOSITORY / "Sources").rglob("*.swift"), REPOSITORY / "static/locales/en.json"]
+    source = re.sub(r'"\s+\+ "', "", "".join(path.read_text() for path in files))
+    messages = re.findall(r'^\| "(.+?)" \|', prose(DOCS / "how-to/troubleshooting.md"), flags=re.MULTILINE)
+    assert messages
+    for message in messages:
+        is_found = bool(re.search(".*".join(re.escape(part.strip()) for part in message.split("…")), source))
+        assert is_found, message
+
+
 def test_every_check_is_listed(tmp_path):
     data = tmp_path / "data.csv"
     data.write_text("text,label\ngood film,yes\nbad film,no\n")
     report = json.loads(subprocess.check_output([quorum_binary(), "measure", data, "--json", "-", "--fail-on", "none"]))
-    listed = re.findall(r"^\| \[?`([\w.]+)`", prose(DOCS / "checks.md"), flags=re.MULTILINE)
+    listed = re.findall(r"^\| \[?`([\w.]+)`", prose(DOCS / "reference/checks/index.md"), flags=re.MULTILINE)
     assert sorted(listed) == sorted(check["id"] for check in report["checks"])
 
 
 def test_thresholds_are_current():
     script = REPOSITORY / "scripts/generate_thresholds.py"
     generated = subprocess.check_output([sys.executable, script, quorum_binary()])
-    assert (DOCS / "checks/thresholds.md").read_bytes() == generated, "run `make generate`"
+    assert (DOCS / "reference/checks/thresholds.md").read_bytes() == generated, "run `make generate`"
 
 
 def test_the_manual_and_the_pages_have_each_checks_own_title_and_advice():
@@ -51,7 +69,7 @@ def test_the_manual_and_the_pages_have_each_checks_own_title_and_advice():
 
 
 def test_the_security_page_names_tests_that_exist():
-    named = set(re.findall(r"`(\w+Tests|test_\w+)(?:\.py)?`", prose(DOCS / "security.md")))
+    named = set(re.findall(r"`(\w+Tests|test_\w+)(?:\.py)?`", prose(DOCS / "explanation/security.md")))
     assert named
     assert not named - {path.stem for path in (REPOSITORY / "Tests").rglob("*")}
 

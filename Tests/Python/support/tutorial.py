@@ -1,4 +1,4 @@
-"""Following a tutorial of docs/tutorials as its reader does, and checking that it tells the truth.
+"""Following a tutorial or a how-to guide as its reader does, and checking that it tells the truth.
 
 Each `$` line of its `console` blocks is run, and must print what is shown, where `…` stands for any text. Each name in
 bold must be on a page. With QUORUM_SCREENSHOTS set, as by `make screenshots`, its pictures are taken anew.
@@ -23,8 +23,11 @@ WINDOW = {"width": 1100, "height": 720}
 
 
 class Tutorial:
-    def __init__(self, name: str, folder: Path):
-        self.text = (FOLDER / f"{name}.md").read_text()
+    def __init__(self, name: str, folder: Path, section: Path = FOLDER, addresses: dict[str, str] | None = None):
+        """`addresses` replaces those of the servers on the page with the test's own."""
+        self.text = (section / f"{name}.md").read_text()
+        for shown, actual in (addresses or {}).items():
+            self.text = self.text.replace(shown, actual)
         self.folder = folder
         (folder / "examples").symlink_to(REPOSITORY / "examples")
         blocks = re.findall(r"```console\n(.*?)```", self.text, re.DOTALL)
@@ -47,6 +50,11 @@ class Tutorial:
         print(f"$ {command}\n{done.stdout}")
         assert _matches(re.sub(r"\d+(\.\d+)?", "…", shown) if figures_vary else shown, done.stdout), command
         return done.stdout
+
+    def run_all(self) -> None:
+        """Runs the remaining commands. One whose output is shown with a failed check must exit with 1."""
+        while self.commands:
+            self.run("", status=1 if "FAIL" in self.commands[0][1] else 0)
 
     @contextlib.contextmanager
     def serve(self):

@@ -1,0 +1,32 @@
+"""Each how-to guide's commands print what it shows, and the controls that it names in bold exist."""
+
+import json
+
+import pytest
+
+from support.models import ModelServer
+from support.predict import chat_answer
+from support.program import REPOSITORY
+from support.server import PASSWORD, Server, set_up_token
+from support.tutorial import Tutorial
+
+GUIDES = REPOSITORY / "docs/how-to"
+NAMES = sorted(path.stem for path in GUIDES.glob("*.md"))
+SLOW = {"active-learning"}
+
+
+@pytest.fixture
+def addresses(tmp_path):
+    """The server and account that the guides' first page asks for, and a stand-in for Ollama."""
+    data = tmp_path / "quorum-data"
+    with Server(data) as visitor, ModelServer(lambda _: chat_answer(label="billing")) as model:
+        visitor.call("POST", "/api/v1/setup", {"token": set_up_token(data), "name": "lead", "password": PASSWORD})
+        yield {"http://127.0.0.1:8080": visitor.base, "http://localhost:11434": model.url}
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=pytest.mark.slow) if name in SLOW else name for name in NAMES])
+def test_guide_works_as_written(name, tmp_path, addresses):
+    guide = Tutorial(name, tmp_path, GUIDES, addresses)
+    guide.run_all()
+    assert not guide.names - set(json.loads((REPOSITORY / "static/locales/en.json").read_text()).values())
