@@ -6,16 +6,28 @@ from pathlib import Path
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 
 from docs_site import checks, commands, markup, navigation
 from docs_site.fields import Meanings
 from docs_site.objects import Reference, UndescribedFields
-from docs_site.repository import LinkedFiles
+from docs_site.repository import EXAMPLES_ARCHIVE, LinkedFiles, zipped_examples
 from docs_site.swift_source import SwiftSource
 from generate_api.openapi import Document, fetch_document
 
 REPOSITORY = Path(__file__).resolve().parents[1]
 ASSETS = [*(REPOSITORY / "scripts/docs_site/assets").iterdir(), REPOSITORY / "static/favicon.svg"]
+#: The weight of a page or folder in the search, where it is not 1.
+SEARCH_BOOSTS = {
+    "how-to/": 1.2,
+    "api/": 0.5,
+    "explanation/decisions/": 0.4,
+    "reference/commands/": 0.7,
+    # These long tables contain almost every word.
+    "reference/checks/index.md": 0.5,
+    "reference/checks/thresholds.md": 0.4,
+    "repository/": 0.5,
+}
 
 
 def on_config(config: MkDocsConfig) -> None:
@@ -29,7 +41,14 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
         *(file for file in files if file.src_uri not in pages),
         *(File.generated(config, address, content=text) for address, text in pages.items()),
         *(File.generated(config, f"assets/{path.name}", abs_src_path=str(path)) for path in ASSETS),
+        File.generated(config, EXAMPLES_ARCHIVE, content=zipped_examples(REPOSITORY)),
     ])
+
+
+def on_page_markdown(markdown: str, page: Page, **_: object) -> None:
+    for path, boost in SEARCH_BOOSTS.items():
+        if page.file.src_uri.startswith(path):
+            page.meta.setdefault("search", {})["boost"] = boost
 
 
 def all_pages(written: dict[str, str]) -> dict[str, str]:

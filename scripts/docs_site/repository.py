@@ -4,13 +4,28 @@ The README is the home page. Other Markdown files keep their path under `reposit
 that shows it, and a folder becomes a list of its files.
 """
 
+import io
 import os
 import posixpath
+import zipfile
 from pathlib import Path
 
 from .markup import page, title, with_links
 
 NOT_SEARCHED = "---\nsearch: {exclude: true}\n---"
+HIDDEN = (".", "__pycache__")
+EXAMPLES_ARCHIVE = "examples.zip"
+
+
+def zipped_examples(repository: Path) -> bytes:
+    """The folder examples/, for readers who have the wheel but no clone."""
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED, strict_timestamps=False) as archive:
+        for path in sorted((repository / "examples").rglob("*")):
+            name = path.relative_to(repository)
+            if not any(part.startswith(HIDDEN) for part in name.parts):
+                archive.write(path, name)
+    return content.getvalue()
 
 
 class LinkedFiles:
@@ -57,8 +72,11 @@ class LinkedFiles:
 
     def content(self, path: Path) -> str:
         heading = f"# `{path.relative_to(self.repository)}`"
+        if path == self.repository / "examples":
+            download = f"Download [`{EXAMPLES_ARCHIVE}`](../docs/{EXAMPLES_ARCHIVE}), and unpack it where you work."
+            return page((path / "README.md").read_text("utf-8"), download)
         if path.is_dir():
-            entries = [entry for entry in sorted(path.iterdir()) if not entry.name.startswith((".", "__pycache__"))]
+            entries = [entry for entry in sorted(path.iterdir()) if not entry.name.startswith(HIDDEN)]
             listing = "\n".join(f"- [{self.name(entry)}]({entry.name})" for entry in entries)
             return page(f"# {path.name.title()}" if path.is_relative_to(self.docs) else heading, listing)
         text = path.read_text("utf-8", errors="replace")

@@ -5,12 +5,22 @@ import os
 import re
 import subprocess
 import sys
+import zipfile
 from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
 
 from support.program import REPOSITORY, quorum_binary
+
+QUESTIONS = {
+    "How do I pre-annotate with an LLM?": "how-to/pre-annotate",
+    "How do I set up SSO?": "reference/operating/single-sign-on",
+    "How do I label data for NER?": "how-to/ner",
+    "How can I collect RLHF preferences?": "how-to/preference-data",
+    "How do I deduplicate my SFT data?": "how-to/deduplicate",
+    "How do I migrate from Label Studio?": "how-to/migrate",
+}
 
 
 @pytest.fixture(scope="module")
@@ -38,16 +48,17 @@ def test_every_option_of_a_command_is_on_its_page(built):
     for command in (["measure"], ["serve"], ["export", "publish"], ["version", "freeze"]):
         printed = subprocess.check_output([quorum_binary(), *command, "--help"], text=True)
         options = set(re.findall(r"^  (--[\w-]+)", printed, re.MULTILINE))
-        assert options and options <= set(re.findall(r"--[\w-]+", text_of(built / "commands" / f"{command[0]}.html")))
+        text = text_of(built / f"reference/commands/{command[0]}.html")
+        assert options and options <= set(re.findall(r"--[\w-]+", text))
 
 
 def test_every_check_has_a_page_without_names_from_the_code(built):
     command = [quorum_binary(), "measure", REPOSITORY / "examples/reviews.csv", "--json", "-", "--fail-on", "none"]
     for check in json.loads(subprocess.check_output(command))["checks"]:
-        path = built / "check" / f"{check['id']}.html"
+        path = built / "reference/checks/all" / f"{check['id']}.html"
         assert re.search(r"What it finds.{20,}What to do.{20,}How it works.{40,}Thresholds", text_of(path)), check["id"]
         assert not re.findall(r"<code>[A-Z][a-z]+[A-Z]\w+", path.read_text()), check["id"]
-    assert "psi_warn 0.1 population stability index" in text_of(built / "check/drift.columns.html")
+    assert "psi_warn 0.1 population stability index" in text_of(built / "reference/checks/all/drift.columns.html")
 
 
 def test_fields_have_types_and_meanings(built):
@@ -68,6 +79,21 @@ def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
     box = {"properties": {"outer_width": {"type": "integer"}, "depth": {"type": "integer"}}}
     with pytest.raises(UndescribedFields, match=r"comment:\n  \S+Box.swift:5: depth$"):
         Reference(Document({}, {"Box": box}), Meanings(SwiftSource(tmp_path))).generate({})
+
+
+def test_the_sample_files_can_be_downloaded(built):
+    assert 'href="../../examples.zip"' in (built / "repository/examples/index.html").read_text()
+    with zipfile.ZipFile(built / "examples.zip") as archive:
+        assert archive.read("examples/reviews.csv") == (REPOSITORY / "examples/reviews.csv").read_bytes()
+
+
+def test_a_whole_question_finds_its_page_first(built, page):
+    page.goto((built / "index.html").as_uri())
+    search = page.get_by_role("textbox", name="Search")
+    for question, address in QUESTIONS.items():
+        search.fill(question)
+        search.press("End")
+        expect(page.locator(".md-search-result__link").first).to_have_attribute("href", re.compile(f"/{address}.html"))
 
 
 def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
