@@ -435,7 +435,8 @@ def test_bad_options_are_refused(tmp_path, options, message):
 
 
 def test_the_schemas_of_the_manual_and_the_benchmarks_are_valid(tmp_path):
-    examples = re.findall(r"```yaml\n(.*?)```", (REPOSITORY / "docs/reference/scale/generate.md").read_text(), flags=re.DOTALL)
+    manual = (REPOSITORY / "docs/reference/scale/generate.md").read_text()
+    examples = re.findall(r"```yaml\n(.*?)```", manual, flags=re.DOTALL)
     schemas = sorted((REPOSITORY / "Benchmarks/schemas").iterdir())
     assert examples and schemas
     for number, schema in enumerate(examples + schemas):
