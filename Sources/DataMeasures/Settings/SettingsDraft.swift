@@ -91,7 +91,9 @@ package struct SettingsDraft {
         }
         func given(_ roles: [ColumnRoles.Role]) -> [ColumnRoles.Role] { roles.map { ColumnRoles.Role($0.column) } }
         func list(_ role: ColumnRoles.Role?) -> [ColumnRoles.Role] { role.map { [$0] } ?? [] }
-        add("split", list(roles.split))
+        // Splits in separate files may still have the column, but naming it is then an error.
+        let sources = Set(input.splits.map { [$0.path ?? ""] + $0.files.map(\.path) })
+        if sources.count == 1 { add("split", list(roles.split)) }
         add("label", list(roles.label))
         for kind in [ColumnRoles.Kind.label, .text, .id] where roles.disabled.contains(kind) {
             lines.append("\(kind.rawValue): none")

@@ -170,6 +170,19 @@ def test_data_passes_its_own_rules_which_quote_nothing_private(tmp_path, suffix)
     assert {check["verdict"] for check in checks.values()} == {"pass"}
 
 
+@pytest.mark.parametrize("source, split_column", [("all.csv", "split"), ("folder", None)])
+def test_init_names_a_split_column_only_if_it_divides_the_data(tmp_path, source, split_column):
+    rows = {"train": "1,train\n2,train\n3,train\n", "test": "4,test\n5,test\n"}
+    (tmp_path / "all.csv").write_text("size,split\n" + "".join(rows.values()))
+    (tmp_path / "folder").mkdir()
+    for name, lines in rows.items():
+        (tmp_path / f"folder/{name}.csv").write_text("size,split\n" + lines)
+    init(source, cwd=tmp_path)
+    assert yaml.safe_load((tmp_path / "quorum.yaml").read_text()).get("split") == split_column
+    report = measure("--settings", tmp_path / "quorum.yaml", "--checks", "rules")
+    assert [split["rows"] for split in report["inputs"]] == [3, 2]
+
+
 def test_init_does_not_change_how_chats_are_read(tmp_path):
     turns = [
         [{"role": "user", "content": f"Question {n}?"}, {"role": "assistant", "content": f"It is {n}."}]
