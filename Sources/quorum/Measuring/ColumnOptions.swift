@@ -22,7 +22,7 @@ struct ColumnOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Columns that are only about the row, and are neither compared nor features; separated by commas.",
+            "Metadata columns, separated by commas. They are neither compared nor used as features.",
             valueName: "columns"))
     var ignore: [String] = []
 

@@ -15,7 +15,7 @@ struct TranscriptOptions: ParsableArguments {
     @Option(help: ArgumentHelp("A TextGrid or EAF tier, or an ASS style, to read; may be repeated.", valueName: "name"))
     var tier: [String] = []
 
-    @Flag(help: "Take a text that is not in the recording's language.")
+    @Flag(help: "Accept a transcript that is a translation.")
     var translation = false
 
     // The job of an uploaded transcript or archive passes this.

@@ -78,7 +78,7 @@ def measure(
             whose distribution it should match.
         input: The columns that a model is given. Other columns are then not compared.
         target: The columns that a model should give.
-        ignore: Columns that are only about the row, and are neither compared nor features.
+        ignore: Metadata columns, which are neither compared nor used as features.
         label: The label column.
         text: The text column. Rows are then compared only by this column.
         id: The column that identifies rows. It is not compared.
