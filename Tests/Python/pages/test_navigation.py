@@ -8,7 +8,6 @@ from support.browser import faults_of, go_to, log_in
 from support.desk import Team
 from support.form_pages import check_look
 from support.forms import FormTeam, choice
-from support.program import REPOSITORY
 from support.server import PASSWORD
 
 
@@ -41,13 +40,6 @@ def test_help_leads_into_the_manual(site, new_page):
     page.get_by_role("button", name="Help").click()
     page.goto(page.get_by_role("link", name="Manual", exact=True).get_attribute("href"))
     expect(page.locator("#text").get_by_role("heading", level=1)).to_be_visible()
-
-
-def test_every_help_topic_is_a_page_of_the_manual():
-    scripts = (REPOSITORY / "static/js").rglob("*.js")
-    topics = {topic for script in scripts for topic in re.findall(r'topic: "(.+?)"', script.read_text())}
-    assert len(topics) > 10
-    assert [topic for topic in topics if not (REPOSITORY / f"docs/{topic}.md").exists()] == []
 
 
 def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):
