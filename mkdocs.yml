@@ -16,6 +16,7 @@ extra:
   # These run before the theme's own script.
   polyfills: [assets/iframe-worker.js, assets/search-query.js]
 extra_css: [assets/site.css]
+extra_javascript: [assets/accessibility.js]
 
 theme:
   name: material

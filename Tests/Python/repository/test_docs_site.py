@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import expect
 
+from support.browser import AXE, FIND_VIOLATIONS, NARROW, WIDE
 from support.program import REPOSITORY, quorum_binary
 
 QUESTIONS = {
@@ -94,6 +95,22 @@ def test_a_whole_question_finds_its_page_first(built, page):
         search.fill(question)
         search.press("End")
         expect(page.locator(".md-search-result__link").first).to_have_attribute("href", re.compile(f"/{address}.html"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("window, scheme", [(WIDE, "light"), (NARROW, "dark")], ids=["wide", "narrow"])
+def test_a_page_of_each_folder_is_accessible(built, page, window, scheme):
+    page.set_viewport_size(window)
+    page.emulate_media(color_scheme=scheme)
+    written = (path for path in sorted(built.rglob("*.html")) if "repository" not in path.relative_to(built).parts)
+    faults = {}
+    for path in [built / "index.html", *{path.parent: path for path in written}.values()]:
+        page.goto(path.as_uri())
+        page.evaluate(AXE)
+        if found := page.evaluate(FIND_VIOLATIONS):
+            faults[str(path.relative_to(built))] = found
+        assert page.evaluate("document.documentElement.scrollWidth") <= window["width"], path
+    assert faults == {}
 
 
 def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
