@@ -92,7 +92,8 @@ def compare(folder: Path, scratch: bool) -> dict[str, Any]:
     result: dict[str, Any] = json.loads((folder / "spark.json").read_text())
     checks = ",".join(check["id"] for check in result["report"]["checks"])
     output = ["--json", str(folder / "plain.json"), "--fail-on", "none", "--quiet"]
-    plain = timed([QUORUM, "measure", *splits, "--checks", checks, *output])
+    # Otherwise the two reports would spell options differently.
+    plain = timed(["env", "QUORUM_SURFACE=python", QUORUM, "measure", *splits, "--checks", checks, *output])
     reports = result["report"], json.loads((folder / "plain.json").read_text())
     found = list(differences(*(without_paths(each) | {"seconds": 0} for each in reports)))
     rows = sum(split["rows"] for split in result["report"]["inputs"])
