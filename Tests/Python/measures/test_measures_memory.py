@@ -75,6 +75,13 @@ def test_the_report_is_the_same(suffix, tmp_path):
     assert sorted(each.name for each in tmp_path.iterdir()) == [path.name, "report.json"]
 
 
+@pytest.mark.parametrize("name", ["-", "/dev/stdin"])
+def test_piped_data_of_unknown_size_is_measured(name):
+    command = [quorum_binary(), "measure", name, "--checks", "stats.columns", "--json", "-"]
+    [split] = json.loads(subprocess.check_output(command, input=b"a,b\n1,2\n3,4\n"))["inputs"]
+    assert (split["rows"], split["sha256"]) == (2, None)
+
+
 def test_memory_stays_below_the_bound(tmp_path):
     path = tmp_path / "data.parquet"
     rows = 3000

@@ -64,7 +64,10 @@ package struct DataFile: Sendable {
     package static func read(_ path: String, options: ReadingOptions, threads: Int) throws(DatasetError) -> (
         file: DataFile, sha256: String?
     ) {
-        guard isRegular(path) else { return (try DataFile(path, options: options, threads: threads), nil) }
+        // Only a regular file can be read twice.
+        guard FilePattern.size(of: path) != nil else {
+            return (try DataFile(path, options: options, threads: threads), nil)
+        }
         guard threads > 1 else {
             let file = try DataFile(path, options: options, threads: threads)
             return (file, try BackgroundFileHash.sha256(path))
@@ -74,11 +77,5 @@ package struct DataFile: Sendable {
         defer { digest.cancel() }
         let file = try DataFile(path, options: options, threads: threads)
         return (file, try digest.value())
-    }
-
-    /// Whether a path resolves to a regular file, which can be read twice. Also true if it does not exist.
-    private static func isRegular(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) != 0 || status.st_mode & S_IFMT == S_IFREG
     }
 }
