@@ -78,11 +78,13 @@ public struct MemoryBound: Sendable {
                     + "allow more memory, choose another disk with \(option: .temporary), or measure it in parts"
             }
             ?? "\(bytes) bytes of memory are too few for this data, even with its tables on disk; raise \(option: .memory)"
-        let note = "note: \(bytes / 1_000_000) MB of memory are available, so some of the data is kept in \(folder)\n"
+        let note = machine.map {
+            "note: \($0.available / 1_000_000) MB of memory are available, so some of the data is kept in \(folder)\n"
+        }
         MemoryMonitor(
             memory: consume memory, limit: bytes, isStrict: machine == nil,
             maxAnonymous: machine.map { $0.ceiling / 20 * 19 } ?? bytes / 4 * 3,
-            outOfMemory: formatError("memory", tooFew), spillNote: machine == nil ? nil : note
+            outOfMemory: formatError("memory", tooFew), spillNote: note
         ).start()
     }
 

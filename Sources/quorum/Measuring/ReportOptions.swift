@@ -35,7 +35,7 @@ struct ReportOptions: ParsableArguments {
     @Flag(help: "Print every check, including those that passed or were skipped.")
     var all = false
 
-    @Flag(help: "Print only errors.")
+    @Flag(help: "Print no summary and no progress.")
     var quiet = false
 
     var printsJSON: Bool { json == StandardOutput.name }
