@@ -3,8 +3,9 @@
 {
   const QUERY_MESSAGE = 2;
   const STOP_WORDS = new Set(
-    `a about an and any are as at be by can could do does for from get has have how i if in into is it its me my of on
-    or our should that the their there this to up use using want was we what when where which why will with you your`
+    `a about an and any are as at be by can could do does for from get has have how i if in into is it its me much my need
+    of on or our out should that the their there this to up use using want was we what when where which why will with
+    you your`
       .split(/\s+/),
   );
   // Without its ending, "annotate" also finds "annotation". At least four letters remain.
