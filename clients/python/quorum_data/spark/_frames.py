@@ -70,7 +70,7 @@ def file_bytes(frame: DataFrame) -> int | None:
     plan = frame._jdf.queryExecution().analyzed()
     if not set(_steps(plan)) <= _ROW_WISE | _SAMPLING | _REPARTITIONING:
         return None
-    return sum(leaf.relation().sizeInBytes() for leaf in _items(plan.collectLeaves()))
+    return sum(int(leaf.relation().sizeInBytes()) for leaf in _items(plan.collectLeaves()))
 
 
 def quoted(name: str) -> Column:
