@@ -19,9 +19,10 @@ package enum Markdown {
     package static func html(_ text: String, showsRawHTML: Bool = false) -> String {
         guard !text.isEmpty else { return "" }
         let length = text.utf8.count
+        // The fixed time allows for a busy virtual machine, whose page faults count as the thread's own time.
         let limits = markdown_limits(
             memory: min(65_536 + 1000 * length, 128 << 20), output: 1024 + 40 * length,
-            seconds: 0.02 + Double(length) / 1e6)
+            seconds: 0.1 + Double(length) / 1e6)
         let rendered = lock.withLock { _ -> String? in
             guard let html = markdown_html(text, length, headingOffset, showsRawHTML, limits) else { return nil }
             defer { free(html) }
