@@ -200,6 +200,7 @@ print(json.dumps(results))
 """
 
 
+@pytest.mark.slow
 def test_speech_with_more_tokens_than_fit_is_transcribed_to_its_end(tmp_path, weights):
     """Devanagari fills the real limit within 18 seconds. A lower one lets the small English model meet it too."""
     (tmp_path / "talk.wav").write_bytes(recording(list(SENTENCES)[:5], seed=1))

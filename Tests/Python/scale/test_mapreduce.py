@@ -47,7 +47,7 @@ def advance_to(job, step):
         mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
 
 
-@pytest.mark.parametrize("has_split_column", [False, True])
+@pytest.mark.parametrize("has_split_column", [pytest.param(False, marks=pytest.mark.slow), True])
 def test_a_report_without_rounds_equals_that_of_the_rounds(tmp_path, has_split_column):
     table = pandas.concat([reviews(1, 90), reviews(1, 30)], ignore_index=True)
     # A shuffled selection of the rows of two files.
