@@ -162,7 +162,7 @@ extension Dataset.Split {
         if let recordings { return recordings[row] }
         guard let column = column.flatMap({ table[$0] }), !column.isNull(row) else { return nil }
         switch column.storage {
-        case .binary(let bytes): return bytes.range(row).isEmpty ? nil : .bytes(Array(bytes.bytes[bytes.range(row)]))
+        case .binary(let bytes): return bytes.range(row).isEmpty ? nil : .bytes(Array(bytes.cell(row)))
         case .utf8(let paths):
             let name = paths.string(row)
             return name.isEmpty ? nil : .file(path(of: name, row: row))

@@ -41,7 +41,7 @@ struct BenchmarkItems {
     /// - Precondition: There is a reference.
     init?(_ data: PartitionedData) throws {
         let bytes = try data.parts.reduce("reference.bytes") { part in
-            part.input.reference!.table.columns.filter(\.isUTF8).reduce(0) { $0 + $1.asText().bytes.count }
+            part.input.reference!.table.columns.filter(\.isUTF8).reduce(0) { $0 + $1.asText().byteCount }
         }.get()
         guard bytes <= Self.limit(data) else { return nil }
         let summary = try data.parts.reduce("reference.items") {

@@ -69,7 +69,7 @@ private struct ColumnContent: Mergeable {
         isText = column.isText
         if case .binary = column.storage { isBinary = true }
         guard case .utf8(let text) = column.storage else { return }
-        textBytes = text.bytes.count
+        textBytes = text.byteCount
         namesMedia = (0..<text.count).allSatisfy { text.range($0).isEmpty || MediaPath.isMedia(text.string($0)) }
     }
 

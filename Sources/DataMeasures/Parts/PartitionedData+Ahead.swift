@@ -27,7 +27,7 @@ extension PartitionedData {
     /// The mean size of a row's texts in some columns, rounded down.
     func meanBytes(of columns: [String]) throws -> Int {
         try parts.reduce("text_bytes\(columns)") { part in
-            columns.flatMap(part.columns(named:)).reduce(0) { $0 + $1.asText().bytes.count }
+            columns.flatMap(part.columns(named:)).reduce(0) { $0 + $1.asText().byteCount }
         }.get() / max(1, rowCount)
     }
 }

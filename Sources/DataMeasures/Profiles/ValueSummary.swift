@@ -11,7 +11,7 @@ struct TextForm: Mergeable {
 
     init(_ column: Column) {
         guard case .utf8(let text) = column.storage else { return }
-        bytes = text.bytes.count
+        bytes = text.byteCount
         areDates = text.withCells { cells in
             (0..<text.count).allSatisfy { column.isNull($0) || Self.startsWithDate(cells[$0]) }
         }

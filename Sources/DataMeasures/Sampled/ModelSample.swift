@@ -92,9 +92,9 @@ final class ModelSample {
         cells(name).flatMap { column in
             let text = column.asText()
             return (0..<column.count).map { row in
-                var end = text.range(row).lowerBound + min(text.range(row).count, maxBytes)
-                while end < text.range(row).upperBound, text.bytes[end] & 0xC0 == 0x80 { end += 1 }
-                return column.isNull(row) ? [] : Array(text.bytes[text.range(row).lowerBound..<end])
+                let cell = text.cell(row)
+                let rest = cell.dropFirst(maxBytes).drop { $0 & 0xC0 == 0x80 }
+                return column.isNull(row) ? [] : Array(cell[..<rest.startIndex])
             }
         }
     }
@@ -114,6 +114,9 @@ final class ModelSample {
         }
         return PackedTexts(bytes: bytes, offsets: offsets, validity: [])
     }
+
+    /// Whether there are `words`, without computing them.
+    var hasWords: Bool { layout.inputText != nil }
 
     /// The words of the input, if it has a text.
     private(set) lazy var words = layout.inputText.map { words(of: [$0]) }

@@ -43,11 +43,10 @@ struct TextSearch: Sendable {
             return parallelMap(parts, threads: threads) { part in
                 var nearest = TopMatches(limit: limit)
                 var shingles = Shingles()
-                text.bytes.withUnsafeBytes { bytes in
+                text.withCells { cells in
                     for row in text.count * part / parts..<text.count * (part + 1) / parts
                     where validity.isEmpty || validity[row] {
-                        let bytes = UnsafeRawBufferPointer(rebasing: bytes[text.range(row)])
-                        if let match = match(bytes, &shingles, split, row) { nearest.add(match) }
+                        if let match = match(cells[row], &shingles, split, row) { nearest.add(match) }
                     }
                 }
                 return nearest

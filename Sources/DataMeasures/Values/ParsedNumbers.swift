@@ -108,9 +108,9 @@ struct ParsedNumbers {
     private static func parsed(_ text: UTF8Column, _ column: Column) -> ([Int64], [Double])? {
         var integers: [Int64] = []
         var reals: [Double] = []
-        let isNumeric = text.bytes.withUnsafeBytes { bytes in
+        let isNumeric = text.withCells { cells in
             for row in 0..<text.count where !column.isNull(row) {
-                switch NumberParser.parse(UnsafeRawBufferPointer(rebasing: bytes[text.range(row)])) {
+                switch NumberParser.parse(cells[row]) {
                 case .integer(let value): integers.append(value)
                 case .real(let value): reals.append(value)
                 case .missing: break

@@ -11,7 +11,7 @@ enum CSVFile {
         for row in 0..<table.rowCount {
             appendRow(
                 table.columns.indices.map { column in
-                    table.columns[column].isNull(row) ? nil : Array(texts[column].bytes[texts[column].range(row)])
+                    table.columns[column].isNull(row) ? nil : Array(texts[column].cell(row))
                 }, separator, &bytes)
         }
         try Data(bytes).write(to: URL(filePath: path))

@@ -2,35 +2,51 @@ internal import CoreAlgorithms
 internal import Glibc
 
 /// A borrowed view of a text column's cells, valid only inside `withCells`.
+///
+/// A cell is valid only until another one is read through the same view, because the column may be composed.
 @usableFromInline
 package struct CellBytes {
     @usableFromInline let bytes: UnsafeRawBufferPointer
     @usableFromInline let offsets: UnsafeBufferPointer<Int>
+    /// Unmanaged, so that copying a view costs no reference counting.
+    @usableFromInline let composer: Unmanaged<AnyObject>?
 
     @inlinable
-    init(bytes: UnsafeRawBufferPointer, offsets: UnsafeBufferPointer<Int>) {
+    init(bytes: UnsafeRawBufferPointer, offsets: UnsafeBufferPointer<Int>, composer: AnyObject?) {
         self.bytes = bytes
         self.offsets = offsets
+        self.composer = composer.map(Unmanaged.passUnretained)
     }
 
     @inlinable @inline(__always)
     package subscript(row: Int) -> UnsafeRawBufferPointer {
-        UnsafeRawBufferPointer(rebasing: bytes[offsets[row]..<offsets[row + 1]])
+        composer == nil ? UnsafeRawBufferPointer(rebasing: bytes[offsets[row]..<offsets[row + 1]]) : composed(row)
     }
 
     /// A cell whose neighbours will not be read.
     package subscript(scattered row: Int) -> UnsafeRawBufferPointer {
-        bytes.prefetch(offsets[row]..<offsets[row + 1])
+        if composer == nil { bytes.prefetch(offsets[row]..<offsets[row + 1]) } else { cellComposer.texts.prefetch(row) }
         return self[row]
     }
+
+    @usableFromInline
+    func composed(_ row: Int) -> UnsafeRawBufferPointer {
+        cellComposer.cell(row, byteCount: offsets[row + 1] - offsets[row])
+    }
+
+    private var cellComposer: CellComposer { unsafeDowncast(composer!.takeUnretainedValue(), to: CellComposer.self) }
 }
 
 extension UTF8Column {
     @inlinable package func withCells<Result>(_ body: (CellBytes) -> Result) -> Result {
-        bytes.withUnsafeBytes { bytes in
-            offsets.withUnsafeBufferPointer { body(CellBytes(bytes: bytes, offsets: $0)) }
+        let composer = composition == nil ? nil : makeComposer()
+        defer { withExtendedLifetime(composer) {} }
+        return stored.withUnsafeBytes { bytes in
+            offsets.withUnsafeBufferPointer { body(CellBytes(bytes: bytes, offsets: $0, composer: composer)) }
         }
     }
+
+    @usableFromInline func makeComposer() -> AnyObject { CellComposer(composition!.texts) }
 
     /// Borrows several columns at once, by nesting one `withCells` call per column.
     package static func withCells<Result>(_ columns: [UTF8Column], _ body: ([CellBytes]) -> Result) -> Result {

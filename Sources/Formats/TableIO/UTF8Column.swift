@@ -1,20 +1,35 @@
-internal import CoreAlgorithms
+package import CoreAlgorithms
+internal import Synchronization
 
 /// Byte strings stored contiguously in one buffer, as in Arrow.
+///
+/// A column that repeats the text of others is composed from them instead, so that the text is in memory only once.
+/// Read cells with `withCells` or `cell`, which work for both kinds without a copy of the column.
 public struct UTF8Column: Sendable {
-    public private(set) var bytes: [UInt8]
+    /// Empty if the column is composed.
+    @usableFromInline private(set) var stored: [UInt8]
+    @usableFromInline private(set) var composition: Composition?
     /// `count + 1` offsets; row `i` is `bytes[offsets[i]..<offsets[i + 1]]`.
     public private(set) var offsets: [Int]
 
+    @usableFromInline
+    final class Composition: Sendable {
+        let texts: any ComposedTexts
+        /// The whole buffer, once it has been asked for.
+        let bytes = Mutex<[UInt8]?>(nil)
+
+        init(_ texts: any ComposedTexts) { self.texts = texts }
+    }
+
     public init() {
-        bytes = []
+        stored = []
         offsets = [0]
     }
 
     /// - Precondition: `offsets` starts at 0, never decreases, and ends at `bytes.count`.
     public init(bytes: [UInt8], offsets: [Int]) {
         precondition(offsets.first == 0 && offsets.last == bytes.count, "offsets do not span the bytes")
-        self.bytes = bytes
+        stored = bytes
         self.offsets = offsets
     }
 
@@ -23,22 +38,62 @@ public struct UTF8Column: Sendable {
         for string in strings { append(string.utf8) }
     }
 
+    /// - Parameter offsets: Those that the texts would have if they were stored.
+    package init(composing texts: any ComposedTexts, offsets: [Int]) {
+        (stored, composition, self.offsets) = ([], Composition(texts), offsets)
+    }
+
+    /// All cells, back to back.
+    @inlinable public var bytes: [UInt8] { composition == nil ? stored : composedBytes }
+
+    @usableFromInline var composedBytes: [UInt8] {
+        composition!.bytes.withLock { bytes in
+            if bytes == nil { bytes = rows(Array(0..<count)).stored }
+            return bytes!
+        }
+    }
+
+    package var composedTexts: (any ComposedTexts)? { composition?.texts }
+
     @inlinable public var count: Int { offsets.count - 1 }
 
+    /// The length of all cells together.
+    package var byteCount: Int { offsets[count] }
+
     public mutating func append(_ row: some Sequence<UInt8>) {
-        bytes.append(contentsOf: row)
-        offsets.append(bytes.count)
+        if composition != nil { (stored, composition) = (composedBytes, nil) }
+        stored.append(contentsOf: row)
+        offsets.append(stored.count)
     }
 
     /// - Parameter progress: The share of the final size that the column is expected to have afterwards.
     mutating func append(contentsOf other: UTF8Column, progress: Double) {
-        let start = bytes.count
-        bytes.append(contentsOf: other.bytes, progress: progress)
+        precondition(composition == nil, "a composed column does not grow")
+        let start = stored.count
+        stored.append(contentsOf: other.bytes, progress: progress)
         offsets += other.offsets.dropFirst().lazy.map { start + $0 }
     }
 
     @inlinable
     public func range(_ row: Int) -> Range<Int> { offsets[row]..<offsets[row + 1] }
 
-    public func string(_ row: Int) -> String { String(decoding: bytes[range(row)], as: UTF8.self) }
+    /// The bytes of a row. Their indices may start anywhere.
+    @inlinable
+    package func cell(_ row: Int) -> ArraySlice<UInt8> {
+        composition == nil ? stored[range(row)] : withCells { Array($0[row])[...] }
+    }
+
+    /// - Parameter target: Exactly as long as the row's text, which is not empty.
+    package func copy(_ row: Int, to target: UnsafeMutableRawBufferPointer) {
+        guard let composition else { return withCells { target.copyMemory(from: $0[row]) } }
+        composition.texts.write(row, to: target)
+    }
+
+    /// Announces that a row will be read without those around it.
+    package func prefetch(_ row: Int) {
+        guard let composition else { return stored.withUnsafeBytes { $0.prefetch(range(row)) } }
+        composition.texts.prefetch(row)
+    }
+
+    public func string(_ row: Int) -> String { String(decoding: cell(row), as: UTF8.self) }
 }

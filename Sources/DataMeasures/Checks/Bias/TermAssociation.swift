@@ -131,7 +131,7 @@ struct TermAssociation: Check {
         let step = max(1, sample.texts.count / maxTextsForNames)
         for index in stride(from: 0, to: sample.texts.count, by: step) {
             let (text, row) = (texts[sample.texts[index].table], sample.texts[index].row)
-            for word in text.bytes[text.range(row)].split(whereSeparator: { !$0.isASCIILetter && $0 < 0x80 }) {
+            for word in text.cell(row).split(whereSeparator: { !$0.isASCIILetter && $0 < 0x80 }) {
                 let key = word.map { $0.isASCIIUppercase ? $0 | 0x20 : $0 }
                 balance[key, default: 0] += word.first!.isASCIIUppercase ? 1 : -9
             }

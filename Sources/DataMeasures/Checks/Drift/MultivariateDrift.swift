@@ -155,7 +155,7 @@ struct MultivariateDrift: Check {
             let text = texts[location.side]
             var words = 0.0
             var isInWord = false
-            for byte in text.bytes[text.range(location.row)] {
+            for byte in text.cell(location.row) {
                 if byte > 0x20, !isInWord { words += 1 }
                 isInWord = byte > 0x20
             }

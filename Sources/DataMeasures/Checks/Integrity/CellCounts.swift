@@ -53,7 +53,7 @@ struct CellCounts: Mergeable {
             for row in 0..<column.count {
                 guard var value = column.text(row).map({ ArraySlice($0.utf8) }) else { continue }
                 // The text of a binary cell gives only its length.
-                if case .binary(let cells) = column.storage { value = ArraySlice(cells.bytes[cells.range(row)]) }
+                if case .binary(let cells) = column.storage { value = cells.cell(row) }
                 keys.insert(value.withUnsafeBytes { RowKey(value: $0) })
                 if keys.count == 2 { return keys }
             }

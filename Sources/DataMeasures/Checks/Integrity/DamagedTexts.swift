@@ -106,7 +106,7 @@ struct DamagedTexts: Check {
             rows: { [splits = sample.data.splits] in
                 splits.indices.flatMap { split -> [FlaggedRow] in
                     guard let cells = splits[split].table[column]?.asText() else { return [] }
-                    return (0..<cells.count).filter { isFaulty(Array(cells.bytes[cells.range($0)])[...]) }
+                    return (0..<cells.count).filter { isFaulty(cells.cell($0)) }
                         .map { FlaggedRow(split: split, row: $0, reason: reason) }
                 }
             })

@@ -68,14 +68,9 @@ struct FaultyRows {
         let targets = required.map { table[$0.column]!.asText() }
         // A preference needs both answers. Otherwise any one target will do.
         let maxMissing = schema.shape == .preference ? 0 : max(0, targets.count - 1)
-        if let chat = schema.input.first(where: { $0.reading == .prompts }) {
-            findChatFaults(table[chat.source]!.asText(), threads: threads)
-        }
-        let unreadable = Set(rows[.noChat] ?? [])
-        add(.noTarget, table) { row in
-            !unreadable.contains(row)
-                && targets.count { $0.bytes[$0.range(row)].allSatisfy { $0 <= 0x20 } } > maxMissing
-        }
+        let chats = schema.input.first { $0.reading == .prompts }.map { table[$0.source]!.asText() }
+        findIncomplete(
+            rowCount: table.rowCount, chats: chats, targets: targets, maxMissing: maxMissing, threads: threads)
         if schema.shape == .preference {
             UTF8Column.withCells(targets) { answers in
                 add(.equalAnswers, table) { row in
@@ -87,8 +82,8 @@ struct FaultyRows {
         if schema.shape == .translation, let source = schema.inputColumn.flatMap({ table[$0] })?.asText() {
             add(.untranslated, table) { row in
                 // Names and titles are often the same in both languages.
-                let text = source.bytes[source.range(row)]
-                return targets.contains { $0.bytes[$0.range(row)] == text } && text.count { $0 == 0x20 } >= 5
+                let text = source.cell(row)
+                return targets.contains { $0.cell(row) == text } && text.count { $0 == 0x20 } >= 5
             }
         }
         if let positive = schema.part(.positive).flatMap({ table[$0.source] }) {
@@ -115,11 +110,19 @@ struct FaultyRows {
         rows[fault] = (0..<table.rowCount).filter(isFaulty)
     }
 
-    private mutating func findChatFaults(_ chats: UTF8Column, threads: Int) {
-        let blocks = (0..<chats.count).blocks(threads: threads, maxSize: 1 << 14)
+    /// Replies are read from their chats, so one pass over both saves reading spilled data twice.
+    private mutating func findIncomplete(
+        rowCount: Int, chats: UTF8Column?, targets: [UTF8Column], maxMissing: Int, threads: Int
+    ) {
+        let blocks = (0..<rowCount).blocks(threads: threads, maxSize: 1 << 14)
         let found = parallelMap(blocks.count, threads: threads) { block in
-            chats.withCells { cells in
-                blocks[block].flatMap { row in Self.faults(ofChat: cells[row]).map { ($0, row) } }
+            UTF8Column.withCells(targets) { targets in
+                blocks[block].flatMap { row in
+                    var faults = chats?.withCells { Self.faults(ofChat: $0[row]) } ?? []
+                    let missing = targets.count { $0[row].allSatisfy { $0 <= 0x20 } }
+                    if missing > maxMissing, !faults.contains(.noChat) { faults.append(.noTarget) }
+                    return faults.map { ($0, row) }
+                }
             }
         }
         for (fault, row) in found.joined() { rows[fault, default: []].append(row) }

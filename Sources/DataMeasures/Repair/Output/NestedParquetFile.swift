@@ -56,7 +56,7 @@ enum NestedParquetFile {
     }
 
     private static func read(_ cells: UTF8Column, row: Int, _ body: (inout JSONCursor) throws -> Void) throws {
-        try cells.bytes[cells.range(row)].withUnsafeBufferPointer { bytes in
+        try cells.cell(row).withUnsafeBufferPointer { bytes in
             var cursor = JSONCursor(bytes)
             try body(&cursor)
         }
@@ -76,7 +76,7 @@ enum NestedParquetFile {
         guard !column.isNull(row) else { return writer.appendNull(to: node) }
         switch column.storage {
         case .utf8(let text): writer.append(text.string(row), to: node)
-        case .binary(let bytes): writer.append(binary: Array(bytes.bytes[bytes.range(row)]), to: node)
+        case .binary(let bytes): writer.append(binary: Array(bytes.cell(row)), to: node)
         case .int64(let values): writer.append(values[row], to: node)
         case .float64(let values): writer.append(values[row], to: node)
         case .bool(let values): writer.append(values[row], to: node)

@@ -68,7 +68,7 @@ extension Table {
     package func isEmpty(row: Int) -> Bool {
         columns.allSatisfy { column in
             guard case .utf8(let text) = column.storage else { return column.isNull(row) }
-            return column.isNull(row) || text.bytes[text.range(row)].allSatisfy { $0 == UInt8(ascii: " ") }
+            return column.isNull(row) || text.cell(row).allSatisfy { $0 == UInt8(ascii: " ") }
         }
     }
 }

@@ -18,8 +18,8 @@ extension ExampleSchema {
         let isBackground = joinedInput.map { $0.isBackground || target != nil && isInputBackground }
         let isChoice = joinedInput.map { $0.role == .choices }
         guard isBackground.contains(true) || isChoice.contains(true) else {
-            let input = PackedTexts(table[inputColumn!]!)
-            return target.map { input.followed(by: PackedTexts($0)) } ?? input
+            let input = table[inputColumn!]!
+            return PackedTexts(target.map { Column.joining([input, $0], name: "") } ?? input)
         }
         let columns = joinedInput.map { table[$0.column]! } + [target].compactMap { $0 }
         let joined = Column.joining(columns, name: "") { cells in

@@ -11,10 +11,10 @@ extension ExampleSchema {
 
         init(_ columns: [PartColumn], isPicture: Bool) {
             for text in columns.map({ $0.column.asText() }) {
-                bytes += text.bytes.count
+                bytes += text.byteCount
                 for row in 0..<text.count where !text.range(row).isEmpty {
                     rows += 1
-                    if isPicture, text.bytes[text.range(row)].starts(with: PictureDigest.unreadPrefix) { unread += 1 }
+                    if isPicture, text.cell(row).starts(with: PictureDigest.unreadPrefix) { unread += 1 }
                 }
             }
         }

@@ -55,7 +55,7 @@ extension Dataset {
             let embedded = split.table[form.fields[0].name + ".bytes"]?.asText()
             return split.with(
                 recordings: (0..<split.rowCount).map { row -> Recording? in
-                    if let embedded { return .bytes(Array(embedded.bytes[embedded.range(row)])) }
+                    if let embedded { return .bytes(Array(embedded.cell(row))) }
                     let folder = export.format == "csv" ? export.folder + "/" : split.manifestFolder(ofRow: row)
                     return split.table["file_name"]?.text(row).map { .file(folder + $0) }
                 })

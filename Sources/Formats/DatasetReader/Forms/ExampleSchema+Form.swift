@@ -76,7 +76,7 @@ extension FormField {
         var hashes: Set<UInt64> = []
         for case let cells? in splits.map({ $0.table[column(in: $0.table)]?.asText() }) {
             for row in 0..<cells.count {
-                hashes.insert(cells.bytes[cells.range(row)].withUnsafeBytes { ByteHash.hash($0, seed: 0) })
+                hashes.insert(cells.cell(row).withUnsafeBytes { ByteHash.hash($0, seed: 0) })
             }
         }
         return hashes.count

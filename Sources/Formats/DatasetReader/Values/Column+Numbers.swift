@@ -11,13 +11,13 @@ extension Column {
         case .utf8(let text):
             var numbers: [Double] = []
             numbers.reserveCapacity(count)
-            let areNumbers = text.bytes.withUnsafeBytes { bytes in
+            let areNumbers = text.withCells { cells in
                 for row in 0..<count {
                     guard !isNull(row) else {
                         numbers.append(.nan)
                         continue
                     }
-                    switch NumberParser.parse(UnsafeRawBufferPointer(rebasing: bytes[text.range(row)])) {
+                    switch NumberParser.parse(cells[row]) {
                     case .integer(let value): numbers.append(Double(value))
                     case .real(let value): numbers.append(value)
                     case .missing: numbers.append(.nan)

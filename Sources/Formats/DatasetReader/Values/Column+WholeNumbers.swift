@@ -17,7 +17,7 @@ extension Column {
         case .utf8(let texts):
             var cells = UTF8Column()
             for row in 0..<texts.count {
-                let cell = texts.bytes[texts.range(row)]
+                let cell = texts.cell(row)
                 if isNull(row) || cell.isEmpty {
                     cells.append(cell)
                 } else {

@@ -1,10 +1,15 @@
+internal import CoreAlgorithms
 package import TableIO
 package import TextSimilarity
 
 extension PackedTexts {
     package init(_ column: Column) {
         let text = column.asText()
-        self.init(bytes: text.bytes, offsets: text.offsets, validity: column.validity)
+        if let texts = text.composedTexts {
+            self.init(composing: texts, offsets: text.offsets, validity: column.validity)
+        } else {
+            self.init(bytes: text.bytes, offsets: text.offsets, validity: column.validity)
+        }
     }
 }
 

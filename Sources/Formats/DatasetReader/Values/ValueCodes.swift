@@ -52,7 +52,7 @@ package struct ValueCodes: Sendable {
         guard case .utf8(let text) = columns[Int(location.table)].storage else {
             return Array(value(code).utf8).withUnsafeBytes(body)
         }
-        return text.bytes.withUnsafeBytes { body(UnsafeRawBufferPointer(rebasing: $0[text.range(Int(location.row))])) }
+        return text.withCells { body($0[Int(location.row)]) }
     }
 
     /// Calls `body` with each code and its value. Faster than calling `withValue` in a loop.

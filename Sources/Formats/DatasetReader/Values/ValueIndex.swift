@@ -39,7 +39,9 @@ package struct ValueIndex {
     /// Encodes text columns.
     package mutating func codes(ofTexts columns: [Column]) -> [[Int32]] {
         let texts = columns.map { $0.asText() }
-        return UTF8Column.withCells(texts) { cells in
+        // Two cells of one column are compared, so each column needs two views.
+        return UTF8Column.withCells(texts + texts) { cells in
+            let earlier = Array(cells[texts.count...])
             var known: [CellEnds] = []
             return columns.indices.map { table in
                 var codes = [Int32](repeating: -1, count: columns[table].count)
@@ -49,7 +51,7 @@ package struct ValueIndex {
                     let code = code(ByteHash.hash(cell, seed: 0), table, row) { code, location in
                         known[code] == ends
                             && (ends.isWhole
-                                || cells[Int(location.table)][scattered: Int(location.row)].hasBytes(of: cell))
+                                || earlier[Int(location.table)][scattered: Int(location.row)].hasBytes(of: cell))
                     }
                     if code == known.count { known.append(ends) }
                     codes[row] = code

@@ -13,7 +13,7 @@ package enum TranscriptLabels {
         var (spaces, answers) = (0, 0)
         for row in 0..<texts.count where !labels.isNull(row) {
             answers += 1
-            let bytes = texts.bytes[texts.range(row)]
+            let bytes = texts.cell(row)
             let characters = WordBreaks.mayBreak(bytes) ? WordBreaks.words(in: texts.string(row)).count : 0
             // A word of a script without spaces has about two characters.
             spaces += max(bytes.count { $0 == 0x20 }, characters / 2 - 1)

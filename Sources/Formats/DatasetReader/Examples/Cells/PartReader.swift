@@ -5,6 +5,8 @@ internal import TableIO
 
 /// Reads the parts that come from one column. Each cell is parsed once, however many parts it has.
 struct PartReader: Sendable {
+    private static let sampledRows = 64
+
     private let source: UTF8Column
     private let isBinary: Bool
     private let split: Dataset.Split
@@ -26,26 +28,51 @@ struct PartReader: Sendable {
     /// One column per part. A row without text is null.
     func columns(threads: Int) -> [Column] {
         guard source.count > 0 else { return parts.map { Column(name: $0.column, storage: .utf8(UTF8Column())) } }
+        let isQuoted = parts.indices.map(isWorthQuoting)
         let blocks = (0..<source.count).blocks(threads: threads * 8, maxSize: 1024)
         var table = parallelReduce(blocks.count, threads: threads, into: GrowingTable()) { block in
-            zip(parts, read(blocks[block])).map { part, texts in
-                let filled = (0..<texts.count).map { !texts.range($0).isEmpty }
-                return Column(name: part.column, storage: .utf8(texts), validity: filled.contains(false) ? filled : [])
-            }
+            zip(parts, read(blocks[block], isQuoted: isQuoted)).map { Column(name: $0.column, storage: .utf8($1)) }
         } combine: { table, columns, block in
             let end = blocks[block].upperBound
-            table.append(
-                columns, progress: Double(source.offsets[end] + end) / Double(source.bytes.count + source.count))
+            table.append(columns, progress: Double(source.offsets[end] + end) / Double(source.byteCount + source.count))
         }
-        return table.takeColumns()
+        return zip(table.takeColumns(), isQuoted).map { column, isQuoted in
+            let cells = column.asText()
+            return Column(
+                name: column.name, nonEmpty: isQuoted ? QuotedTexts.column(scripts: cells, source: source) : cells)
+        }
     }
 
-    private func read(_ rows: Range<Int>) -> [UTF8Column] {
+    /// Whether to keep a part as `QuotedTexts`, judging by a few rows.
+    ///
+    /// A part that is less than half of its source is copied instead. Checks read it many times, and once the data has
+    /// spilled, each time would fetch the whole source from disk.
+    private func isWorthQuoting(_ part: Int) -> Bool {
+        guard ![.pictures, .attachments, .recordings].contains(parts[part].reading) else { return false }
+        var bytes = (source: 0, text: 0, script: 0)
+        source.withCells { cells in
+            for row in stride(from: 0, to: source.count, by: source.count / Self.sampledRows + 1) {
+                let cell = cells[scattered: row]
+                let text = text(part, of: cell, row: row, chat: ChatMessages(inChatColumn: cell))
+                let script = text.withUnsafeBytes { QuotedTexts.script(of: $0, quoting: cell) }
+                bytes = (bytes.source + cell.count, bytes.text + text.count, bytes.script + script.count)
+            }
+        }
+        return 2 * bytes.text > bytes.source && 2 * bytes.script < bytes.text
+    }
+
+    /// The texts of each part, or their scripts.
+    private func read(_ rows: Range<Int>, isQuoted: [Bool]) -> [UTF8Column] {
         var texts = parts.map { _ in UTF8Column() }
         source.withCells { cells in
             for row in rows {
-                lazy var chat = ChatMessages(inChatColumn: cells[row])
-                for index in parts.indices { texts[index].append(text(index, of: cells[row], row: row, chat: chat)) }
+                let cell = cells[row]
+                lazy var chat = ChatMessages(inChatColumn: cell)
+                for part in parts.indices {
+                    let text = text(part, of: cell, row: row, chat: chat)
+                    texts[part].append(
+                        isQuoted[part] ? text.withUnsafeBytes { QuotedTexts.script(of: $0, quoting: cell) } : text)
+                }
             }
         }
         return texts
@@ -99,7 +126,7 @@ struct PartReader: Sendable {
     /// completions may begin with the same words too.
     private func sharedLength(_ cell: UnsafeRawBufferPointer, part: Int, row: Int) -> Int {
         guard let other = others[part] else { return 0 }
-        let shared = cell.prefix(zip(cell, other.bytes[other.range(row)]).prefix { $0 == $1 }.count)
+        let shared = cell.prefix(zip(cell, other.cell(row)).prefix { $0 == $1 }.count)
         let end = shared.lastIndex { "\n.?!:".utf8.contains($0) } ?? shared.lastIndex(of: UInt8(ascii: " "))
         return end.map { $0 + 1 } ?? 0
     }
