@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Importer
 import LabelServices
 import LabelStore
 import LabelWorker
@@ -98,8 +99,9 @@ struct EraseCommand: AsyncParsableCommand {
             print(try CommandOutput.json(ErasureJSON(erasure)))
         } else {
             let summary =
-                "\(erasure.sources) sources, \(erasure.chunks) chunks, \(erasure.answers) answers, "
-                + "\(erasure.predictions) predictions and \(erasure.examples) examples of frozen versions"
+                "\(counted(erasure.sources, "source")), \(counted(erasure.chunks, "chunk")), "
+                + "\(counted(erasure.answers, "answer")), \(counted(erasure.predictions, "prediction")) and "
+                + "\(counted(erasure.examples, "example")) of frozen versions"
             print(erasure.id == nil ? "This affects \(summary). Pass --yes to erase them." : "Erased: \(summary).")
         }
     }
