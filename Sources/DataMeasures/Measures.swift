@@ -95,8 +95,7 @@ public enum Measures {
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
         let chosen = checks(chosenBy: settings)
         let ofForm = FormOutcomes(input, checks: chosen, settings: settings)
-        // Near duplicates need the most memory for a while, so they come before other checks fill the caches.
-        let inRunOrder = chosen.filter { $0 is NearDuplicates } + chosen.filter { !($0 is NearDuplicates) }
+        let inRunOrder = chosen.filter(needsMostMemory) + chosen.filter { !needsMostMemory($0) }
         let outcomes = try inRunOrder.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
             try progress(check.id, done, chosen.count)
             // Return freed memory to the system so that the peaks of successive steps do not add up.
@@ -127,9 +126,18 @@ public enum Measures {
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 
+    /// These checks run first, before the others fill the caches.
+    private static func needsMostMemory(_ check: any Check) -> Bool {
+        switch check {
+        case is NearDuplicates, is NearOverlap, is SemanticDuplicates, is SemanticOverlap, is LabelAlignment: true
+        default: false
+        }
+    }
+
     /// Frees the large caches after the last check that uses each.
     private static func releaseCaches(of data: PartitionedData, after check: any Check) {
         if check is SemanticOverlap { try? data.parts.whole?.releaseRewordings() }
+        if check is ExactOverlap { data.releaseStockPhrases() }
         if check is TermAssociation { try? data.parts.whole?.releaseTextSamples() }
     }
 

@@ -37,6 +37,8 @@ extension PartitionedData {
         return try repeats(nil, pieces).map(\.surplus)
     }
 
+    func releaseStockPhrases() { releasePartValues(startingWith: "stock_phrases.") }
+
     private struct Repeats: Mergeable {
         /// The rows whose phrase another row of their split has, and those of them that are not the first.
         var rows: Int

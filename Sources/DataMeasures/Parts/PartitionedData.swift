@@ -48,6 +48,9 @@ final class PartitionedData: MeasurementContext {
         return value
     }
 
+    /// Frees the results of `oncePerPart` whose names start like this. Asking for one would compute it again.
+    func releasePartValues(startingWith prefix: String) { partValues = partValues.filter { !$0.key.hasPrefix(prefix) } }
+
     /// On one machine, encodes columns on all threads, before summaries ask for them one at a time.
     func encodeInParallel(_ columns: [String]) throws { _ = try parts.whole?.valueCodes(columns.filter(hasColumn)) }
 

@@ -35,6 +35,20 @@ struct TextTerms: Sendable {
         }.flatMap { $0 }
     }
 
+    /// The same texts without most of the terms that occur only once in all of them.
+    static func possiblyShared(_ texts: [TextTerms]) -> [TextTerms] {
+        var repeats = RepeatFilter(count: texts.reduce(0) { $0 + $1.hashes.count })
+        for text in texts { for hash in text.hashes { repeats.add(UInt32(truncatingIfNeeded: hash)) } }
+        var kept: [UInt64] = []
+        kept.reserveCapacity(texts.reduce(0) { $0 + $1.hashes.count })
+        let ranges = texts.map { text in
+            let start = kept.count
+            for hash in text.hashes where repeats.mayRepeat(UInt32(truncatingIfNeeded: hash)) { kept.append(hash) }
+            return start..<kept.count
+        }
+        return zip(texts, ranges).map { TextTerms(hashes: kept[$1], content: $0.content, wordCount: $0.wordCount) }
+    }
+
     private static func pairs(of hashes: ArraySlice<UInt64>) -> ArraySlice<UInt64> {
         zip(hashes, hashes.dropFirst()).map(ByteHash.hash(word:seed:))[...]
     }

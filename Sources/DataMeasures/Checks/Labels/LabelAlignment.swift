@@ -28,9 +28,11 @@ struct LabelAlignment: Check {
     }
 
     private func measure(_ sample: ModelSample, target: String) -> CheckOutcome {
-        guard let space = sample.space else { return .skipped("there are no texts or feature columns to compare") }
+        guard sample.hasWords || !sample.features.isEmpty else {
+            return .skipped("there are no texts or feature columns to compare")
+        }
         let hasTags = sample.data.schema.shape == .tokens && sample.label == nil
-        var symptoms = hasTags ? untaggedStretches(sample, target) : shifts(sample, space, target)
+        var symptoms = hasTags ? untaggedStretches(sample, target) : shifts(sample, target)
         if symptoms.isEmpty, !hasTags, sample.label == nil { symptoms = UnrelatedTargets.symptoms(in: sample) }
         var measurement = Measurement(
             symptoms, otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
@@ -40,17 +42,20 @@ struct LabelAlignment: Check {
         return .measured(measurement)
     }
 
-    private func shifts(_ sample: ModelSample, _ space: RowSpace, _ target: String) -> [Symptom] {
+    private func shifts(_ sample: ModelSample, _ target: String) -> [Symptom] {
         let data = sample.data
-        var (space, earlier) = (space, Set<Int>())
+        let space: RowSpace
         let targets: ShiftScan.Targets
+        let earlier: Set<Int>
         if let label = sample.label {
+            space = sample.space!
             targets = .labels(label)
             earlier = Self.offsetsOfLags(label, in: sample.features)
         } else {
-            guard let input = data.roles.text?.column, input != target, sample.words != nil else { return [] }
+            guard let input = data.roles.text?.column, input != target, sample.hasWords else { return [] }
             let (words, texts) = (sample.words(of: [input, target]), [input, target].map { sample.texts($0) })
-            (space, targets) = (.words(words), .texts(words, lengths: texts.flatMap { $0.map(\.count) }))
+            space = .words(words)
+            targets = .texts(words, lengths: texts.flatMap { $0.map(\.count) })
             earlier = Self.offsetsOfQuotations(of: texts[1], in: texts[0])
         }
         // Splits lie far apart, so that no row has a neighbour in another one.

@@ -9,7 +9,7 @@ enum UnrelatedTargets {
 
     static func symptoms(in sample: ModelSample) -> [Symptom] {
         let (data, schema) = (sample.data, sample.data.schema)
-        guard let input = data.roles.text?.column, let main = schema.targetColumn, input != main, sample.words != nil
+        guard let input = data.roles.text?.column, let main = schema.targetColumn, input != main, sample.hasWords
         else { return [] }
         let inputs = sample.texts(input).map(\.count)
         // Rejected answers may be drawn at random on purpose, so only a difference between the splits counts.
