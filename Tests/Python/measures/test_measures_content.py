@@ -120,6 +120,19 @@ def test_personal_data_is_found_and_masked(tmp_path):
     assert not any(each in text for list_ in VALID.values() for each in list_)
 
 
+def test_an_address_is_told_from_the_chinese_text_around_it(tmp_path):
+    sentence = "这是一个没有任何空格的很长的句子"
+    addresses = ["li.ming@qq.com", "josé@correo.es", "用户@例子.中国"]
+    texts = [f"{sentence}{addresses[0]}{sentence}。", f"{sentence}：{addresses[1]}，{sentence}", f"{sentence} {addresses[2]}",
+             f"{sentence} 李明@qq.com", f"{sentence}“@hotmail.com”{sentence}", f"{sentence}@OneToMany注解.{sentence}"]
+    table = pandas.DataFrame({"text": texts, "copy": texts[:1] + ["nothing"] * 5})
+    found = finding(measure(write(table, tmp_path / "t.csv"), "--checks", "privacy.pii"), "privacy.pii")
+    shown = {each["row"]: each["masked"] for each in found["examples"] if each["column"] == "text"}
+    assert list(shown) == [0, 1, 2, 3]
+    assert all(f"({len(address)} characters)" in shown[row] for row, address in enumerate(addresses))
+    assert found["summary"].endswith("in 5 cells")
+
+
 def luhn_digit(digits):
     doubled = [int(each) * (2 if place % 2 == 0 else 1) for place, each in enumerate(reversed(digits))]
     return str(-sum(each - 9 if each > 9 else each for each in doubled) % 10)

@@ -155,7 +155,10 @@ struct PersonalData: Check {
         }
         let parts = PersonalDataKind.allCases.compactMap { kind in
             rows[kind].map { rows in
-                let phrase = "\(kind.pluralName) in \(Wording.count(rows, "row"))"
+                // One row can have a match in several columns.
+                let splits = found.filter { $0.rows[kind] != nil }.map(\.split)
+                let unit = Set(splits).count < splits.count ? "cell" : "row"
+                let phrase = "\(kind.pluralName) in \(Wording.count(rows, unit))"
                 let placeholders = found.reduce(0) { $0 + $1.placeholderRows(kind) }
                 if placeholders > 0 {
                     return phrase

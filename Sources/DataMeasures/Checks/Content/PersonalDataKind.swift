@@ -174,15 +174,26 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
 
     /// Returns the range of the e-mail address around the `@` at offset `at`, if there is one.
     private static func email(_ text: UnsafeRawBufferPointer, _ at: Int) -> Range<Int>? {
+        // Chinese and other scripts without spaces run right up to an address. Their characters have 3 or 4 bytes.
+        func isWide(_ index: Int) -> Bool {
+            text[index] >= 0xE0 || text[index] & 0xC0 == 0x80 && index > 0 && text[index - 1] & 0xE0 != 0xC0
+        }
         var start = at
-        while start > 0, isWordByte(text[start - 1]) || "._%+-".utf8.contains(text[start - 1]) { start -= 1 }
+        while start > 0, isWordByte(text[start - 1]) && !isWide(start - 1) || "._%+-".utf8.contains(text[start - 1]) {
+            start -= 1
+        }
+        if start == at {
+            let name = text[..<at].suffix(wideNameBytes.upperBound + 1).reversed().prefix { $0 >= 0x80 }
+            if wideNameBytes.contains(name.count) { start -= name.count }
+        }
+        let isWideDomain = at + 1 < text.count && isWide(at + 1)
         // In JSON, the letter after a backslash stands for a line break or a tab.
         if start > 0, start < at, text[start - 1] == UInt8(ascii: "\\"), "nrt".utf8.contains(text[start]) { start += 1 }
         while start < at, text[start] == UInt8(ascii: ".") { start += 1 }
         var end = at + 1
         var lastDot = -1
         while end < text.count,
-            isWordByte(text[end]) || text[end] == UInt8(ascii: "-") || text[end] == UInt8(ascii: ".")
+            isWordByte(text[end]) && (isWideDomain || !isWide(end)) || "-.".utf8.contains(text[end])
         {
             if text[end] == UInt8(ascii: ".") {
                 guard end > at + 1, text[end - 1] != UInt8(ascii: ".") else { break }
@@ -201,6 +212,9 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
         }
         return start..<end
     }
+
+    /// Before an `@`, two to eight wide characters are a name, and more are a sentence.
+    private static let wideNameBytes = 6...24
 
     /// Returns whether the byte is a letter, digit or underscore, or is not ASCII.
     static func isWordByte(_ byte: UInt8) -> Bool {

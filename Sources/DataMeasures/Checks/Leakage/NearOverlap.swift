@@ -121,7 +121,11 @@ struct NearOverlap: Check {
     }
 
     private func specificAdvice(_ worst: Overlap, _ data: PartitionedData) -> String {
-        data.roles.textIsAnswer
+        guard worst.rows + worst.containedRows > 0 else {
+            return "Many texts differ only slightly, so some near duplicates may have been missed. If they come from a "
+                + "template, keep the rows of each template in one split."
+        }
+        return data.roles.textIsAnswer
             ? "The two splits have nearly the same transcripts. If the model must transcribe unseen sentences, split "
                 + "by text as well."
             : "A model can memorise these texts. Split again and keep near duplicates together, or drop them from "
