@@ -21,6 +21,8 @@ QUESTIONS = {
     "How can I collect RLHF preferences?": "how-to/preference-data",
     "How do I deduplicate my SFT data?": "how-to/deduplicate",
     "How do I migrate from Label Studio?": "how-to/migrate",
+    "How do I find mislabeled examples?": "reference/checks/labels",
+    "How do I resolve disagreements between annotators?": "reference/labeling/review",
 }
 
 
