@@ -123,8 +123,10 @@ def test_personal_data_is_found_and_masked(tmp_path):
 def test_an_address_is_told_from_the_chinese_text_around_it(tmp_path):
     sentence = "这是一个没有任何空格的很长的句子"
     addresses = ["li.ming@qq.com", "josé@correo.es", "用户@例子.中国"]
-    texts = [f"{sentence}{addresses[0]}{sentence}。", f"{sentence}：{addresses[1]}，{sentence}", f"{sentence} {addresses[2]}",
-             f"{sentence} 李明@qq.com", f"{sentence}“@hotmail.com”{sentence}", f"{sentence}@OneToMany注解.{sentence}"]
+    texts = [
+        f"{sentence}{addresses[0]}{sentence}。", f"{sentence}：{addresses[1]}，{sentence}",
+        f"{sentence} {addresses[2]}", f"{sentence} 李明@qq.com",
+        f"{sentence}“@hotmail.com”{sentence}", f"{sentence}@OneToMany注解.{sentence}"]
     table = pandas.DataFrame({"text": texts, "copy": texts[:1] + ["nothing"] * 5})
     found = finding(measure(write(table, tmp_path / "t.csv"), "--checks", "privacy.pii"), "privacy.pii")
     shown = {each["row"]: each["masked"] for each in found["examples"] if each["column"] == "text"}
