@@ -9,7 +9,8 @@ plugins:
       # Punctuation ends a word, so that "SSO" finds "(SSO)". The text is HTML, and so has entities.
       separator: '(?:&\w+;|[\s\-,.:;!?=/()\[\]"])+'
       # With the default of 1,000, one word in a heading outranks all the other words in a text.
-      fields: {title: {boost: 10}}
+      fields: {title: {boost: 5}, tags: {boost: 5}}
+      pipeline: [stemmer, stopWordFilter]
   - offline
 extra:
   generator: false

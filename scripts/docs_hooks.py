@@ -1,6 +1,7 @@
 """The hooks through which MkDocs gets the generated pages. They need the program: $QUORUM, or the debug build."""
 
 import os
+import tomllib
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
@@ -28,6 +29,8 @@ SEARCH_BOOSTS = {
     "reference/checks/thresholds.md": 0.4,
     "repository/": 0.5,
 }
+SEARCH_TERMS_FILE = REPOSITORY / "scripts/docs_site/search-terms.toml"
+SEARCH_TERMS: dict[str, str] = tomllib.loads(SEARCH_TERMS_FILE.read_text())
 
 
 def on_config(config: MkDocsConfig) -> None:
@@ -36,6 +39,8 @@ def on_config(config: MkDocsConfig) -> None:
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     pages = all_pages({file.src_uri: file.content_string for file in files.documentation_pages()})
+    if unknown := SEARCH_TERMS.keys() - pages.keys():
+        raise PluginError(f"{SEARCH_TERMS_FILE} names pages that do not exist: {', '.join(sorted(unknown))}")
     config.nav = navigation.expanded(config.nav or [], pages)
     return Files([
         *(file for file in files if file.src_uri not in pages),
@@ -46,6 +51,8 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def on_page_markdown(markdown: str, page: Page, **_: object) -> None:
+    if terms := SEARCH_TERMS.get(page.file.src_uri):
+        page.meta["tags"] = terms.split(", ")
     for path, boost in SEARCH_BOOSTS.items():
         if page.file.src_uri.startswith(path):
             page.meta.setdefault("search", {})["boost"] = boost

@@ -23,6 +23,8 @@ QUESTIONS = {
     "How do I migrate from Label Studio?": "how-to/migrate",
     "How do I find mislabeled examples?": "reference/checks/labels",
     "How do I resolve disagreements between annotators?": "reference/labeling/review",
+    "How do I check class imbalance?": "reference/checks/content",
+    "honeypots": "reference/labeling/quality",
 }
 
 
@@ -119,7 +121,7 @@ def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page
     schemes = set()
     page.on("request", lambda request: schemes.add(urlsplit(request.url).scheme))
     page.goto((built / "index.html").as_uri())
-    page.get_by_role("textbox", name="Search").press_sequentially("oversampling")
+    page.get_by_role("textbox", name="Search").press_sequentially("oversam")
     page.locator(".md-search-result__link", has_text="Oversampling before splitting").first.click()
     expect(page.get_by_role("heading", level=1)).to_contain_text("Oversampling before splitting")
     assert schemes <= {"file", "data"}

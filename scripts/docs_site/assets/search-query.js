@@ -8,33 +8,16 @@
     which who why will with without you your`
       .split(/\s+/),
   );
-  // Without its ending, "annotate" also finds "annotation". At least four letters remain.
-  const ENDING = /(?<=^[a-z]{4,})(ions?|ing|ies|e[ds]?|(?<!s)s)$/;
-  // The manual has one word for each thing. These are the starts of others that people use for it.
-  const SYNONYMS = Object.entries({
-    anomal: "outlier",
-    disagree: "adjudication contested",
-    fuzzy: "near duplicates",
-    honeypot: "gold",
-    hotkey: "keyboard shortcuts",
-    jupyter: "notebook",
-    likert: "rating",
-    mislabel: "label errors noise",
-    ontolog: "taxonomy",
-    rbac: "roles",
-    sdk: "python client",
-  });
-
-  /** @param {string} word */
-  const inManual = (word) => SYNONYMS.find(([start]) => word.startsWith(start))?.[1].split(" ") ?? [word];
 
   /** @param {string} query */
   const keywords = (query) => {
     // Quotes and operators ask for exact words.
     if (/["*^~]|(^|\s)[+-]\w/.test(query)) return query;
     const words = query.toLowerCase().replace(/['’]s\b/g, "").match(/[\p{L}\p{M}\p{N}_]+/gu) ?? [];
-    const telling = words.filter((word) => !STOP_WORDS.has(word)).flatMap(inManual);
-    return telling.map((word) => word.replace(ENDING, "")).join(" ") || query;
+    const telling = words.filter((word) => !STOP_WORDS.has(word));
+    if (telling.length === 0) return query;
+    // A word with a weight is stemmed instead. The last one may be unfinished, so it also counts a little as a prefix.
+    return [...telling.map((word) => `${word}^9`), telling.at(-1)].join(" ");
   };
 
   window.Worker = class extends Worker {
