@@ -8,7 +8,7 @@ scripts/setup.sh demo
 # pip mostly waits for downloads, so it runs beside the build.
 scripts/install-python.sh demo &
 pip=$!
-[ -x .build/debug/quorum ] || say "compiling Quorum, which takes about ten minutes on two cores"
+[ -x .build/debug/quorum ] || say "compiling Quorum, which takes about twenty minutes on two slow cores"
 status=0
 scripts/build.sh debug || status=$?
 wait $pip
