@@ -4,6 +4,7 @@ Each line of the log has an area, a file, a kind of process and its seconds, sep
 in Tests/areas.txt is marked, but fails nothing, because machines differ.
 """
 
+import os
 import sys
 from collections import defaultdict
 from pathlib import Path
@@ -14,6 +15,9 @@ Table = dict[str, dict[str, float]]
 
 
 def budgets() -> dict[str, int]:
+    """The budgets are those of `make test`, so a run with the slow tests has none."""
+    if os.environ.get("QUORUM_TEST_ALL"):
+        return {}
     lines = (Path(__file__).parents[1] / "Tests/areas.txt").read_text().splitlines()
     return {fields[0]: int(fields[1]) for fields in map(str.split, lines) if fields and fields[0] != "#"}
 
@@ -42,8 +46,8 @@ def main(log: Path) -> None:
     print(heading("CPU seconds by file"))
     for name in largest_first(files)[:LISTED_FILES]:
         print(row(name, files[name]))
-    print(heading("CPU seconds by area") + f"{'budget':>10}")
     limits = budgets()
+    print(heading("CPU seconds by area") + (f"{'budget':>10}" if limits else ""))
     for name in largest_first(areas):
         is_over = name in limits and sum(areas[name].values()) > limits[name]
         print(f"{row(name, areas[name])}{limits.get(name, ''):>10}{'  over budget' if is_over else ''}".rstrip())
