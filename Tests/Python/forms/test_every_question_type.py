@@ -148,7 +148,7 @@ def test_the_page_the_report_and_the_card_give_one_agreement(project, tmp_path):
     [check] = measure(*project.where, "--checks", "labels.agreement")["checks"]
     assert f"{alpha:.3f}" in json.dumps(check) or alpha == pytest.approx(check["values"]["questions"]["q"]["value"])
     project.write("jsonl", tmp_path / "out").check_returncode()
-    assert f"{alpha:.3f}" in (tmp_path / "out/README.md").read_text()
+    assert f"| {round(alpha, 3):g} |" in (tmp_path / "out/README.md").read_text()
 
 
 def test_evaluation_prefers_the_model_without_errors(project):

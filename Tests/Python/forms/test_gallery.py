@@ -41,7 +41,7 @@ def named(value, feature):
     return [named(item, feature.feature) for item in value] if isinstance(value, list) else value
 
 
-@pytest.mark.parametrize("job", quick_or_whole(["check-caption"], JOBS))
+@pytest.mark.parametrize("job", quick_or_whole(["check-caption", "classify-text"], JOBS))
 def test_a_job_is_labeled_and_its_export_loads(site, new_page, tmp_path, job):
     labeled = LabeledJob(site, new_page, job)
 

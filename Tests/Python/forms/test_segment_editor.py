@@ -40,7 +40,7 @@ def said(*turns) -> dict:
 
 def ready(page):
     expect(page.locator(".segment-tape canvas")).to_have_attribute("data-drawn", "true")
-    expect(page.locator(".player-controls .play")).to_be_enabled()
+    expect(page.locator(".player-controls button").first).to_be_enabled()
     return page
 
 

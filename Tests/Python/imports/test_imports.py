@@ -295,6 +295,8 @@ def test_gold_is_told_and_who_gets_it_wrong_is_paused_and_let_go_on(site, new_pa
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}")
     lead.get_by_role("link", name="Quality").click()
+    expect(lead.locator("#people")).to_contain_text("Has been paused since")
+    lead.get_by_text("All figures").click()
     expect(lead.locator("#reliability")).to_contain_text("1 of 3")
     lead.get_by_role("button", name="Resume: hand of gold").click()
     expect(lead.get_by_role("button", name="Pause: hand of gold")).to_be_visible()

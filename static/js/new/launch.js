@@ -15,6 +15,8 @@ import { bringsAnswers } from "./proposal.js";
 const POLL_INTERVAL_MS = 500;
 /** Files that take longer to cut go on in the background, once one of them has become tasks. */
 const PATIENCE_MS = 10_000;
+/** A form's fields of these names are filled through the roles of the same names. */
+const FIELD_ROLES = ["text", "a", "b"];
 
 /** @typedef {import("./project-request.js").Request & {upload: Record<string, string>}} Choices */
 /** @typedef {{notices: HTMLElement[], isComplete: boolean, hasFailures?: boolean, isEmpty?: boolean}} Outcome */
@@ -156,12 +158,13 @@ export class Launch {
  * @param {Choices} choices
  * @returns {Record<string, string>}
  */
-function columnOptions({ tool, roles, subject, questions }, { columns, labelColumn, suggests }) {
+function columnOptions({ tool, roles, subject, questions }, { columns, labelColumn, suggests, settings }) {
   if (tool) return questions.some(({ name }) => name === labelColumn) ? { label_column: labelColumn } : {};
   const chosen = suggests ? { ...columns, prediction: labelColumn } : columns;
   const options = Object.fromEntries(Object.entries(chosen).map(([role, column]) => [`${role}_column`, column]));
   if (subject === "annotations") return { ...options, as: subject };
-  const ignore = Object.keys(roles).filter((role) => !(role in chosen)).join(",");
+  const used = [...Object.keys(chosen), ...(settings.form ? FIELD_ROLES : [])];
+  const ignore = Object.keys(roles).filter((role) => !used.includes(role)).join(",");
   return { ...options, ignore, keep_table: "true", ...(suggests && { model: labelColumn }) };
 }
 
