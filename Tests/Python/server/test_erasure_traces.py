@@ -25,12 +25,20 @@ def service(request, tmp_path_factory):
         yield running
 
 
+@pytest.fixture(params=["sqlite", "postgres"])
+def own_service(request, tmp_path):
+    """For a test with much text. Indexing it is a long read, which would delay the scrubs of the other tests."""
+    with deployment(tmp_path, request.param) as running:
+        yield running
+
+
 def filenames(service: Deployment, root: str) -> set[str]:
     return {source["filename"] for source in service.call("GET", f"{root}/sources")["sources"]}
 
 
-def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(service):
+def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(own_service):
     """Deleting most rows makes SQLite move cells, and the padding makes the scrub take several steps."""
+    service = own_service
     root, busy = service.project("Pages"), service.project("Busy", TEAM)
     service.load(busy, [{"id": n, "text": f"{n} {'padding ' * 1000}"} for n in range(quick_or_whole(600, 6000))])
     service.load(root, [
