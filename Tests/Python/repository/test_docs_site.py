@@ -101,6 +101,14 @@ def test_a_whole_question_finds_its_page_first(built, page):
         expect(page.locator(".md-search-result__link").first).to_have_attribute("href", re.compile(f"/{address}.html"))
 
 
+def test_copying_a_terminal_session_gives_only_its_commands(built, page):
+    page.goto((built / "how-to/deduplicate.html").as_uri())
+    page.evaluate("document.addEventListener('copy', (event) => window.copied = event.target.value)")
+    page.get_by_role("button", name="Copy to clipboard").nth(1).click()
+    lines = [line.split()[0] for line in page.evaluate("window.copied").splitlines() if line]
+    assert lines == ["quorum", "--checks", "cat"]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("window, scheme", [(WIDE, "light"), (NARROW, "dark")], ids=["wide", "narrow"])
 def test_a_page_of_each_folder_is_accessible(built, page, window, scheme):

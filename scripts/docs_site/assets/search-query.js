@@ -8,6 +8,8 @@
     which who why will with without you your`
       .split(/\s+/),
   );
+  // Almost any question can have these words, so they only break ties.
+  const GENERAL_WORD = /^(data|datasets?|examples?|files?|find|detect|quorum|rows?|samples?)$/;
 
   /** @param {string} query */
   const keywords = (query) => {
@@ -17,7 +19,8 @@
     const telling = words.filter((word) => !STOP_WORDS.has(word));
     if (telling.length === 0) return query;
     // A word with a weight is stemmed instead. The last one may be unfinished, so it also counts a little as a prefix.
-    return [...telling.map((word) => `${word}^9`), telling.at(-1)].join(" ");
+    const weighted = telling.map((word) => `${word}^${GENERAL_WORD.test(word) ? 10 : 40}`);
+    return [...weighted, telling.at(-1)].join(" ");
   };
 
   window.Worker = class extends Worker {
