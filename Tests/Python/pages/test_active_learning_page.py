@@ -56,6 +56,7 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     rows = [{"task": task, "label": ticket.guess, "score": ticket.score} for task, ticket in desk.tickets.items()]
     desk.send(rows, "late", {"as": "predictions", "model": "<b>late</b>"})
     page = open_model_page(new_page, desk, viewport=NARROW, locale="ar", color_scheme="dark")
+    page.expected.append("409")
     ask = page.locator("#budget-form button")
     ask.click()
     expect(page.locator("#budget-form [role=alert]")).to_contain_text("<b>late</b>")

@@ -40,7 +40,7 @@ SCENES = {
     "projects": ("lead", "/", "main a[href^='/projects/']"),
     "projects-of-annotator": ("dora", "/", "main a[href^='/annotate/']"),
     "new": ("lead", "/new", ".drop"),
-    "new-table": ("lead", "/new", ".table-preview"),
+    "new-table": ("lead", "/new", ".first-task .said"),
     "new-recording": ("lead", "/new", ".first-task textarea"),
     "account": ("dora", "/account", "form"),
     "audit": ("lead", "/audit", "table"),

@@ -182,6 +182,7 @@ def test_team(tmp_path, new_page):
             guest.get_by_label("Name").fill(name)
             guest.get_by_label("Password").fill(PASSWORD)
             tutorial.press(guest, "Create an account and join")
+            expect(guest.get_by_text("You have asked to join")).to_be_visible()
             page.get_by_role("button", name=f"Approve: {name}").click()
             tutorial.press(guest, "Start labeling")
             label_tickets(guest, TOPICS | {"crushed": on_the_box}, count=1 if name == "Chen" else 6)
