@@ -41,6 +41,7 @@ COMMANDS = {
     "inventory": "idempotency_key.answer",
     "person --speaker Ann --data service": "digits.wav",
     "erase --speaker Ann --project Digits --yes --data service": "rased",
+    "init reviews.parquet && cat quorum.yaml": "reviews.parquet",
 }
 
 
