@@ -32,8 +32,8 @@ def test_the_new_project_form_shows_the_fields_of_the_shape(site, new_page, kind
         page.get_by_label("Labels, one per line").fill("\n".join(labels))
     page.get_by_role("button", name="Create the project").click()
     expect(page.locator("#project-name")).to_have_text(f"New {kind}")
-    [project] = (each for each in site.lead.call("GET", "/api/v1/projects")["projects"] if each["name"] == f"New {kind}")
-    assert project["kind"] == kind
+    kinds = {project["name"]: project["kind"] for project in site.lead.call("GET", "/api/v1/projects")["projects"]}
+    assert kinds[f"New {kind}"] == kind
 
 
 @pytest.mark.slow
