@@ -40,7 +40,7 @@ SCENES = {
     "projects": ("lead", "/", "main a[href^='/projects/']"),
     "projects-of-annotator": ("dora", "/", "main a[href^='/annotate/']"),
     "new": ("lead", "/new", ".drop"),
-    "new-table": ("lead", "/new", ".first-task .said"),
+    "new-table": ("lead", "/new", ".table-preview"),
     "new-recording": ("lead", "/new", ".first-task textarea"),
     "account": ("dora", "/account", "form"),
     "audit": ("lead", "/audit", "table"),
@@ -176,6 +176,7 @@ def open_scene(page, scene, projects):
         page.goto(address)
     if scene == "new-table":
         page.locator("input[type=file]").set_input_files(REPOSITORY / "examples" / "reviews.csv")
+        page.locator("details:has(.table-preview) > summary").click()
     if scene == "new-recording":
         speech = {"name": "Interview.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
         page.locator("input[type=file]").set_input_files(speech)

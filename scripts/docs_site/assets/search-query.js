@@ -8,7 +8,7 @@
     which who why will with without you your`
       .split(/\s+/),
   );
-  // Almost any question can have these words, so they only break ties.
+  // Almost any question can have these words, so they count less.
   const GENERAL_WORD = /^(data|datasets?|examples?|files?|find|detect|quorum|rows?|samples?)$/;
 
   /** @param {string} query */
