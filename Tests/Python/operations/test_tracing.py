@@ -32,8 +32,12 @@ class Collector:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self):
                 assert self.path == "/v1/traces" and self.headers["Content-Type"] == "application/json"
+                announced = int(self.headers["Content-Length"])
+                body = self.rfile.read(announced)
+                if len(body) < announced:
+                    return  # A server that is stopping cancels its request, and then sends the same spans again.
                 collector.headers.append(dict(self.headers))
-                collector.texts.append(self.rfile.read(int(self.headers["Content-Length"])).decode())
+                collector.texts.append(body.decode())
                 self.send_response(collector.status)
                 self.send_header("Content-Length", str(collector.length))
                 self.end_headers()
