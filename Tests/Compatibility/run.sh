@@ -32,9 +32,10 @@ run() { .venv/bin/python -m pytest -q -p accepted_differences --numprocesses 4 -
 
 status=0
 update static
-# A client that is installed elsewhere stays old while its server is upgraded, so only its version may differ.
+# A client that is installed elsewhere stays old while its server is upgraded.
 # Exit code 5 means that -k chose no test.
-run clients/python/tests --ignore clients/python/tests/test_distribution.py "$@" || [ $? = 5 ] || status=1
+run clients/python/tests --old-client "$@" || [ $? = 5 ] || status=1
+update clients/python/pyproject.toml
 update clients/python/quorum_client
 update clients/python/quorum_data
 run Tests/Python clients/python/tests "$@" || status=1
