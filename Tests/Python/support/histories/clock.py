@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from support.program import quorum_binary
+
 
 class Clock:
     def __init__(self, path: Path):
@@ -20,7 +22,7 @@ class Clock:
         return time.time() + self.offset.total_seconds()
 
     def advance(self, duration: timedelta) -> None:
-        if os.environ.get("QUORUM_WHEEL_SITE"):
+        if os.environ.get("QUORUM_WHEEL_SITE") or Path(quorum_binary()).parent.name == "release":
             pytest.skip("only the test build has a clock that can be put forward")
         self.offset += duration
         draft = self.path.with_suffix(".new")

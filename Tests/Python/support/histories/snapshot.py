@@ -23,6 +23,7 @@ TASK_PARTS = {
         FROM acceptance_task x {OF_TASKS} AND x.outcome = 'accepted' ORDER BY x.acceptance""",
     "checks": "SELECT task, reviewer FROM spot_check WHERE project = :project AND checked_at IS NOT NULL",
     "private_flags": "SELECT task FROM flag WHERE project = :project AND reason = 'private' AND resolved_at IS NULL",
+    "private_flaggers": "SELECT task, author FROM flag WHERE project = :project AND reason = 'private'",
     "readers": f"""
         SELECT x.task, x.account FROM answer_reader x {OF_TASKS}
         UNION SELECT x.task, r.account FROM version_reader r JOIN version_example x ON x.version = r.version {OF_TASKS}

@@ -112,11 +112,19 @@ def release_tasks(history: History):
     history.call(person, "release_tasks", {"keep": [assignment] if history.chance(0.3) else []})
 
 
+def _is_hidden(task, person: Person) -> bool:
+    """Only those who flagged it may still see a task that is withheld, or was discarded, as private."""
+    is_private = bool(task.private_flags or task.state == "discarded" and task.private_flaggers)
+    return is_private and all(flag.author != person.id for flag in task.private_flaggers)
+
+
 def read_remarks(history: History, person: Person) -> list[dict]:
-    """Every remark reaches its author, with the task or on the desk."""
+    """Every remark reaches its author, with the task or on the desk, unless the task is hidden from them."""
     history.get(person, "take_task", take=10)
     remarks = history.must(person, "get_desk", limit=50)["remarks"]
-    missing = [key for key in history.model.remarks if key[1] == person.id and key[0] in history.state.tasks]
+    visible = {task.id for task in history.state.tasks.values() if not _is_hidden(task, person)}
+    assert {remark["task"]["id"] for remark in remarks} <= visible, f"a private task is on the desk: {remarks}"
+    missing = [key for key in history.model.remarks if key[1] == person.id and key[0] in visible]
     assert not missing, f"the remarks for these (task, person) are lost: {missing}"
     return remarks
 
