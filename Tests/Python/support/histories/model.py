@@ -157,6 +157,16 @@ class Model:
                 self.tasks -= {
                     task.id for task in event.before.tasks.values()
                     if task.source == body.get("source") or "speaker" in body and task.speaker == body["speaker"]}
+                self._end_allocations_of_erased_groups(event)
+
+    def _end_allocations_of_erased_groups(self, event: Event) -> None:
+        """A required skill outlives an erased file, but not an erased speaker."""
+        before, after = ({task.speaker for task in state.tasks.values()} for state in (event.before, event.after))
+        speaker = event.body.get("speaker")
+        for allocation in self.allocations.values():
+            is_gone = allocation["value"] == speaker or not allocation["permanent"] and allocation["value"] in before
+            if allocation["basis"] == "group" and is_gone and allocation["value"] not in after:
+                allocation["ended_at"] = allocation["ended_at"] or event.time
 
     def _learn_labels(self, change: dict) -> None:
         match change["action"]:
