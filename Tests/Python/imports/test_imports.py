@@ -241,6 +241,11 @@ def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_pa
     assert uploads[-1] == "imports"
 
 
+def open_agreement(page):
+    """With one answer per task, Quality leads there only once the page has learned that there is a team."""
+    page.get_by_role("link", name="Quality").and_(page.locator("[href$='/quality']")).click()
+
+
 @pytest.mark.slow
 def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_page):
     project = site.create_project(
@@ -261,7 +266,7 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     expect(page.locator("#counter")).to_have_text("1 answer today")
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}")
-    lead.get_by_role("link", name="Quality").click()
+    open_agreement(lead)
     expect(lead.locator("#models")).to_contain_text("0 of 1")
     lead.locator("#accept-threshold").fill("0.9")
     lead.locator("#accept-share").fill("0")
@@ -294,7 +299,7 @@ def test_gold_is_told_and_who_gets_it_wrong_is_paused_and_let_go_on(site, new_pa
         expect(page.locator("#feedback")).to_contain_text(told)
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}")
-    lead.get_by_role("link", name="Quality").click()
+    open_agreement(lead)
     expect(lead.locator("#people")).to_contain_text("Has been paused since")
     lead.get_by_text("All figures").click()
     expect(lead.locator("#reliability")).to_contain_text("1 of 3")

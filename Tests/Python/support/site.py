@@ -62,7 +62,8 @@ class Site:
         root = f"/api/v1/projects/{project['id']}"
         query = urllib.parse.urlencode({"filename": filename, "group": filename} | options)
         self.lead.call("POST", f"{root}/sources?{query}", content, "application/octet-stream")
-        wait_for(lambda: self._is_cut(root, filename), f"{filename} to be cut into chunks")
+        # The test build needs half a minute for an hour of audio, and several times that among other tests.
+        wait_for(lambda: self._is_cut(root, filename), f"{filename} to be cut into chunks", seconds=300)
 
     def upload_speech(self, project: dict, filename: str = "digits.wav", seed: int = 1) -> None:
         words = [f"digits/{number}" for number in (4, 7, 1, 9, 2, 8, 3, 6, 5, 0)]
