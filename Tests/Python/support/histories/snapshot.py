@@ -43,6 +43,7 @@ QUERIES = TASK_PARTS | {
         SELECT COALESCE(deleted_name, name) AS name, agree, max_answers, experts, match_rule, own_uploads,
             archived_at, deleted_at, form
         FROM project WHERE id = :project""",
+    "retention": "SELECT media_days FROM storage_rule WHERE project = :project AND media_days IS NOT NULL",
     "labels": "SELECT label FROM project_label WHERE project = :project ORDER BY ordinal",
     "members": "SELECT account, role FROM membership WHERE project = :project ORDER BY account",
     "pauses": "SELECT annotator FROM pause WHERE project = :project AND lifted_at IS NULL",

@@ -22,7 +22,8 @@ class Backup:
         assert restored.tasks.keys() == self.model.tasks, restored.tasks.keys() ^ self.model.tasks
         for task in restored.tasks.values():
             earlier = self.state.tasks[task.id]
-            assert task.has_content == lost.tasks[task.id].has_content, task
+            had_content = lost.tasks[task.id].has_content
+            assert task.has_content == had_content or had_content and _may_expire(task.source, restored), task
             assert [(vote.id, vote.answer) for vote in task.votes] == [(vote.id, vote.answer) for vote in earlier.votes]
             assert earlier.label in (None, task.label), (earlier, task)
             verdicts.check_state(task, restored, self.model)
@@ -31,3 +32,9 @@ class Backup:
         records.check_counters(restored)
         versions.versions_are_unchanged(deployment.database, self.project, self.model)
         deployment.quorum("audit", "verify")
+
+
+def _may_expire(source: int, restored: Snapshot) -> bool:
+    """The backup's retention applies again, even if it was lifted or a task was reopened afterwards."""
+    states = {task.state for task in restored.tasks.values() if task.source == source and not task.replaced_at}
+    return bool(restored.rows["retention"]) and states.isdisjoint({"open", "contested"})
