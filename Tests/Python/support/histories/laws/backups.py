@@ -1,6 +1,7 @@
 """A restored backup has what it had, except that erasures, expired recordings and pauses since then still apply."""
 
 import copy
+from datetime import timedelta
 
 from support.histories.laws import records, verdicts, versions
 from support.histories.snapshot import Snapshot
@@ -23,7 +24,8 @@ class Backup:
         for task in restored.tasks.values():
             earlier = self.state.tasks[task.id]
             had_content = lost.tasks[task.id].has_content
-            assert task.has_content == had_content or had_content and _may_expire(task.source, restored), task
+            if task.has_content != had_content:
+                assert had_content and _may_expire(task.source, restored, deployment.clock.now), task
             assert [(vote.id, vote.answer) for vote in task.votes] == [(vote.id, vote.answer) for vote in earlier.votes]
             assert earlier.label in (None, task.label), (earlier, task)
             verdicts.check_state(task, restored, self.model)
@@ -34,7 +36,10 @@ class Backup:
         deployment.quorum("audit", "verify")
 
 
-def _may_expire(source: int, restored: Snapshot) -> bool:
+def _may_expire(source: int, restored: Snapshot, now: float) -> bool:
     """The backup's retention applies again, even if it was lifted or a task was reopened afterwards."""
-    states = {task.state for task in restored.tasks.values() if task.source == source and not task.replaced_at}
-    return bool(restored.rows["retention"]) and states.isdisjoint({"open", "contested"})
+    tasks = [task for task in restored.tasks.values() if task.source == source and not task.replaced_at]
+    if any(task.state in ("open", "contested") for task in tasks):
+        return False
+    age = timedelta(seconds=now - max(task.decided_at or 0 for task in tasks) / 1000)
+    return any(age >= timedelta(days=rule.media_days) for rule in restored.rows["retention"])
