@@ -134,6 +134,7 @@ def test_files_and_rows_that_are_left_out_are_named(start):
     gaps = as_file("gaps.csv", [["n", "Was"], [1, "Words"], [2, ""]])
     start.locator("input[type=file]").set_input_files([paper, gaps])
     expect(start.get_by_role("alert")).to_contain_text("Not included: paper.odt")
+    expect(start.get_by_label("Labels, one per line")).to_be_focused()
     start.keyboard.type("yes 1\nno 2")
     start.get_by_role("radio", name="A team").check()
     start.get_by_role("button", name="Invite your team").click()
