@@ -17,7 +17,7 @@ test: ## Lint and tests: units, store on SQLite and PostgreSQL, HTTP, browser, r
 check: ## Build and test one area of Tests/areas.txt, as in: make check AREA=measures
 	@scripts/test.sh "$(AREA)"
 
-test-all: ## All that can be tested, in parts of at most 45 minutes; or some, as in: make test-all PART=pages
+test-all: ## All that can be tested, which takes hours; or some parts, as in: make test-all PART=pages
 	@scripts/test-all.sh $(PART)
 
 test-races: ## The browser tests with a pause after each step, and again with delayed requests

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Everything that can be tested, in parts of at most 45 minutes on two cores. A part that fails does not stop the others.
+# Everything that can be tested, in parts that can be run one at a time. A part that fails does not stop the others.
 #
 #   scripts/test-all.sh            every part, in the order of the table
 #   scripts/test-all.sh PART...    these parts
