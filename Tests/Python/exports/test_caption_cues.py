@@ -5,11 +5,11 @@ import zipfile
 
 import pytest
 
-import quorum_data
 from support.browser import log_in
 from support.models import ModelServer, transcribe_tones
 from support.predict import Predict
 from support.program import quorum_binary
+from support.python_package import quorum_data
 from support.site import running_site
 from support.timed_talks import Talk, assert_within, cues_of, spoken
 from support.transcripts import A_WORD_A_TASK, TALK, TIMES, srt
