@@ -45,7 +45,7 @@ def pytest_configure(config):
     # By default, xdist runs the files with the fewest tests last, and some of those are the slowest.
     config.option.loadscopereorder = False
     # xdist imports the class of each warning that a worker reports.
-    sys.path.append(os.environ.get("QUORUM_WHEEL_SITE") or str(REPOSITORY / "clients/python"))
+    sys.path.append(str(REPOSITORY / "clients/python"))
     sys.path.append(str(REPOSITORY / "Benchmarks"))
     # The workers inherit these. They already use every core, so spinning BLAS and OpenMP threads only slow them down.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
