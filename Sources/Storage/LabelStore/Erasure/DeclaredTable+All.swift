@@ -20,6 +20,11 @@ extension DeclaredTable {
         .delete(with: .tasks, where: "\(table) IN (SELECT x.id FROM \(table) x WHERE x.\(ofTasks))")
     }
 
+    /// Takes a user's comments out of a table whose answers follow their project's current form.
+    private static func dropComments(from table: String) -> ErasureRule {
+        .dropComments(of: "\(table) x JOIN task t ON t.id = x.task JOIN project p ON p.id = t.project")
+    }
+
     /// The rows of the speaker's project, and of the projects in which the user is a member or has worked.
     private static func inProjects(_ condition: (_ projects: String) -> String) -> [Mention.Person: String] {
         [
@@ -116,7 +121,10 @@ extension DeclaredTable {
             "version_vote", [.item: "frozen_answer frozen_key"], deleteWithTasks(through: "annotation"),
             .dropComments(
                 in: "frozen_answer", id: "annotation",
-                of: "version_vote x JOIN annotation a ON a.id = x.annotation JOIN task t ON t.id = a.task")),
+                of: """
+                    version_vote x JOIN annotation a ON a.id = x.annotation
+                    JOIN version_project p ON p.version = x.version
+                    """)),
         DeclaredTable("version_unsettled_vote", [.item: "answer_key"], deleteWithTasks),
         DeclaredTable("version_adjudication", [.item: "frozen_answer"], deleteWithTasks(through: "adjudication")),
         DeclaredTable("version_prediction", [.item: "frozen_answer"], deleteWithTasks(through: "prediction")),
@@ -208,7 +216,7 @@ extension DeclaredTable {
         DeclaredTable("flag", [.nothingPersonal: "reason"], deleteWithTasks),
         DeclaredTable(
             "answer_return", [.item: "answer", .note: "remark"], deleteWithTasks,
-            .dropComments(of: "answer_return x JOIN task t ON t.id = x.task"),
+            dropComments(from: "answer_return"),
             .set("remark = ''", with: .user, where: "annotator = $1 OR reviewer = $1")),
     ]
 
@@ -250,11 +258,11 @@ extension DeclaredTable {
         DeclaredTable("consensus", [.item: "label answer_key", .nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable(
             "uncounted_answer", [.item: "answer", .nothingPersonal: "reason"], deleteWithTasks,
-            .dropComments(of: "uncounted_answer x JOIN task t ON t.id = x.task")),
+            dropComments(from: "uncounted_answer")),
         // An erased user's answers stay under their ID, because labels depend on them.
         DeclaredTable(
             "annotation", [.item: "answer answer_key"], deleteWithTasks,
-            .dropComments(of: "annotation x JOIN task t ON t.id = x.task")),
+            dropComments(from: "annotation")),
         DeclaredTable("assignment", [.item: "committed", .nothingPersonal: "state"], deleteWithTasks),
         DeclaredTable("relabeled_prediction", [.item: "answer_key"], deleteWithTasks(through: "prediction")),
         DeclaredTable("prediction", [.item: "label answer_key words", .setting: "model"], deleteWithTasks),

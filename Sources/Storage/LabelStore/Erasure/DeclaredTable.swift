@@ -83,11 +83,12 @@ struct ErasureRule: Sendable {
 
     /// Erases a user's comments from a column of answers.
     ///
-    /// - Parameter rows: SQL for the table as `x`, joined to its `task t`.
+    /// - Parameter rows: SQL for the table as `x`, joined to the settings `p` under which its answers are stored. Those
+    ///   of a version stay as they were frozen, while the project's may have grown into a form since.
     static func dropComments(in column: String = "answer", id: String = "id", of rows: String) -> Self {
         Self(scope: .user, effect: .dropComments(column: column, id: id)) { _ in
             """
-            SELECT x.\(id), x.\(column), p.form FROM \(rows) JOIN project p ON p.id = t.project
+            SELECT x.\(id), x.\(column), p.form FROM \(rows)
             WHERE annotator = $1 AND x.\(column) IS NOT NULL AND p.form IS NOT NULL
             """
         }

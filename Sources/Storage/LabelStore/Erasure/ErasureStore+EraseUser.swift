@@ -53,9 +53,9 @@ extension ErasureStore.Transaction {
     private func removeResults(withCommentsOf user: UserID, at: Timestamp) throws(StoreError) {
         for row in try all(
             """
-            SELECT v.id, p.form FROM version v JOIN project p ON p.id = v.project WHERE p.form IS NOT NULL AND EXISTS (
+            SELECT p.version, p.form FROM version_project p WHERE p.form IS NOT NULL AND EXISTS (
                 SELECT 1 FROM version_vote o JOIN annotation a ON a.id = o.annotation
-                WHERE o.version = v.id AND a.annotator = $1)
+                WHERE o.version = p.version AND a.annotator = $1)
             """, user)
         {
             let (version, form) = try row.decode(VersionID.self, String.self)
