@@ -73,3 +73,23 @@ def test_the_upgrade_notes_find_a_version_whose_votes_an_earlier_release_blanked
     assert damaged_versions(service) == []
     service.sql("UPDATE version_vote SET frozen_answer = '{}' WHERE version = (SELECT MAX(id) FROM version)")
     assert [tuple(map(str, row)) for row in damaged_versions(service)] == [("Blanked", "v1", "1")]
+
+
+def test_a_speaker_is_found_under_every_name_of_their_column(service):
+    root = service.project("Speaker columns")
+    columns = ["speaker", "speaker_id", "Speaker ID", "SpeakerName", "speaker-no", "spk", "SPK_ID", "client_id"]
+    for column in columns:
+        rows = [{"text": f"{column} says {name}", column: name} for name in ("17", "18")]
+        service.load(root, rows, filename=f"{len(texts(service, root))}.jsonl")
+    service.load(root, [{"text": "as a number", "speaker_id": 17}], filename="numbers.jsonl")
+    service.load(root, [{"text": "by both", "speaker_id": "4", "speaker_name": "17"}], filename="both.jsonl")
+    spared = [
+        {"text": "about a product", "product": "17"}, {"text": "to a client", "speaker": "Agent", "client_id": "17"},
+        {"text": "about a loudspeaker", "loudspeaker": "17"}]
+    for number, row in enumerate(spared):
+        service.load(root, [row], filename=f"spared-{number}.jsonl")
+
+    listed = [json.loads(line) for line in service.quorum("person", "--speaker", "17").splitlines()]
+    assert sum(record["record"] == "chunk" for record in listed) == len(columns) + 2
+    assert service.erase(root, speaker="17")["chunks"] == len(columns) + 2
+    assert texts(service, root) == {f"{column} says 18" for column in columns} | {row["text"] for row in spared}

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Common column names for each role, in snake case and in order of preference. Measuring and importing share them,
 /// and each adds its own test of the values.
 package enum RoleNames {
@@ -36,9 +38,9 @@ package enum RoleNames {
         "row_names", "level_0", "index_level_0", "sample_id", "record_id", "passenger_id", "sr_no", "s_no", "sl_no",
         "serial_no", "row_number",
     ]
-    package static let speakers = ["speaker", "speaker_id", "client_id", "speaker_name", "spk", "spk_id", "spkid"]
+    package static let speakers = SpeakerColumns.usual
     /// People whose own traits a model can learn, however few of them there are.
-    static let people = speakers + identifying(["speaker", "spk", "patient", "participant"])
+    static let people = SpeakerColumns.all + identifying(["patient", "participant"])
     static let groups =
         ["group", "group_id"] + people + identifying(["user", "author", "client", "subject", "customer"])
         + ["document", "doc", "session", "recording", "source"].flatMap { [$0, $0 + "_id"] }

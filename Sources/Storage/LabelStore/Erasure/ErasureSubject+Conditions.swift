@@ -4,11 +4,30 @@ extension Chunk {
     /// SQL condition: `chunk c` of `source s` has this speaker or group. Captions and tables of texts have their
     /// speakers among the metadata.
     static func isOfSpeaker(_ name: String) -> String {
-        let cells = ["speaker", "Speaker", "SPEAKER"].map { "json(\(Dialect.metadataText)) ->> '\($0)'" }
+        """
+        (\(hasSpeakerColumn(with: name)) OR \(name) IN (COALESCE(c.group_name, s.group_name), c.speaker)
+         OR \(hasVoice(of: name)))
+        """
+    }
+
+    /// SQL condition: one of the `SpeakerColumns` of `chunk c` has this name, however the column is spelled. The
+    /// metadata is read as it is, so this also finds the rows that earlier releases imported.
+    private static func hasSpeakerColumn(with name: String) -> String {
+        func isNamed(_ cell: String, _ columns: [String]) -> String {
+            let keys = Set(columns.map { "'\($0.filter { $0 != "_" })'" }).sorted().joined(separator: ", ")
+            return "LOWER(REPLACE(REPLACE(REPLACE(\(cell).key, '_', ''), '-', ''), ' ', '')) IN (\(keys))"
+        }
+        let metadata = "json(\(Dialect.metadataText))"
+        let own = SpeakerColumns.all.filter { $0 != SpeakerColumns.client }
+        let stems = Set(SpeakerColumns.all.map { $0.prefix { $0 != "_" } }).sorted()
+        // Most rows have no such column, and need not be parsed.
+        let mayHaveColumn = stems.map { "LOWER(c.metadata) LIKE '%\($0)%'" }.joined(separator: " OR ")
         return """
-            (CASE WHEN LOWER(c.metadata) LIKE '%"speaker"%'
-                THEN TRIM(CAST(COALESCE(\(cells.joined(separator: ", "))) AS TEXT)) END = \(name)
-             OR \(name) IN (COALESCE(c.group_name, s.group_name), c.speaker) OR \(hasVoice(of: name)))
+            CASE WHEN \(mayHaveColumn) THEN EXISTS (
+                SELECT 1 FROM json_each(\(metadata)) cell
+                WHERE (\(isNamed("cell", own)) OR \(isNamed("cell", [SpeakerColumns.client])) AND NOT EXISTS (
+                    SELECT 1 FROM json_each(\(metadata)) other WHERE \(isNamed("other", own))))
+                AND TRIM(CAST(\(metadata) ->> cell.key AS TEXT)) = \(name)) END
             """
     }
 
