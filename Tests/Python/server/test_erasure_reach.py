@@ -5,7 +5,9 @@ import re
 
 import pytest
 
+from support import transcripts as talk
 from support.erasure import Deployment, deployment
+from support.lifecycle import refusal
 from support.program import REPOSITORY
 
 pytestmark = pytest.mark.both_databases
@@ -93,3 +95,82 @@ def test_a_speaker_is_found_under_every_name_of_their_column(service):
     assert sum(record["record"] == "chunk" for record in listed) == len(columns) + 2
     assert service.erase(root, speaker="17")["chunks"] == len(columns) + 2
     assert texts(service, root) == {f"{column} says 18" for column in columns} | {row["text"] for row in spared}
+
+
+def speech_project(service: Deployment, name: str, chunking=talk.A_WORD_A_TASK) -> str:
+    dispatch = {"prefill": True, "holdout": 0}
+    root = service.project(name, TEAM, kind="transcription", labels=[], chunking=chunking, dispatch=dispatch)
+    service.upload(root, talk.TALK, "talk.wav")
+    return root
+
+
+def transcript(word: str) -> bytes:
+    segments = [(start, end, f"{word} {word}", [(word, a, b) for _, a, b in words])
+                for start, end, _, words in talk.SEGMENTS]
+    return talk.whisper(segments).encode()
+
+
+def suggestions(service: Deployment, root: str) -> list[str | None]:
+    served = service.call("POST", f"{root}/assignments", by="ann", take=10)
+    service.call("POST", f"{root}/assignments/release", {"keep": []}, by="ann")
+    return [each["task"].get("suggestion") for each in [served, *served.get("upcoming", [])]]
+
+
+def test_an_erased_transcript_takes_its_words_along_and_spares_the_others(service):
+    root = speech_project(service, "Two transcripts")
+    service.upload(root, transcript("Marigold"), "talk.json")
+    wrong = service.upload(root, transcript("Thistledown"), "talk.json")
+    assert service.answer(root, "ann", "Typed by hand")["task"]["suggestion"] == "Thistledown"
+    service.call("POST", f"{root}/assignments", by="ann")
+    service.freeze(root)
+    backup = service.back_up("with-transcript")
+
+    preview = service.call("POST", f"{root}/erasures", {"source": wrong["id"]})
+    erased = service.erase(root, source=wrong["id"])
+    assert [(each["sources"], each["chunks"], each["predictions"]) for each in (preview, erased)] == [(1, 0, 6)] * 2
+    service.assert_erased("Thistledown")
+    assert {"prediction.label", "chunk_timing.parts"} <= service.columns_with("Marigold")
+    assert "consensus.label" in service.columns_with("Typed by hand")
+
+    service.restore(backup)
+    service.assert_erased("Thistledown")
+    service.call("POST", f"{root}/assignments/release", {"keep": []}, by="ann")
+    assert suggestions(service, root) == ["Marigold"] * 5
+
+
+@pytest.mark.parametrize("name, content, options", [
+    ("talk.srt", talk.srt([(0, 10.2, "Nightjar sings", [])]), {"cut": "segments"}),
+    ("talk.txt", "Nightjar sings", {}),
+    ("metadata.csv", "file_name,sentence\ntalk.wav,Nightjar sings\n", {}),
+    ("run.jsonl", json.dumps({"source": "talk.wav", "start": 0, "end": 10, "label": "Nightjar sings"}), {"model": "m"}),
+], ids=["captions that cut", "an untimed text", "a list of clips", "timed predictions"])
+def test_so_does_every_other_kind_of_file_that_gives_suggestions(service, name, content, options):
+    root = speech_project(service, f"Suggested by {name}", talk.ONE_TASK)
+    source = service.upload(root, content.encode(), name, **options)
+    assert suggestions(service, root) == ["Nightjar sings"]
+    service.erase(root, source=source["id"])
+    assert not service.columns_with("Nightjar")
+    assert suggestions(service, root) == [None]
+
+
+def test_a_transcript_that_the_command_imported_is_erased_through_its_upload(service, tmp_path):
+    """That is also the way to the words of a file that an earlier release has erased."""
+    root = speech_project(service, "Imported transcript")
+    (tmp_path / "talk.json").write_bytes(transcript("Bramblewick"))
+    service.quorum("import", tmp_path / "talk.json", "--project", root.rpartition("/")[2])
+    service.erase(root, source=service.upload(root, transcript("Bramblewick"), "talk.json")["id"])
+    assert not service.columns_with("Bramblewick")
+
+
+@pytest.mark.parametrize("subject", ["annotations", "gold", "predictions"])
+def test_a_transcript_whose_words_are_answers_or_labels_goes_only_with_its_recording(service, subject):
+    root, word = speech_project(service, f"Taken as {subject}"), f"Fernhollow{subject}"
+    source = service.upload(root, transcript(word), "talk.json", **{"as": subject})
+    if subject == "predictions":
+        service.call("POST", f"{root}/acceptances", {"model": "whisper", "threshold": 0.1, "checked_share": 0})
+    with refusal(409, "erase the recordings that they belong to: talk.wav"):
+        service.erase(root, source=source["id"])
+    sources = {each["filename"]: each["id"] for each in service.call("GET", f"{root}/sources")["sources"]}
+    assert set(sources) == {"talk.wav", "talk.json"}
+    service.erase(root, source=sources["talk.wav"])
+    assert not service.columns_with(word)

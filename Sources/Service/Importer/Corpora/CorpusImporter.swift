@@ -1,4 +1,3 @@
-internal import Crypto
 internal import LabelStore
 internal import QuorumCore
 
@@ -50,10 +49,9 @@ struct CorpusImporter {
     mutating func add(
         details: SourceDetails, by actor: UserID?, now: () -> Timestamp, progress: (Double) -> Void
     ) async throws -> ImportCounts {
-        let listing = set.members.map { "\($0) \(set.size(of: $0))\n" }.joined()
         let file = ImportFile(
             name: set.isSingleFile ? set.members[0] : set.name,
-            sha256: SHA256.hash(data: Array(listing.utf8)).hexadecimal,
+            sha256: ImportFile.digest(ofMembers: set.members.map { ($0, set.size(of: $0)) }),
             bytes: set.members.reduce(0) { $0 + set.size(of: $1) }, details: details)
         // A text's row is its position in the source, so rows count on through all batches.
         var firstRow = 0

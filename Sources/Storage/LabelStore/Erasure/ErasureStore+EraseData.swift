@@ -6,7 +6,8 @@ private let batchSize = ProjectOperation.batchSize(usually: 40)
 extension ErasureStore {
     /// Counts what an erasure would delete, without deleting anything.
     ///
-    /// - Throws: `.notFound` if the project has no data for the subject.
+    /// - Throws: `.notFound` if the project has no data for the subject, or `.conflict` for a transcript whose words
+    ///   have become answers or labels.
     package func previewErasure(of subject: ErasureSubject, in project: ProjectID, at: Timestamp)
         async throws(StoreError)
         -> DataErasure
@@ -16,6 +17,7 @@ extension ErasureStore {
             _ = try db.project(project)
             let counts = try db.erasureCounts(of: subject, in: project)
             guard !counts.isEmpty else { throw subject.notFoundError }
+            if case .source(let id) = subject { try db.requireOnlySuggestions(from: id) }
             return counts
         }
     }
@@ -95,7 +97,12 @@ extension ErasureStore {
         try await writeUnmarked { (db) throws(StoreError) in
             try db.lockProject(project)
             try db.step(operation) { () throws(StoreError) in
-                try db.recordRevocations(db.erase(batch, of: subject, under: id, in: project, at: at), at: at)
+                var revocations: [Revocation] = []
+                if batch.isLast, case .source(let source) = subject {
+                    revocations += try db.eraseSuggestions(from: source, under: id, at: at)
+                }
+                revocations += try db.erase(batch, of: subject, under: id, in: project, at: at)
+                try db.recordRevocations(revocations, at: at)
                 guard !batch.isLast else {
                     try db.completeErasure(id, in: project, at: at)
                     return false

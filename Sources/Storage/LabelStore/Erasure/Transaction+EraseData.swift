@@ -157,11 +157,13 @@ extension ErasureStore.Transaction {
                 WHERE s.project = $1 AND \(subject.chunkCondition)
                 """, project, subject.value)
         }
+        var predictions = try count("JOIN task t ON t.chunk = c.id JOIN prediction p ON p.task = t.id")
+        if case .source(let id) = subject { predictions += try suggestions(from: id).count }
         return DataErasure(
             id: nil, sources: try fileCount(of: subject, in: project),
             chunks: try count(""),
             answers: try count("JOIN task t ON t.chunk = c.id JOIN annotation a ON a.task = t.id"),
-            predictions: try count("JOIN task t ON t.chunk = c.id JOIN prediction p ON p.task = t.id"),
+            predictions: predictions,
             examples: try count("JOIN task t ON t.chunk = c.id JOIN version_example e ON e.task = t.id"))
     }
 

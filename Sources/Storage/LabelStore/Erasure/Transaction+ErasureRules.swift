@@ -106,6 +106,17 @@ extension ErasureStore.Transaction {
         }
     }
 
+    func removeResults(withExamplesOf source: SourceID, at: Timestamp) throws(StoreError) {
+        for row in try all(
+            """
+            SELECT DISTINCT e.version FROM chunk c JOIN task t ON t.chunk = c.id
+            JOIN version_example e ON e.task = t.id WHERE c.source = $1
+            """, source)
+        {
+            try removeResults(of: row.decode(), at: at)
+        }
+    }
+
     /// Removes a version's results, and what people wrote when they froze and exported it.
     func clearVersion(_ version: VersionID, at: Timestamp) throws(StoreError) {
         try removeResults(of: version, at: at)
@@ -123,14 +134,7 @@ extension ErasureStore.Transaction {
             guard table == "source" else { return }
             try scheduleDeletion(of: .manifests("\(id)"))
             // Exports have the name in each example's ID and lineage.
-            for row in try all(
-                """
-                SELECT DISTINCT e.version FROM chunk c JOIN task t ON t.chunk = c.id
-                JOIN version_example e ON e.task = t.id WHERE c.source = $1
-                """, id)
-            {
-                try removeResults(of: row.decode(), at: at)
-            }
+            try removeResults(withExamplesOf: SourceID(id), at: at)
             try redactEvents(["source.failed"], of: "source \(id)", at: at)
             audit("source.renamed", "source \(id)", by: nil, at: at)
         }

@@ -85,7 +85,7 @@ extension TimedText {
         return .array([.string(text)] + times + [JSONTree(integer: kind.rawValue)])
     }
 
-    fileprivate init?(stored: JSONTree) {
+    init?(stored: JSONTree) {
         guard let values = stored.elements, values.count == 4, let text = values[0].text,
             let start = values[1].integer, let end = values[2].integer,
             let kind = values[3].integer.flatMap(Kind.init)

@@ -52,7 +52,7 @@ extension ErasureStore.Transaction {
     fileprivate func apply(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
         let (id, createdAt) = (revocation.id, revocation.createdAt)
         switch revocation.kind {
-        case .source, .chunks, .media:
+        case .source, .chunks, .media, .suggestions:
             return try applyToSource(revocation, at: at)
         case .account, .access, .password:
             let user = UserID(id)
@@ -105,6 +105,7 @@ extension ErasureStore.Transaction {
         guard let (source, mediaErasedAt) = try row?.decode(Source.self, Timestamp?.self) else { return false }
         switch revocation.kind {
         case .chunks: try replay(ErasedChunks(revocation), in: source, at: at)
+        case .suggestions: return try !eraseSuggestions(from: source.id, under: nil, at: at).isEmpty
         // A source that is not chunked yet has nothing but its media, so the default case erases it entirely.
         case .media where source.state == .ready:
             let scope = revocation.details.first.flatMap(ExpiredSource.Scope.init) ?? .media
@@ -147,6 +148,7 @@ extension Revocation.Kind {
         case .source: "files"
         case .chunks: "parts of files"
         case .media: "expired recordings"
+        case .suggestions: "suggestions of transcripts"
         case .upload: "unfinished uploads"
         case .name: "mentions of speakers"
         case .account: "accounts erased"

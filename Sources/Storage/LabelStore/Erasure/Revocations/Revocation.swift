@@ -11,6 +11,8 @@ package struct Revocation: Sendable, Hashable {
         case chunks
         /// A source's upload and audio. Texts and labels are kept.
         case media
+        /// The suggestions that a transcript has given. It precedes the revocation of that source.
+        case suggestions
         /// An unfinished upload.
         case upload
         /// A row that named an erased speaker. The details are the table and the first column of its `Mention`.

@@ -1,4 +1,5 @@
 package import Consensus
+internal import Crypto
 package import QuorumCore
 
 /// One imported row: an item's content, predictions, answers and gold answer, in any combination.
@@ -143,6 +144,11 @@ package struct ImportFile: Sendable {
         self.sha256 = sha256
         self.bytes = bytes
         self.details = details
+    }
+
+    /// The digest that stands for a corpus, whose recordings would take long to hash.
+    package static func digest(ofMembers members: [(name: String, bytes: Int64)]) -> String {
+        SHA256.hash(data: Array(members.map { "\($0.name) \($0.bytes)\n" }.joined().utf8)).hexadecimal
     }
 }
 
