@@ -6,6 +6,7 @@ internal import Synchronization
 /// Keeps SQLite's write-ahead log small. It grows without bound during a long read, such as that of a freeze.
 ///
 /// The writer does the usual checkpoints itself. A backlog is copied by another connection, so that no write waits for it.
+/// CSQLiteSettings keeps a writer from resetting the log during a checkpoint, which SQLite before 3.51.3 does not survive.
 final class SQLiteLog: Sendable {
     /// Label cycles change the same few pages again and again, and a checkpoint copies each of them once. Up to 4,062
     /// pages fit into the first hash table of the log's index.
