@@ -7,8 +7,8 @@ internal import TableIO
 extension CleanPlan {
     /// Atomically creates a folder with the cleaned splits and `changes.csv`, which explains each dropped or moved row.
     ///
-    /// CSV and TSV input is written as CSV, and everything else as Parquet, with the types that came in. Recordings and
-    /// pictures are not copied; their paths become relative to the new folder.
+    /// CSV and TSV input is written as CSV, and everything else as Parquet, with the types that came in. Files with
+    /// semicolons keep them. Recordings and pictures are not copied; their paths become relative to the new folder.
     ///
     /// - Parameter folder: A folder that is empty or does not exist.
     public func write(_ input: Dataset, to folder: String) throws(DatasetError) {
@@ -27,15 +27,21 @@ extension CleanPlan {
         }
         do {
             let staged = try StagedFolder(for: folder)
-            let located = input.withRelativeMediaPaths(from: staged.destination)
+            var whole = input.withRelativeMediaPaths(from: staged.destination).splits.map(\.withVectorsInTable)
+            // A file of one column has no separator.
+            let semicolons = whole.map { $0.table.separator == UInt8(ascii: ";") }
+            let keepsSemicolons =
+                format == .csv && !semicolons.contains(false) && whole.allSatisfy { $0.columnNames.count > 1 }
+            if semicolons.contains(true), !keepsSemicolons { notes.formUnion(Self.useDecimalPoints(in: &whole)) }
             for (output, name) in splits.enumerated() {
                 if let sources = try sources(input, output) {
                     try RowCopy.write(sources, to: "\(staged.path)/\(name).parquet")
                 } else if format == .jsonl, let lines = try lines(input, output) {
                     try lines.write(to: URL(filePath: "\(staged.path)/\(name).jsonl"))
                 } else {
-                    let table = table(located, output)
-                    notes.formUnion(try format.write(table, to: "\(staged.path)/\(name)"))
+                    let table = table(whole, contributors(input, output), output)
+                    let stem = "\(staged.path)/\(name)"
+                    notes.formUnion(try format.write(table, to: stem, csvSeparator: keepsSemicolons ? ";" : ","))
                     if own == .jsonl, let lines = try lines(input, output) {
                         notes.formUnion(Self.conversionNotes(table, from: lines))
                     }
@@ -53,6 +59,21 @@ extension CleanPlan {
         } catch {
             throw DatasetError("unwritable", folder, "cannot be written: \(error)")
         }
+    }
+
+    /// Rewrites the numbers that were read with decimal commas, and returns a note that names their columns.
+    private static func useDecimalPoints(in splits: inout [Dataset.Split]) -> [String] {
+        var names: Set<String> = []
+        for (index, split) in splits.enumerated() {
+            for name in split.columnNames {
+                guard let column = split.withDecimalPoints(name) else { continue }
+                names.insert(name)
+                splits[index] = splits[index].rewriting(column)
+            }
+        }
+        guard !names.isEmpty else { return [] }
+        let listed = names.sorted().map { "'\($0)'" }.joined(separator: ", ")
+        return ["the cleaned files have no semicolons, so the numbers in \(listed) are written with decimal points"]
     }
 
     /// Notes on the plain columns whose JSON values the table holds as another type.
@@ -103,16 +124,15 @@ extension CleanPlan {
     }
 
     /// Builds an output split with the union of its contributors' columns, filling gaps with nulls.
-    private func table(_ input: Dataset, _ output: Int) -> Table {
-        let rowsBySplit = input.splits.indices.map { split in rows[output].filter { $0.split == split }.map(\.row) }
-        let whole = input.splits.map(\.withVectorsInTable)
+    private func table(_ whole: [Dataset.Split], _ contributors: [Int], _ output: Int) -> Table {
+        let rowsBySplit = whole.indices.map { split in rows[output].filter { $0.split == split }.map(\.row) }
         var seen: Set<String> = []
-        let names = contributors(input, output).flatMap { whole[$0].columnNames }
+        let names = contributors.flatMap { whole[$0].columnNames }
             .filter { seen.insert($0).inserted }
         return Table(
             columns: names.map { name in
                 Column.joined(
-                    input.splits.indices.map { split in
+                    whole.indices.map { split in
                         whole[split].original(name)?.rows(rowsBySplit[split])
                             ?? Column(nulls: rowsBySplit[split].count, name: name)
                     })

@@ -21,7 +21,7 @@ enum CSVFile {
         for (index, cell) in cells.enumerated() {
             if index > 0 { bytes.append(UInt8(ascii: separator)) }
             guard let cell else { continue }
-            guard separator != "," else {
+            guard separator == "\t" else {
                 cell.withUnsafeBytes { bytes.appendCSVField($0) }
                 continue
             }

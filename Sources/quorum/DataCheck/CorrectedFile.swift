@@ -45,7 +45,7 @@ struct CorrectedFile {
             try Table(columns: columns).writeParquet(to: "\(folder)/\(name)", classLabels: table.classLabels)
         } else {
             if format != .csv { name += ".csv" }
-            try AtomicFile.write(Table(columns: columns).csv, to: "\(folder)/\(name)")
+            try AtomicFile.write(table.replacing(columns).csv, to: "\(folder)/\(name)")
         }
     }
 

@@ -6,9 +6,10 @@ extension Table {
 
     var csv: [UInt8] {
         var bytes: [UInt8] = []
+        let delimiter = UInt8(ascii: separator == UInt8(ascii: ";") ? ";" : ",")
         func append(_ cells: [String?]) {
             for (index, cell) in cells.enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                if index > 0 { bytes.append(delimiter) }
                 if var cell { cell.withUTF8 { bytes.appendCSVField(UnsafeRawBufferPointer($0)) } }
             }
             bytes.append(UInt8(ascii: "\n"))

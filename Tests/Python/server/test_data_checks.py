@@ -91,6 +91,17 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
     assert result(check, f"corrected/{name}") == write([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
 
 
+def test_a_corrected_file_that_is_written_anew_keeps_its_semicolons(site):
+    """In a file with commas, `59,273` would be a thousand times as much."""
+    table = "id;text;label;weight\n" + "".join(f"{number};{text};{label};59,273\n" for number, text, label, _ in TRAIN)
+    check = DataCheck(site.lead, {"a.csv": table.encode("utf-16")})
+    check.run(text="text")
+    answer_all(site.lead, check.ask(), "yes")
+    assert check.correct()["corrected"]["converted"] == ["corrected/a.csv"]
+    corrected = pandas.read_csv(io.BytesIO(result(check, "corrected/a.csv")), sep=";", decimal=",")
+    assert set(corrected["weight"]) == {59.273}
+
+
 @pytest.mark.slow
 def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers(site):
     features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}

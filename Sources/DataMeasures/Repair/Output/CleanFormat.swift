@@ -29,11 +29,11 @@ enum CleanFormat: String {
 
     /// - Parameter stem: The path without an extension.
     /// - Returns: Notes on the columns whose types the format cannot hold.
-    func write(_ table: Table, to stem: String) throws -> [String] {
+    func write(_ table: Table, to stem: String, csvSeparator: Unicode.Scalar) throws -> [String] {
         let path = "\(stem).\(rawValue)"
         switch self {
         case .parquet: return try NestedParquetFile.write(table, to: path)
-        case .csv: try CSVFile.write(table, to: path)
+        case .csv: try CSVFile.write(table, to: path, separator: csvSeparator)
         case .tsv: try CSVFile.write(table, to: path, separator: "\t")
         case .jsonl: try Data(Self.objects(table).flatMap { $0 + "\n".utf8 }).write(to: URL(filePath: path))
         case .json:

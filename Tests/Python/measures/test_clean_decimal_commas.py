@@ -1,0 +1,69 @@
+"""Cleaning keeps the values of numbers whose meaning depends on their file's separator."""
+
+import gzip
+import random
+
+import pandas
+import pytest
+
+from support.measure import measure, run, values
+
+
+def semicolon_table(seed: int, rows: int = 60) -> tuple[str, pandas.DataFrame]:
+    """Every number could be read in two ways. Returns the file, and what it means."""
+    chance = random.Random(seed)
+    numbers = [[chance.randint(1_000, 99_999) for _ in range(2)] for _ in range(rows)]
+    text = "sample;weight;people;remark\n" + "".join(
+        f's{seed}-{n};{a // 1000},{a % 1000:03};{b // 1000}.{b % 1000:03};"wet; cold, no. {n}"\n'
+        for n, (a, b) in enumerate(numbers))
+    meant = [(f"s{seed}-{n}", a / 1000, b, f"wet; cold, no. {n}") for n, (a, b) in enumerate(numbers)]
+    return text, pandas.DataFrame(meant, columns=["sample", "weight", "people", "remark"])
+
+
+def clean(folder, *arguments) -> str:
+    return run(*arguments, "--checks", "none", "--write-clean", folder, expect=(0,)).stderr
+
+
+def assert_same_rows(frames: list[pandas.DataFrame], meant: pandas.DataFrame) -> None:
+    found = pandas.concat(frames).astype({"weight": float, "people": int})
+    assert sorted(found.itertuples(index=False)) == sorted(meant.itertuples(index=False))
+
+
+def means(path) -> list[float]:
+    [split] = values(measure(path, "--checks", "stats.columns"), "stats.columns")["splits"]
+    return [column["mean"] for column in split["columns"] if column["name"] in ("weight", "people")]
+
+
+@pytest.mark.parametrize("options", [[], ["--no-split"], ["--clean-format", "input"]], ids=str)
+def test_a_file_with_semicolons_keeps_them(options, tmp_path):
+    text, meant = semicolon_table(1)
+    (tmp_path / "data.csv").write_text(text)
+    clean(tmp_path / "out", tmp_path / "data.csv", *options)
+    files = [path for path in (tmp_path / "out").iterdir() if path.stem != "changes"]
+    frames = [pandas.read_csv(path, sep=";", decimal=",", thousands=".") for path in files]
+    assert_same_rows(frames, meant)
+    for path, frame in zip(files, frames, strict=True):
+        assert means(path) == pytest.approx([frame["weight"].mean(), frame["people"].mean()])
+
+
+def test_numbers_that_move_into_a_file_with_commas_get_decimal_points(tmp_path):
+    (text, train), (_, test) = semicolon_table(2), semicolon_table(3)
+    (tmp_path / "train.csv").write_text(text)
+    test.to_csv(tmp_path / "test.csv", index=False)
+    said = clean(tmp_path / "out", "--train", tmp_path / "train.csv", "--test", tmp_path / "test.csv")
+    assert "the numbers in 'people', 'weight' are written with decimal points" in said
+    for name, meant in {"train": train, "test": test}.items():
+        assert_same_rows([pandas.read_csv(tmp_path / f"out/{name}.csv")], meant)
+
+
+def test_so_do_numbers_that_move_into_parquet_and_they_keep_their_units(tmp_path):
+    text, meant = semicolon_table(4)
+    header, *rows = text.splitlines()
+    priced = [f"{header};price", *(f"{row};1.234,5{n % 10} €" for n, row in enumerate(rows))]
+    (tmp_path / "data.csv.gz").write_bytes(gzip.compress("\n".join(priced).encode()))
+    clean(tmp_path / "out", tmp_path / "data.csv.gz", "--no-split")
+    [path] = (tmp_path / "out").glob("*.parquet")
+    frame = pandas.read_parquet(path)
+    assert list(frame.pop("price")[:2]) == ["1234.50 €", "1234.51 €"]
+    assert_same_rows([frame], meant)
+    assert means(path) == pytest.approx([meant["weight"].mean(), meant["people"].mean()])
