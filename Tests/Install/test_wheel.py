@@ -124,6 +124,7 @@ def test_the_sbom_is_valid_and_lists_every_bundled_file(dist_info, native, compo
 
     listed = {place["location"] for each in components.values() for place in each["evidence"]["occurrences"]}
     files = [*(native / "lib").iterdir(), *(native / "share/quorum/static/fonts").iterdir()]
+    files += (native / "share/quorum/static/vendor/fonts").iterdir()
     assert {file.at for file in files if not file.name.startswith("libQuorum") and file.suffix != ".txt"} <= listed
     in_arrow = {part["name"]: part.get("version") for part in components["arrow"]["components"]}
     assert in_arrow["curl"] and in_arrow["openssl"] and "mimalloc" in in_arrow

@@ -233,7 +233,9 @@ def _katex() -> Component:
     version = debian.installed_version("libjs-katex")
     package = Package("libjs-katex", version, "node-katex", version)
     texts = {"copyright": debian.copyright_file(package.name)}
-    return _packaged(package, ["share/quorum/static/vendor/katex.js"], texts)
+    static = REPOSITORY / "static"
+    vendored = sorted(path.relative_to(static) for path in (static / "vendor").rglob("*") if path.is_file())
+    return _packaged(package, [f"share/quorum/static/{path}" for path in vendored], texts)
 
 
 def _fonts() -> Iterator[Component]:

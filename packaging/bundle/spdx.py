@@ -40,7 +40,7 @@ SOURCE_PACKAGES = {
     "lz4": "BSD-2-Clause",
     "mpg123": "LGPL-2.1-only",
     "nettle": "LGPL-3.0-or-later",
-    "node-katex": "MIT",
+    "node-katex": "MIT AND OFL-1.1",
     "openldap": "OLDAP-2.8",
     "openssl": "Apache-2.0",
     "opus": "BSD-3-Clause",

@@ -100,17 +100,43 @@ def test_long_replies_are_quoted_where_they_differ_and_reviewed_from_the_top(sit
 
 def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
     formulas = [r"$a_1 * b_2 * c$", r"\(x^2\)", r"$$\frac{1}{2}$$", r"\[\text{<img src=x>}\]"]
-    kept = ["It costs $5 or $10.", r"$\unknown{<b>}$", r"$\def\a{x}\a$", "3~5 days, 6~8 weeks",
+    kept = ["It costs $5 or $10.", r"$\unknown{<b>}$", r"$\def\a{x}\a$", "3~5 days, 6~8 weeks", "$x = 5% + y$",
             "2*3*4 = 24", "Rated $$ or $$$.", "$HOME/$USER. 5$ or 6$"]
     text = "\n\n".join([*formulas, *kept, "`$code$`", r"$\href{https://example.org}{x}$"])
     team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
     shown = open_form(new_page(site.base), "ann", team.id).locator(".task-fields")
     expect(shown.locator("math annotation")).to_contain_text([each.strip("$")[2:-2] for each in formulas])
-    expect(shown.locator("mfrac")).to_be_visible()
+    expect(shown.locator(".mfrac")).to_be_visible()
     for each in [*kept, "$code$"]:
         expect(shown.get_by_text(each, exact=True)).to_be_visible()
     expect(shown.locator(".formula[tabindex='0'] math[display=block]")).to_have_count(2)
     expect(shown.locator("img, b, em, del, [href]")).to_have_count(0)
+
+
+def test_formulas_that_differ_look_different(site, new_page):
+    pairs = [
+        (r"x = 1 \\ 2y = 6", "x = 12y = 6"), (r"\mathbb{R}", "R"), (r"\mathbf{v}", "v"), (r"\mathcal{L}", "L"),
+        (r"\cancel{2}x", "2x"), (r"\boxed{7}", "7"), (r"\vec{a}", "a"), (r"\pmb{b}", "b"), (r"5\% + y", "5"),
+    ]
+    formulas = ["x^2", "x^{2}", *(tex for pair in pairs for tex in pair)]
+    text = "\n\n".join(f"$${tex}$$" for tex in formulas)
+    team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    expect(page.locator(".formula math")).to_have_count(len(formulas))
+    page.evaluate("document.fonts.ready")
+    assert page.evaluate("[...document.fonts].some((font) => font.family === 'KaTeX_AMS' && font.status === 'loaded')")
+
+    def picture(formula) -> bytes:
+        """Each is drawn at the same place, so that fractions of a pixel make no difference."""
+        formula.evaluate("(node) => (node.style.cssText = 'position: fixed; inset: 0 auto auto 0; z-index: 99; "
+                         "width: 200px; height: 80px; background: white')")
+        drawn = page.screenshot(clip={"x": 0, "y": 0, "width": 200, "height": 80})
+        formula.evaluate("(node) => (node.style.cssText = '')")
+        return drawn
+
+    first, second, *others = map(picture, page.locator(".formula").all())
+    assert first == second
+    assert [pair for pair, a, b in zip(pairs, others[::2], others[1::2], strict=True) if a == b] == []
 
 
 def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):

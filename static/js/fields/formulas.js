@@ -1,5 +1,6 @@
 // TeX in Markdown. A formula is replaced by a number while the server renders the text, which would eat its
-// backslashes, and then becomes MathML.
+// backslashes. KaTeX then draws it with its own HTML and fonts, and adds MathML for screen readers. Browsers' own
+// MathML would show another formula: Chromium drops line breaks, letter styles, boxes and cancellations.
 
 import { element } from "../dom.js";
 
@@ -16,6 +17,8 @@ const PROSE = /^\$(?=.*\s)(?=.*\p{L}{2})[\p{L}\d\s.,;$]+$/su;
 const PLACEHOLDER = /\uE000(\d+)\uE001/;
 /** Macros can expand without end. */
 const DEFINES_MACRO = /\\([egx]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/;
+/** In TeX, a percent sign would hide the rest of its line. */
+const HAS_COMMENT = /(?<!\\)(\\\\)*%/;
 
 /** @type {Promise<any> | undefined} */
 let loading;
@@ -52,14 +55,42 @@ export function showFormulas(container, source) {
 function rendered(formula) {
   if (formula.startsWith("*")) return formula;
   const edge = /^\$[^$]/.test(formula) ? 1 : 2;
-  const options = { displayMode: /^(\$\$|\\\[)/.test(formula), output: "mathml", strict: false, maxSize: 20 };
+  const options = { displayMode: /^(\$\$|\\\[)/.test(formula), strict: false, maxSize: 20 };
   // A displayed formula scrolls where it is too wide, also by keyboard.
   const place = element("span", { class: "formula", dir: "ltr", tabindex: options.displayMode && 0 }, formula);
-  if (DEFINES_MACRO.test(formula)) return place;
-  loading ??= new Promise((load, error) =>
-    document.head.append(element("script", { src: new URL("../../vendor/katex.js", import.meta.url), on: { load, error } })));
+  if (DEFINES_MACRO.test(formula) || HAS_COMMENT.test(formula)) return place;
+  loading ??= Promise.all([
+    load("script", { src: new URL("../../vendor/katex.js", import.meta.url) }),
+    load("link", { rel: "stylesheet", href: new URL("../../vendor/katex.css", import.meta.url) }),
+  ]);
   loading
-    .then(() => /** @type {any} */ (window).katex.render(formula.slice(edge, -edge), place, options))
+    .then(() => place.replaceChildren(draw(formula.slice(edge, -edge), options)))
     .catch(() => (place.textContent = formula));
   return place;
+}
+
+/** @type {(tag: "script" | "link", attributes: object) => Promise<unknown>} */
+function load(tag, attributes) {
+  return new Promise((resolve, reject) =>
+    document.head.append(element(tag, { ...attributes, on: { load: resolve, error: reject } })));
+}
+
+/**
+ * KaTeX gives a few nodes, such as the arrow of `\vec`, a style attribute, which the content security policy blocks.
+ * Those styles are set through the CSS object model instead.
+ *
+ * @type {(tex: string, options: object) => HTMLElement}
+ */
+function draw(tex, options) {
+  const tree = /** @type {any} */ (window).katex.__renderToDomTree(tex, options);
+  for (const pending = [tree]; pending.length > 0; ) {
+    const { attributes, children = [] } = pending.pop();
+    pending.push(...children);
+    if (!attributes?.style) continue;
+    attributes["data-style"] = attributes.style;
+    delete attributes.style;
+  }
+  const drawn = tree.toNode();
+  for (const node of drawn.querySelectorAll("[data-style]")) node.style.cssText = node.dataset.style;
+  return drawn;
 }
