@@ -112,6 +112,36 @@ def test_a_project_takes_the_export_of_its_own_configuration(site, tag, data, sh
     assert list(task["chunk"]["fields"].values()) == [shown] and task["state"] == "settled"
 
 
+def dialogue(role: str, content: str, *turns: tuple[str, str], **more) -> list[dict]:
+    return [{role: who, content: said} | more for who, said in turns]
+
+
+@pytest.mark.parametrize("role, content", [("a", "b"), ("b", "a"), ("text", "speaker"), ("author", "line")])
+def test_the_keys_of_a_configuration_say_who_speaks(site, role, content):
+    team, _ = from_label_studio(site, f"""<Paragraphs name="t" value="$talk" nameKey="{role}" textKey="{content}"/>
+      <Choices name="q" toName="t"><Choice value="a"/><Choice value="b"/></Choices>""")
+    turns = [("Passenger", "Hi"), ("Second-line support", "你好")]
+    add_export(team, {"talk": dialogue(role, content, *turns, start=0.5)}, "choices", {"choices": ["a"]})
+    assert team.tasks()[0]["chunk"]["fields"]["talk"] == dialogue("role", "content", *turns)
+
+
+def test_without_such_keys_a_guess_is_shown_and_a_doubt_is_refused(site):
+    form = EmptyForm(site, talk="chat")
+    short, long = [("Passenger", "Hi"), ("Conductor", "Yes")], [("Passenger", "Hi"), ("Conductor", "How can I help?")]
+    outcome = form.load(lines({"talk": dialogue("who", "said", *short)}, {"talk": dialogue("y", "x", *long)}))
+    assert form.fields() == [{"talk": dialogue("role", "content", *turns)} for turns in (short, long)]
+    assert 'took "y" as the speaker of a turn and "x" as its text' in "\n".join(outcome["notes"])
+
+    doubtful = lines({"id": "doubtful", "talk": dialogue("y", "x", *short)})
+    with pytest.raises(AssertionError, match="could be the speaker of its turns; rename them"):
+        form.load(doubtful)
+    with pytest.raises(AssertionError, match="422 .*form.fields.0.role_key"):
+        form.change_form(fields=[{"name": "talk", "type": "chat", "role_key": "y"}])
+    form.change_form(fields=[{"name": "talk", "type": "chat", "role_key": "y", "content_key": "x"}])
+    form.load(doubtful)
+    assert form.fields()[2]["talk"] == dialogue("role", "content", *short)
+
+
 def test_a_chat_keeps_weights_and_tool_calls(site, tmp_path):
     turns = [
         {"role": "user", "content": "Weather?"}, {"role": "assistant", "content": "Go away.", "weight": 0},

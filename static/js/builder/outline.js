@@ -4,7 +4,7 @@ import { KINDS } from "../answers/kinds.js";
 import { holdsFiles } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 
-/** @typedef {{name: string, type: string, list?: boolean, title?: string}} Field */
+/** @typedef {{name: string, type: string, list?: boolean, title?: string, role_key?: string, content_key?: string}} Field */
 /** @typedef {Record<string, any>} Question */
 /** @typedef {{fields: Field[], questions: Question[]}} FormJSON a form as the API has it */
 
@@ -114,6 +114,10 @@ export class Outline {
 
   /** After a change, drops the settings that no longer apply and fills in those that are needed. */
   mend() {
+    for (const field of this.fields.filter(({ type }) => type !== "chat")) {
+      delete field.role_key;
+      delete field.content_key;
+    }
     for (const question of this.questions) {
       for (const key of REFERENCES) {
         if (!this.candidates(question)[key].includes(question[key])) delete question[key];

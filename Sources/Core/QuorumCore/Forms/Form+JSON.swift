@@ -23,11 +23,14 @@ extension Form {
         formerFields = tree["former_fields"]?.elements?.map { $0.elements?.compactMap(\.text) ?? [] } ?? []
     }
 
-    /// The form without its titles, descriptions and dates, which only explain.
+    /// The form without its titles, descriptions and dates, which only explain, and without the settings for imports.
     package var withoutWording: Form {
         var form = self
         form.formerFields = []
-        for index in fields.indices { form.fields[index].title = "" }
+        for index in fields.indices {
+            form.fields[index].title = ""
+            form.fields[index].turnKeys = nil
+        }
         for index in questions.indices {
             (form.questions[index].wording, form.questions[index].addedAt) = (QuestionWording(), nil)
         }
@@ -39,12 +42,16 @@ extension FormField {
     fileprivate var tree: JSONTree {
         .withoutBlanks([
             "name": .string(name), "type": .string(type.rawValue), "list": .bool(isList), "title": .string(title),
+            "role_key": .string(turnKeys?.role ?? ""), "content_key": .string(turnKeys?.content ?? ""),
         ])
     }
 
     fileprivate init?(_ tree: JSONTree) {
         guard let name = tree["name"]?.text, let type = tree["type"]?.text.flatMap(Content.init) else { return nil }
         self.init(name, type, isList: tree["list"] == .bool(true), title: tree["title"]?.text ?? "")
+        if let role = tree["role_key"]?.text, let content = tree["content_key"]?.text {
+            turnKeys = TurnKeys(role: role, content: content)
+        }
     }
 }
 

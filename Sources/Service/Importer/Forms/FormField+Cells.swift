@@ -5,19 +5,19 @@ internal import TableIO
 extension FormField {
     /// A cell in the form in which tasks store it, or nil if it is empty.
     ///
-    /// - Parameter file: Converts what names or holds a picture or a recording.
-    func value(of cell: JSONTree, file: (JSONTree) throws(CellError) -> JSONTree) throws(CellError) -> JSONTree? {
+    /// - Parameters:
+    ///   - note: Receives what had to be guessed.
+    ///   - file: Converts what names or holds a picture or a recording.
+    func value(
+        of cell: JSONTree, note: (Message) -> Void = { _ in }, file: (JSONTree) throws(CellError) -> JSONTree
+    ) throws(CellError) -> JSONTree? {
         guard !cell.isBlank else { return nil }
         var values: [JSONTree] = []
         for item in isList ? try items(of: cell) : [cell] {
             switch type {
             case .text, .markdown: values.append(.string(item.cell))
             case .audio, .image: values.append(try file(item.unpacked()))
-            case .chat:
-                guard let turns = ChatTurn.stored(in: item.cell) else {
-                    throw CellError("it is not a chat; give a list of messages, each with a role and a content")
-                }
-                values.append(.array(turns))
+            case .chat: values.append(.array(try ChatTurn.stored(in: item.cell, keys: turnKeys, note: note)))
             }
         }
         let value = isList ? JSONTree.array(values) : values[0]

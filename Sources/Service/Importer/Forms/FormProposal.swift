@@ -54,7 +54,7 @@ struct FormProposal: Encodable, Sendable {
         guard let row = (0..<table.rowCount).first(where: { !table.isEmpty(row: $0) }) else { return }
         for field in detected.all {
             let cell = field.type.isFile ? nil : table[field.name]?.cell(row).map(JSONTree.string)
-            let value = try? field.value(of: cell ?? .null) { (cell) throws(CellError) in cell }
+            let value = try? field.value(of: cell ?? .null, file: { (cell) throws(CellError) in cell })
             first[field.name] = Sample(value: value ?? .null, room: Self.sampleRoom / detected.all.count)
         }
     }

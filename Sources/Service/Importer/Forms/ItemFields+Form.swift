@@ -16,9 +16,12 @@ extension ItemFields {
         func column(_ field: String) -> String { form.role(of: field).map { settings.columns[$0] } ?? field }
         var values: [String: JSONTree] = [:]
         var files: [NewFieldFile] = []
+        var guesses: [Message] = []
         for field in form.fieldsOfCells {
             do throws(CellError) {
-                values[field.name] = try field.value(of: cells[field.name] ?? .null) { (cell) throws(CellError) in
+                values[field.name] = try field.value(of: cells[field.name] ?? .null) {
+                    guesses.append($0)
+                } file: { (cell) throws(CellError) in
                     let new = try NewFieldFile(cell, for: field, ofTable: path, settings)
                     files.append(new)
                     return new.file.json
@@ -42,7 +45,7 @@ extension ItemFields {
             group: group ?? settings.details.group
                 ?? Self.defaultGroup(pair == nil ? form.groupKey(of: values) : shown, pair),
             metadata: try json.map { (json) throws(ImportError) in try validated(json, row, "the other columns") },
-            form: form, files: files, notes: notes)
+            form: form, files: files, notes: guesses + notes)
         content.formerIDs = form.formerIdentities(text: shown, metadata: json).map {
             Self.defaultID(Self.digest($0, pair))
         }

@@ -679,7 +679,9 @@ class _FormFieldRequired(TypedDict):
 
 
 class FormField(_FormFieldRequired, total=False):
+    content_key: str | None
     list: bool | None
+    role_key: str | None
     title: str | None
     type: Literal["text", "markdown", "chat", "audio", "image"] | None
 

@@ -30,11 +30,14 @@ struct ConvertedForm {
     mutating func drop(_ name: String, because reason: Message) { note(name, "is left out: \(reason)") }
 
     /// Does nothing if the form has this field already.
-    mutating func addField(_ name: String, _ type: FormField.Content, isList: Bool = false, title: String?) {
+    mutating func addField(
+        _ name: String, _ type: FormField.Content, isList: Bool = false, title: String?,
+        turnKeys: FormField.TurnKeys? = nil
+    ) {
         guard fieldNames[name] == nil else { return }
         let own = freeName(name, suffix: "field") { [$0] }
         let title = heading(title, of: own)
-        form.fields.append(FormField(own, type, isList: isList, title: title ?? ""))
+        form.fields.append(FormField(own, type, isList: isList, title: title ?? "", turnKeys: turnKeys))
         fieldNames[name] = own
         noteRenaming(of: name, to: own)
     }

@@ -64,7 +64,7 @@ struct LabelStudioForm {
         for key in keys {
             converted.addField(
                 key, type, isList: tag.type == "list" || tag["valueList"] != nil,
-                title: key == first ? titles[index] : nil)
+                title: key == first ? titles[index] : nil, turnKeys: tag.turnKeys)
         }
         if tag.field == nil { converted.note(first, "is shown without the text around it") }
         if ["hypertext", "table", "list"].contains(tag.type) { converted.note(first, "is shown as plain text") }
@@ -100,6 +100,13 @@ struct LabelStudioForm {
 }
 
 extension ConfigTag {
+    /// The keys of a dialogue, unless they are Label Studio's defaults or OpenAI's, which every chat field reads.
+    fileprivate var turnKeys: FormField.TurnKeys? {
+        let keys = FormField.TurnKeys(role: self["nameKey"] ?? "author", content: self["textKey"] ?? "text")
+        let isUsual = [["author", "text"], ["role", "content"]].contains([keys.role, keys.content])
+        return type == "paragraphs" && !isUsual ? keys : nil
+    }
+
     /// Its text, if that is the same for all tasks.
     var caption: String? {
         guard ["header", "text", "markdown"].contains(type), field == nil,

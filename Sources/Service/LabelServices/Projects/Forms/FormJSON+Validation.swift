@@ -26,7 +26,8 @@ extension FormJSON {
                         FieldRules.choice(field.type ?? "text", field: "type"),
                         isList: field.list ?? false,
                         title: FieldRules.optionalName(field.title, field: "title", maxLength: Self.maxTitleLength)
-                            ?? ""))
+                            ?? "",
+                        turnKeys: Self.turnKeys(of: field)))
             }
         }
         for (index, draft) in questions.enumerated() {
@@ -48,6 +49,19 @@ extension FormJSON {
             try DomainError.prefixingFields(with: "form") { try Self.requireFree([question.name + "_ranks"], in: form) }
         }
         return form
+    }
+
+    private static func turnKeys(of field: Field) throws -> FormField.TurnKeys? {
+        guard field.roleKey != nil || field.contentKey != nil else { return nil }
+        guard field.type == FormField.Content.chat.rawValue, let role = field.roleKey, let content = field.contentKey,
+            role != content
+        else {
+            throw DomainError.invalid(
+                "role_key", "Only a chat has a role_key and a content_key; give it two different keys, or neither.")
+        }
+        return try FormField.TurnKeys(
+            role: FieldRules.name(role, field: "role_key", maxLength: maxNameLength),
+            content: FieldRules.name(content, field: "content_key", maxLength: maxNameLength))
     }
 
     /// Validates the next question of a form.

@@ -16,6 +16,10 @@ package struct FormJSON: Codable, Sendable, NamedSchema {
         let list: Bool?
         /// Its heading. The default is its name.
         let title: String?
+        /// For a chat in a layout of its own: the key of each turn's speaker in imported files. Omitted if there is none.
+        let roleKey: String?
+        /// The key of each turn's text. It goes with `role_key`.
+        let contentKey: String?
     }
 
     /// What a task shows. Uploads fill the first field.
@@ -24,7 +28,11 @@ package struct FormJSON: Codable, Sendable, NamedSchema {
     let questions: [QuestionJSON]
 
     package init(_ form: Form) {
-        fields = form.fields.map { Field(name: $0.name, type: $0.type.rawValue, list: $0.isList, title: $0.title) }
+        fields = form.fields.map {
+            Field(
+                name: $0.name, type: $0.type.rawValue, list: $0.isList, title: $0.title, roleKey: $0.turnKeys?.role,
+                contentKey: $0.turnKeys?.content)
+        }
         questions = form.questions.map { QuestionJSON($0, in: form) }
     }
 }
