@@ -80,6 +80,10 @@ package struct VoteTable: Sendable {
                     ? "read as \(detected.description), whose parts are voted on; \(option: .kind) chooses another "
                         + "reading"
                     : "answers were compared as a whole; the method majority votes on each part of a list")
+        } else if structure == nil, detectsLists, VoteStructure.areBracketedClasses(answers) {
+            notes.append(
+                "the answers in brackets were read as the names of classes; \(option: .kind, "multilabel") reads "
+                    + "them as lists")
         }
         if structure ?? detected == .answers(.relations) {
             try Self.requireSameEnds(in: source, task: names.task, path: path)

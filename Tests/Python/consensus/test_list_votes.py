@@ -1,6 +1,7 @@
 """`quorum consensus` on cells that are lists."""
 
 import pandas
+import pytest
 
 from support.consensus import COLUMNS, consensus, run, write
 
@@ -17,3 +18,27 @@ def test_each_label_of_a_list_is_voted_on(tmp_path):
 def test_a_damaged_list_is_not_taken_for_a_label(tmp_path):
     source = write(votes('["joy"]', '["joy", "fear"]', '["joy", "pri'), tmp_path / "votes.csv")
     assert "write a list of labels" in run(source, "--out", "-", expect=2).stderr
+
+
+@pytest.mark.parametrize("classes", [
+    [str(interval) for interval in pandas.cut([1, 20, 70], [0, 18, 65, 99], right=False)],
+    ["[0.5, 2.0)", "[2.0, 3.5)", "[3.5, 5.0]"],
+    ["[0,18]", "(18,65]", "(65,99]"],
+    ["[0, 18]", "[19, 35]", "[36, 99]"],
+    ["[1]", "[2]", "[none]"],
+], ids=str)
+def test_classes_in_brackets_keep_their_names(classes, tmp_path):
+    rows = [
+        (f"task {task}", f"worker {worker}", classes[(task + (worker == 2)) % 3])
+        for task in range(3) for worker in range(3)]
+    labels, _ = consensus(pandas.DataFrame(rows, columns=COLUMNS), tmp_path)
+    assert list(labels["label"]) == classes
+
+
+def test_pairs_of_numbers_can_still_be_sets_of_labels(tmp_path):
+    labels, _ = consensus(votes("[1, 2]", "[1, 3]", "[1, 4]"), tmp_path)
+    assert labels.loc["a", "label"] == "[1]"
+
+    source = write(votes("[1, 2]", "[2, 3]", "[3, 4]"), tmp_path / "votes.csv")
+    assert "--kind multilabel reads them as lists" in run(source, "--out", "-").stderr
+    assert '"[2,3]"' in run(source, "--out", "-", "--kind", "multilabel").stdout

@@ -24,7 +24,7 @@ package enum VoteStructure: Sendable, Equatable {
             lists[tasks.text(row) ?? "", default: []].append(list)
         }
         let parts = Array(lists.values.joined().joined())
-        guard !parts.isEmpty else { return nil }
+        guard !parts.isEmpty, !Self.areBracketedClasses(answers) else { return nil }
         if let kind = TaskKind(ofParts: parts), kind != .ranking {
             self = .answers(kind)
             return
@@ -41,6 +41,31 @@ package enum VoteStructure: Sendable, Equatable {
         } else {
             self = .answers(.multilabel)
         }
+    }
+
+    /// Whether some answers parse as lists of numbers, but are the names of classes: ranges that do not overlap, such
+    /// as `[0, 18]` and `[19, 35]`, or `[1]` beside `[none]` or `(1, 5]`.
+    static func areBracketedClasses(_ answers: Column) -> Bool {
+        var lists: Set<[Double]> = []
+        var hasBracketedName = false
+        var seen: Set<String> = []
+        for row in 0..<answers.count where answers.isUTF8 {
+            guard let cell = answers.text(row), let first = cell.first, "[(]".contains(first),
+                seen.insert(cell).inserted
+            else { continue }
+            if let list = QuestionRule.list(in: cell) {
+                let numbers = list.compactMap { $0.numeral.flatMap(Double.init) }
+                guard numbers.count == list.count else { return false }
+                lists.insert(numbers)
+            } else if let last = cell.last, cell.count > 1, "])[".contains(last) {
+                hasBracketedName = true
+            }
+        }
+        guard !lists.isEmpty else { return false }
+        if hasBracketedName { return true }
+        guard lists.allSatisfy({ $0.count == 2 && $0[0] < $0[1] }) else { return false }
+        let ranges = lists.sorted { $0[0] < $1[0] }
+        return zip(ranges, ranges.dropFirst()).allSatisfy { $0[1] <= $1[0] }
     }
 
     /// Whether each task's lists differ only in their order. Unlike sets of labels, they are also all of one length.

@@ -1,7 +1,17 @@
 /// Converts lists and dictionaries as Python and NumPy print them to JSON.
 package struct PythonLiteral {
     /// NumPy wraps values in calls such as `array([1 2], dtype=int8)` and `np.str_('a')`.
-    private enum Bracket { case list, dictionary, call }
+    private enum Bracket {
+        case list, tuple, dictionary, call
+
+        var closer: UInt8 {
+            switch self {
+            case .list: UInt8(ascii: "]")
+            case .dictionary: UInt8(ascii: "}")
+            case .tuple, .call: UInt8(ascii: ")")
+            }
+        }
+    }
 
     private static let constants: [String: String] = [
         "True": "true", "False": "false", "None": "null", "nan": "null", "inf": "null", "-inf": "null",
@@ -30,11 +40,12 @@ package struct PythonLiteral {
         case ":": json.append(byte)
         case "[", "(", "{":
             beginValue()
-            open.append(byte == UInt8(ascii: "{") ? .dictionary : .list)
+            open.append(byte == UInt8(ascii: "{") ? .dictionary : byte == UInt8(ascii: "(") ? .tuple : .list)
             json.append(byte == UInt8(ascii: "{") ? byte : UInt8(ascii: "["))
         case "]", ")", "}":
-            guard let bracket = open.popLast() else { return false }
-            if bracket != .call { json.append(UInt8(ascii: bracket == .list ? "]" : "}")) }
+            // An interval such as `[0, 18)` is no list.
+            guard let bracket = open.popLast(), bracket.closer == byte else { return false }
+            if bracket != .call { json.append(UInt8(ascii: bracket == .dictionary ? "}" : "]")) }
         case "'", "\"": return readString(until: byte)
         default: return readWord()
         }
