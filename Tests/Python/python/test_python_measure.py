@@ -95,6 +95,12 @@ def test_a_path_may_start_with_a_dash(files, monkeypatch):
     assert duplicates("-train.csv").verdict == "fail"
 
 
+def test_a_temporary_folder_in_memory_only_rules_out_a_memory_limit(splits):
+    assert duplicates(splits, temporary="/dev/shm").values == duplicates(splits).values
+    with pytest.raises(quorum_data.CommandError, match="is itself in memory"):
+        quorum_data.measure(splits, temporary="/dev/shm", memory="1GB")
+
+
 def test_temporary_files_leave_no_trace(splits, tmp_path):
     folder = tmp_path / "scratch [a&b] é"
     folder.mkdir()

@@ -65,7 +65,9 @@ class Command:
         self.add_options(separator=separator, encoding=encoding, sheet=sheet)
 
     def limit_memory(self, memory: str | None) -> None:
-        self.add_options(memory=memory, temporary=self._temporary)
+        """Without a limit, the program gets the temporary folder as TMPDIR, which it passes over if it is in memory."""
+        if memory is not None:
+            self.add_options(memory=memory, temporary=self._temporary)
 
     def input_path(self, name: str) -> Path:
         """Return a new temporary path. With any extension added, it appears in messages and reports as `name`."""
@@ -91,7 +93,9 @@ class Command:
     def _execute(self, progress: bool | None, title: str | None, expects_output: bool) -> str:
         arguments = [*self._name.split(), *self._options, *(["--", *self._operands] if self._operands else [])]
         with progress_bar(title or self._name, progress) as update:
-            result = _program.run(arguments, lambda fraction, step: update(fraction, self._hide_paths(step)))
+            result = _program.run(
+                arguments, lambda fraction, step: update(fraction, self._hide_paths(step)), self._temporary
+            )
         result.stderr = self._hide_paths(result.stderr)
         output = self._hide_paths(result.stdout)
         # An error takes one line, which can follow a complete report.

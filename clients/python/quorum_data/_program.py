@@ -45,10 +45,12 @@ def version() -> str:
     return result.stdout.strip()
 
 
-def run(arguments: Sequence[str], on_progress: ProgressCallback | None = None) -> subprocess.CompletedProcess[str]:
+def run(
+    arguments: Sequence[str], on_progress: ProgressCallback | None = None, temporary: str | None = None
+) -> subprocess.CompletedProcess[str]:
     """Run the program to its end. Any exception in the meantime, such as KeyboardInterrupt, stops it."""
     messages = []
-    with tempfile.TemporaryFile() as output, _start(arguments, output.fileno()) as process:
+    with tempfile.TemporaryFile() as output, _start(arguments, output.fileno(), temporary) as process:
         try:
             for line in process.stderr or ():
                 if on_progress and (match := _PROGRESS_LINE.match(line)):
@@ -74,9 +76,11 @@ def failure(result: subprocess.CompletedProcess[str]) -> CommandError:
     return CommandError(message or f"quorum exited with {result.returncode}", "usage" if usage else "failed")
 
 
-def _start(arguments: Sequence[str], output: int) -> subprocess.Popen[str]:
+def _start(arguments: Sequence[str], output: int, temporary: str | None) -> subprocess.Popen[str]:
     program = locate()
     variables = environment()
+    if temporary is not None:
+        variables["TMPDIR"] = os.path.abspath(temporary)
     if arguments[0] in _COMMANDS_WITH_PARAMETERS:
         variables["QUORUM_SURFACE"] = "python"
     try:
