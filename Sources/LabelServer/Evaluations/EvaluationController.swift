@@ -15,6 +15,7 @@ struct EvaluationController: Controller {
     private let filename = QueryParameter.string("filename")
     private let prediction = QueryParameter.string("prediction")
     private let question = QueryParameter.string("question")
+    private let kind = QueryParameter.choice("kind", of: EvaluationRequest.Kind.self)
     private let slices = QueryParameter.string("slices")
     private let missing = QueryParameter.choice("missing", of: EvaluationRequest.Missing.self)
     private let ignoreGroups = QueryParameter.choice("ignore_groups", of: TaskFilterParameters.Switch.self)
@@ -34,7 +35,7 @@ struct EvaluationController: Controller {
             .post, "projects/:project/versions/:version/evaluation", name: "evaluate_version",
             summary: "Compare the project's models, and files of predictions, on a version's test split",
             access: .member(.results, scopes: [.read]),
-            query: [models, filename, prediction, slices, missing, ignoreGroups, question],
+            query: [models, filename, prediction, slices, missing, ignoreGroups, question, kind],
             body: .bytes(),
             response: .raw("application/json", headers: [.cacheControl: "no-store"])
         ) { request, context, bytes in
@@ -59,6 +60,7 @@ struct EvaluationController: Controller {
         options.slices = try names(request[slices], field: "slices")
         options.predictionColumn = try request[prediction]
         options.question = try request[question]
+        options.kind = try request[kind]
         options.missing = try request[missing] ?? .refuse
         options.ignoresGroups = try request[ignoreGroups]?.rawValue == "true"
         return options

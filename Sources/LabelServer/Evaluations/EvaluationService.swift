@@ -88,6 +88,6 @@ struct EvaluationService: Sendable {
     /// The command's options, and what the API calls them.
     private static let options = [
         ("--missing ", "missing="), ("--slice", "slice"), ("--question", "\"question\""),
-        ("--prediction", "\"prediction\""),
+        ("--prediction", "\"prediction\""), ("--kind ", "kind="), ("--kind", "\"kind\""),
     ]
 }

@@ -74,6 +74,7 @@ struct EvaluationCommand: ParsableCommand {
                 var options = EvaluationOptions()
                 (options.slices, options.ignoresGroups) = (request.slices, request.ignoresGroups)
                 options.question = request.question
+                options.kind = request.kind.flatMap { .init(rawValue: $0.rawValue) }
                 options.missing = .init(rawValue: request.missing.rawValue) ?? .refuse
                 try await frozen.withInput { input, recordings, _ in
                     guard input.splits.contains(where: { $0.name == Split.test.rawValue }) else {

@@ -113,6 +113,19 @@ def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project,
     expect(page.get_by_role("group", name="language: de").locator("tbody tr")).to_have_count(5)
 
 
+def test_ratings_can_be_compared_as_classes(site):
+    project = Project.create(site, "Stars", [], kind="rating", policy="1/1", scale={"lowest": 1, "highest": 5})
+    add(project, "items", [{}] * 4)
+    add(project, "annotations", [{"label": 4}] * 4, annotator="voter-of-stars")
+    add(project, "predictions", [{"label": 4}] * 3 + [{"label": 2}], model="m")
+    freeze(project)
+    assert evaluate(project, "models=m")["metric"] == "mae"
+    as_classes = evaluate(project, "models=m&kind=class")
+    assert (as_classes["metric"], accuracies(as_classes)) == ("accuracy", [0.75])
+    with refusal(422, "kind"):
+        evaluate(project, "models=m&kind=stars")
+
+
 @pytest.mark.parametrize("kind, labels, settings, right, wrong", [
     ("multilabel", ["x", "y"], {}, ["x", "y"], ["y"]),
     ("rating", [], {"scale": {"lowest": 1, "highest": 5}}, 4, 2),

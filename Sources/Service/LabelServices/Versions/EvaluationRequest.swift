@@ -4,6 +4,11 @@ package struct EvaluationRequest: Codable, Sendable {
         case refuse, empty, skip
     }
 
+    /// What the answers are scored as.
+    package enum Kind: String, Codable, CaseIterable, Sendable {
+        case text, `class`, labels, spans, tags, rating, ranking, segments, relations
+    }
+
     package static let maxModels = 10
 
     /// Uploaded files or the project's models, the baseline first. Files that are not named here follow them.
@@ -12,6 +17,8 @@ package struct EvaluationRequest: Codable, Sendable {
     package var filename: String?
     package var predictionColumn: String?
     package var question: String?
+    /// nil to go by the question.
+    package var kind: Kind?
     package var slices: [String] = []
     package var missing = Missing.refuse
     package var ignoresGroups = false

@@ -250,6 +250,8 @@ class VersionsAPI(Resource):
         missing: Literal["refuse", "empty", "skip"] | None = None,
         ignore_groups: Literal["true", "false"] | None = None,
         question: str | None = None,
+        kind: Literal["text", "class", "labels", "spans", "tags", "rating", "ranking", "segments", "relations"]
+        | None = None,
     ) -> Any:
         """Compare the project's models, and files of predictions, on a version's test split.
 
@@ -268,6 +270,7 @@ class VersionsAPI(Resource):
                 "missing": missing,
                 "ignore_groups": ignore_groups,
                 "question": question,
+                "kind": kind,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
