@@ -55,6 +55,8 @@ struct ServedTaskJSON: Codable, Sendable {
         var drafts: [String: JSONValue]?
         /// The questions whose `drafts` come only after the other answers are committed. Omitted if there are none.
         var deferredDrafts: [String]?
+        /// What to do about `deferred_drafts`, for clients from before that field. Omitted if there are none.
+        var notice: String?
         /// The answers that were committed and can no longer change. Omitted if there are none.
         var committed: String?
         /// The names of the questions to answer. Omitted unless questions were added or retired after the first answers.
@@ -99,9 +101,15 @@ struct ServedTaskJSON: Codable, Sendable {
         if let offered = served.drafts {
             task.drafts =
                 DraftsJSON(offered, of: served.form, in: served.task.id, for: served.assignment.annotator).drafts
-            (task.deferredDrafts, task.committed) = (
-                offered.deferred.isEmpty ? nil : offered.deferred, offered.committed
-            )
+            task.committed = offered.committed
+            if !offered.deferred.isEmpty {
+                task.deferredDrafts = offered.deferred
+                task.notice =
+                    "The texts to verify for \(offered.deferred.joined(separator: ", ")) are not in drafts yet. To get "
+                    + "them, send the other answers to POST \(Endpoint.basePath)assignments/\(served.assignment.id)/drafts "
+                    + "(commit_answers in quorum_client 1.1 or later). A text that is written without them is a new "
+                    + "answer, so the task may not settle."
+            }
         }
         self.task = task
     }

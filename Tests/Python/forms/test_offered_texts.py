@@ -52,10 +52,12 @@ def test_a_conditional_text_is_offered_once_the_condition_is_committed(crew):
     project.answer("ann", written)
     served = project.take("bob")
     assert served["task"]["deferred_drafts"] == ["rewritten"] and "red boat" not in json.dumps(served)
+    assert f"POST /api/v1/assignments/{served['assignment']['id']}/drafts" in served["task"]["notice"]
     with pytest.raises(AssertionError, match=": 422 "):
         commit(project, "bob", served, {})
     assert commit(project, "bob", served, {"accurate": "no"})["drafts"] == {"rewritten": ["A red boat."]}
-    assert project.take("bob")["task"]["drafts"] == {"rewritten": ["A red boat."]}
+    again = project.take("bob")["task"]
+    assert again["drafts"] == {"rewritten": ["A red boat."]} and "notice" not in again
     with pytest.raises(AssertionError, match="only your own text"):
         commit(project, "bob", served, {"accurate": "yes"})
     with pytest.raises(AssertionError, match="only your own text"):

@@ -73,7 +73,7 @@ def test_what_is_allowed_does_not_reveal_which_tasks_were_frozen(site_on_each_da
     assert freeze(team)["examples"] == 1
     assert [(own["changeable"], own["withdrawable"]) for own in team.desk("ann")["answers"]] == [(True, False)] * 2
     for own in served:
-        with pytest.raises(AssertionError, match="no longer be changed"):
+        with pytest.raises(AssertionError, match="409 .*no longer be withdrawn.*send the new answer with PUT"):
             team.send("ann", "DELETE", own)
         team.send("ann", "PUT", own, "dog")
     assert [task["state"] for task in team.tasks()] == ["open", "settled"]

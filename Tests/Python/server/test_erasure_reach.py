@@ -174,3 +174,17 @@ def test_a_transcript_whose_words_are_answers_or_labels_goes_only_with_its_recor
     assert set(sources) == {"talk.wav", "talk.json"}
     service.erase(root, source=sources["talk.wav"])
     assert not service.columns_with(word)
+
+
+def test_a_label_that_is_local_to_each_recording_erases_nobody_and_names_its_speakers(service):
+    root = speech_project(service, "Local labels", talk.ONE_TASK)
+    service.upload(root, talk.bursts(5), "other.wav")
+    for name in ("talk", "other"):
+        cues = f"WEBVTT\n\n00:00.000 --> 00:03.000\n<v S1>From {name}\n\n00:03.600 --> 00:06.600\n<v S10>Yes\n"
+        service.upload(root, cues.encode(), f"{name}.vtt", cut="segments")
+    with pytest.raises(AssertionError, match=": 404 ") as refused:
+        service.erase(root, speaker="S1")
+    names = {file: name for name, file in re.findall(r"(S\d+@\w+) \((\w+)\.wav\)", str(refused.value))}
+    assert set(names) == {"talk", "other"} and "S10" not in str(refused.value)
+    assert len(service.call("GET", f"{root}/tasks")["tasks"]) == 4
+    assert service.erase(root, speaker=names["talk"])["chunks"] == 1

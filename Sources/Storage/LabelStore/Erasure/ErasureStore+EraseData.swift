@@ -16,7 +16,10 @@ extension ErasureStore {
         return try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             let counts = try db.erasureCounts(of: subject, in: project)
-            guard !counts.isEmpty else { throw subject.notFoundError }
+            guard !counts.isEmpty else {
+                if case .speaker(let label) = subject { try db.refuseLocalLabel(label, in: project) }
+                throw subject.notFoundError
+            }
             if case .source(let id) = subject { try db.requireOnlySuggestions(from: id) }
             return counts
         }

@@ -509,6 +509,7 @@ class ServedTask(_ServedTaskRequired, total=False):
     drafts: dict[str, Any] | None
     language: str | None
     may_get_suggestion: bool | None
+    notice: str | None
     order: dict[str, list[int]] | None
     questions: list[str] | None
     suggestion: str | None

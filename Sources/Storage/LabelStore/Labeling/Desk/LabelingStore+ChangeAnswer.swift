@@ -19,11 +19,10 @@ extension LabelingStore {
             if let second = try db.secondAnswer(to: locked.task, by: annotator) {
                 return try db.withdraw(second, to: locked, in: project, until: at.advanced(by: lease), at: at)
             }
-            guard
-                try db.allowedChange(of: annotation, to: locked.task, by: author, in: project, at: at)
-                    == .correctionOrWithdrawal
-            else {
-                throw StoreError.unchangeable
+            switch try db.allowedChange(of: annotation, to: locked.task, by: author, in: project, at: at) {
+            case .nothing: throw StoreError.unchangeable
+            case .correction: throw StoreError.onlyCorrectable
+            case .correctionOrWithdrawal: break
             }
             if case let added = project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt),
                 !added.isEmpty
@@ -103,4 +102,9 @@ extension StoreError {
     /// The same for every cause, because the cause would reveal something about the task or its other answers.
     static let unchangeable = StoreError(
         .taskClosed, "This answer can no longer be changed. If it is wrong, flag the task.")
+    /// Clients from before 1.1.0 take `changeable` to mean that an answer can be withdrawn.
+    fileprivate static let onlyCorrectable = StoreError(
+        .taskClosed,
+        "This answer can no longer be withdrawn, but you can still correct it. In the API, send the new answer with PUT "
+            + "to the same address, and withdraw only answers that are withdrawable.")
 }
