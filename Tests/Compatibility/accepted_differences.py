@@ -1,40 +1,49 @@
-"""A pytest plugin that expects the tests in differences.txt to fail, and fails those that no longer do."""
+"""A pytest plugin that runs a release's tests, and excuses the assertions that differences.py has marked in them."""
 
-from pathlib import Path
+import contextlib
 from typing import get_type_hints, is_typeddict
 
+import differences
 import pytest
 
-KINDS = {"added-field", "wording", "internal", "corrected-result", "released-change"}
+ACCEPTED = differences.read()
 # The old client has neither today's version nor its calls.
 FOR_TODAYS_CLIENT = {
     "test_the_client_installs_alone_with_the_version_of_the_program", "test_every_call_has_its_own_method",
 }
+# The differences of the running test by their numbers, each with whether its assertion has failed.
+has_failed: dict[int, bool] = {}
 
 
-def differences() -> dict[str, str]:
-    """The reason for each accepted difference, by the end of its test's ID."""
-    accepted = {}
-    for line in Path(__file__).with_name("differences.txt").read_text().splitlines():
-        if line and not line.startswith(("#", "release ")):
-            kind, test, reason = (field.strip() for field in line.split(" | "))
-            assert kind in KINDS and reason, f"only {sorted(KINDS)} can be accepted, with a reason: {line}"
-            accepted[test] = f"{kind}: {reason}"
-    return accepted
+@contextlib.contextmanager
+def excused(number: int):
+    try:
+        yield
+    except (AssertionError, pytest.fail.Exception):
+        if number not in has_failed:
+            raise
+        has_failed[number] = True
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item):
+    has_failed.clear()
+    for number, difference in enumerate(ACCEPTED):
+        if difference.file == item.path.name and difference.test in (item.name, item.originalname):
+            has_failed[number] = False
+    result = yield
+    if holding := [ACCEPTED[number].assertion for number, failed in has_failed.items() if not failed]:
+        pytest.fail(f"remove these from differences.txt, because they hold: {holding}")
+    return result
 
 
 def pytest_collection_modifyitems(config, items):
-    accepted = differences()
     # These compare the old repository's files with one another or with generated ones, and use no released interface.
     items[:] = [item for item in items if not is_about_the_repository(item)]
     # The layout and the words of the pages are no interface for programs.
     items[:] = [item for item in items if "chromium" not in item.fixturenames]
     if config.getoption("--old-client"):
         items[:] = [item for item in items if item.name not in FOR_TODAYS_CLIENT]
-    for item in items:
-        case, test = (f"{item.path.name}::{name}" for name in (item.name, item.originalname))
-        if reason := accepted.get(case) or accepted.get(test):
-            item.add_marker(pytest.mark.xfail(reason=reason, strict=True))
 
 
 def is_about_the_repository(item) -> bool:

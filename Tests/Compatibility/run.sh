@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the last release's own Python tests against today's program and Python packages. Arguments go to pytest.
 #
-# differences.txt names that release, and the tests that may fail.
+# differences.txt names that release, and the assertions that may fail. The release's slow tests and long samples are
+# included, which takes hours; QUORUM_TEST_ALL=0 leaves them out.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . scripts/common.sh
@@ -21,7 +22,9 @@ cd "$tree"
 mkdir .build
 ln --symbolic "$today/.build/debug" .build/debug
 ln --symbolic "$today/.venv" .venv
-cp "$today"/Tests/Compatibility/{accepted_differences.py,differences.txt} .
+cp "$today"/Tests/Compatibility/{accepted_differences.py,differences.py,differences.txt} .
+.venv/bin/python differences.py .
+export QUORUM_TEST_ALL=${QUORUM_TEST_ALL:-1}
 
 update() {
     rm -r "$1"
