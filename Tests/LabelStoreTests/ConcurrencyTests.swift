@@ -6,24 +6,24 @@ import Testing
 struct ConcurrencyTests {
     /// Runs annotators until no work is left. `choose` supplies their answers.
     private func labelAll(_ world: World, choose: @escaping @Sendable (Int, TaskID) -> String) async throws {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for (number, person) in world.people.enumerated() {
-                group.addTask {
-                    // Getting no task is not the end, because other annotators' answers may free slots.
-                    var emptyPolls = 0
-                    while emptyPolls < 20 {
-                        guard let served = try await world.serve(person) else {
-                            emptyPolls += 1
-                            try await Task.sleep(for: .milliseconds(5))
-                            continue
+        // Getting no task is not the end, because other annotators' answers may free slots. A round without answers is.
+        var hasAnswers = true
+        while hasAnswers {
+            hasAnswers = try await withThrowingTaskGroup(of: Int.self) { group in
+                for (number, person) in world.people.enumerated() {
+                    group.addTask {
+                        var count = 0
+                        while let served = try await world.serve(person) {
+                            _ = try await world.store.labeling.submit(
+                                served.assignment.id, by: person.id, answer: choose(number, served.task.id),
+                                at: World.now)
+                            count += 1
                         }
-                        emptyPolls = 0
-                        _ = try await world.store.labeling.submit(
-                            served.assignment.id, by: person.id, answer: choose(number, served.task.id), at: World.now)
+                        return count
                     }
                 }
+                return try await group.reduce(0, +) > 0
             }
-            try await group.waitForAll()
         }
     }
 

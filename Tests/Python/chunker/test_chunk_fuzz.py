@@ -6,9 +6,10 @@ QUORUM_FUZZ_COUNT says how many files are tried, QUORUM_FUZZ_SEED where to begin
 import json
 import os
 import random
+import select
 import signal
 import subprocess
-import time
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -16,11 +17,12 @@ import pytest
 
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
+from support.server import PATIENCE_SECONDS
 
 COUNT = int(os.environ.get("QUORUM_FUZZ_COUNT", quick_or_whole("20", "150")))
 SEED = int(os.environ.get("QUORUM_FUZZ_SEED", "1"))
-# A debug build decodes slower; a hang is still far beyond it.
-PATIENCE = 10
+# A debug build decodes slower; an endless loop is still far beyond it.
+MAX_CPU_SECONDS = 10
 MEMORY = 512 << 20
 # What the limits themselves may end a process with.
 LIMIT_SIGNALS = {signal.SIGXCPU, signal.SIGKILL}
@@ -81,6 +83,25 @@ def mutated(content: bytes, dice: random.Random) -> bytes:
     return bytes(data)
 
 
+def run_for_cpu_seconds(command: list) -> tuple[subprocess.CompletedProcess, float]:
+    """Unlike wall time, CPU time does not depend on what else the machine does."""
+    with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
+        process = subprocess.Popen(command, stdout=output, stderr=errors)
+        ended = os.pidfd_open(process.pid)
+        has_ended = select.select([ended], [], [], PATIENCE_SECONDS)[0]
+        os.close(ended)
+        if not has_ended:
+            process.kill()
+            process.wait()
+            raise subprocess.TimeoutExpired(command, PATIENCE_SECONDS)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        output.seek(0)
+        errors.seek(0)
+        done = subprocess.CompletedProcess(command, process.returncode, output.read(), errors.read())
+        return done, usage.ru_utime + usage.ru_stime
+
+
 def trouble(folder: Path, name: str, content: bytes, options: list[str]) -> str | None:
     """What went wrong with one file, if anything did."""
     folder.mkdir()
@@ -91,12 +112,10 @@ def trouble(folder: Path, name: str, content: bytes, options: list[str]) -> str 
         "--json",
         f"--limit-memory={MEMORY}", "--limit-cpu=20", *options,
     ]
-    start = time.monotonic()
     try:
-        done = subprocess.run(command, capture_output=True, timeout=PATIENCE * 6, check=False)
+        done, taken = run_for_cpu_seconds(command)
     except subprocess.TimeoutExpired:
         return "it hangs"
-    taken = time.monotonic() - start
     left = sorted(path.name for path in folder.iterdir())
     if done.returncode < 0:
         if -done.returncode in LIMIT_SIGNALS:
@@ -104,8 +123,8 @@ def trouble(folder: Path, name: str, content: bytes, options: list[str]) -> str 
         return f"it died of {signal.Signals(-done.returncode).name}: {done.stderr[-300:]!r}"
     if done.returncode not in (0, 2):
         return f"it exits with {done.returncode}: {done.stderr[-300:]!r}"
-    if taken > PATIENCE and os.getloadavg()[0] < 4:
-        return f"it took {taken:.1f} s"
+    if taken > MAX_CPU_SECONDS:
+        return f"it took {taken:.1f} s of CPU time"
     if done.returncode == 2:
         if "out" in left or len(left) != 1:
             return f"a failure left {left}"

@@ -14,7 +14,7 @@ import pytest
 
 from support.erasure import Deployment, deployment
 from support.gate import Project
-from support.server import wait_for
+from support.server import PATIENCE_SECONDS, wait_for
 
 ON_SQLITE = pytest.mark.parametrize("service", ["sqlite"], indirect=True)
 
@@ -38,7 +38,8 @@ class Speech:
         out = self.service.folder / uuid.uuid4().hex
         command = self.project.frozen.export_command(
             "parquet", out, "--json", "--fail-on", checks, "--accept", "A test", *self.service.database)
-        done = subprocess.run(command, capture_output=True, check=True, timeout=60, env=os.environ | environment)
+        done = subprocess.run(
+            command, capture_output=True, check=True, timeout=PATIENCE_SECONDS, env=os.environ | environment)
         return json.loads(done.stdout)["gate"]
 
     def kept(self) -> list[tuple]:
@@ -124,4 +125,4 @@ def test_profiles_go_with_their_recordings(service, end):
     else:
         service.call("PUT", f"{speech.root}/storage/rules", {"retention": {"media_days": 0}})
     service.restart()
-    wait_for(lambda: not speech.kept(), "the profile to go", seconds=30)
+    wait_for(lambda: not speech.kept(), "the profile to go")

@@ -3,7 +3,6 @@
 import fcntl
 import hashlib
 import subprocess
-import time
 import urllib.error
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
@@ -42,15 +41,15 @@ def test_pictures_are_served_counted_copied_and_erased(site_on_each_database):
         download(site.people["bob"], urls[0])
 
     form.call("lead", "POST", f"{form.path}/erasures", {"speaker": "Ada", "confirm": True})
-    wait_for(lambda: not is_stored(site.data, own), "the erasure", 20)
+    wait_for(lambda: not is_stored(site.data, own), "the erasure")
     assert is_stored(site.data, shared)
     copy = "/projects/{id}".format(**form.call("lead", "POST", f"{form.path}/copies", {"name": "Copy", "data": True}))
-    wait_for(lambda: form.call("lead", "GET", f"{copy}/tasks")["tasks"], "the copy", 20)
+    wait_for(lambda: form.call("lead", "GET", f"{copy}/tasks")["tasks"], "the copy")
     for project in (form.path, copy):
         assert form.call("lead", "GET", f"{project}/storage")["bytes"] == len(shared)
         [source] = form.call("lead", "GET", f"{project}/sources")["sources"]
         form.call("lead", "POST", f"{project}/erasures", {"source": source["id"], "confirm": True})
-    wait_for(lambda: not is_stored(site.data, shared), "the erasure", 20)
+    wait_for(lambda: not is_stored(site.data, shared), "the erasure")
 
 
 def test_only_pictures_that_came_with_the_table_and_fit_the_quota_are_taken(site, tmp_path):
@@ -124,8 +123,10 @@ def test_a_file_that_is_erased_while_its_corpus_is_cut_is_stored_again(site):
     with ThreadPoolExecutor() as pool, (site.data / "locks" / hashlib.sha256(clip).hexdigest()[:2]).open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         importing = pool.submit(form.load, zipped(files), "set.zip")
-        wait_for((site.data / "blobs" / digest[:2] / digest).exists, "the picture", 20)
-        time.sleep(1)
+        wait_for((site.data / "blobs" / digest[:2] / digest).exists, "the picture")
+        # It is stored once its own lock is free again.
+        with (site.data / "locks" / digest[:2]).open("w") as own_lock:
+            fcntl.flock(own_lock, fcntl.LOCK_EX)
         (site.data / "blobs" / digest[:2] / digest).unlink()
     assert importing.result()["items"] == 1
     assert download(site.lead, form.fields()[0]["photo"])[1] == picture
@@ -147,4 +148,4 @@ def test_a_picture_in_s3_is_served_and_goes_with_its_purged_project(storage, tmp
         call("POST", root.replace("/projects", "/deleted-projects") + "/purge", name)
     # Housekeeping runs when a server starts.
     with Server(tmp_path / "data", ["--media", MEDIA], storage.environment):
-        wait_for(lambda: not service.keys("blobs/"), "the purge", 20)
+        wait_for(lambda: not service.keys("blobs/"), "the purge")

@@ -15,6 +15,7 @@ from support.api_imports import send, tasks_of
 from support.browser import log_in
 from support.program import REPOSITORY, quorum_binary
 from support.recordings import recording
+from support.server import PATIENCE_SECONDS
 
 LABEL_STUDIO = REPOSITORY / "Tests" / "ImporterTests" / "Fixtures"
 
@@ -65,7 +66,7 @@ def test_rows_go_to_the_project_they_were_sent_to(site, reviews):
 
     rename(str(other["id"]))
     body = b"id,text\n1,planted\n"
-    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=60)
+    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=PATIENCE_SECONDS)
     connection.putrequest("POST", f"{path}/imports?filename=rows.csv")
     connection.putheader("Authorization", f"Bearer {site.lead.token}")
     connection.putheader("Content-Length", str(len(body)))
@@ -78,7 +79,7 @@ def test_rows_go_to_the_project_they_were_sent_to(site, reviews):
 
 
 def call(site, method: str, path: str, body: str | None = None, headers: dict | None = None):
-    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=60)
+    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=PATIENCE_SECONDS)
     connection.request(method, path, body, {"Authorization": f"Bearer {site.lead.token}"} | (headers or {}))
     return connection.getresponse()
 

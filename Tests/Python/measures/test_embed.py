@@ -12,6 +12,7 @@ import pytest
 from support.measure import measure, run
 from support.models import ModelServer
 from support.program import quorum_binary
+from support.server import PATIENCE_SECONDS
 from support.vectors import CHECK, PLANTED, ROWS, embeddings_response, pairs
 
 MODEL = "sentence-transformers/all-MiniLM-L6-v2"
@@ -193,7 +194,7 @@ def test_the_child_ends_with_its_parent(data, stand_in):
         assert process.stderr.readline() == b"started\n"
         process.kill()
         # The pipe stays open for as long as the child lives.
-        process.communicate(timeout=20)
+        process.communicate(timeout=PATIENCE_SECONDS)
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ import pytest
 
 from support.program import quorum_binary
 from support.python_package import WHEEL_SITE
+from support.server import PATIENCE_SECONDS
 
 LIBRARY = "libQuorumHeap.so"
 DATA = "a,b\n1,2\n3,4\n"
@@ -32,7 +33,7 @@ def measure(program, folder, *options, environment=None):
     data = folder / "data.csv"
     data.write_text(DATA)
     return subprocess.run([program, "measure", data, "--json", "-", *options], env=environment, capture_output=True,
-                          text=True, timeout=60, check=False)
+                          text=True, timeout=PATIENCE_SECONDS, check=False)
 
 
 @pytest.mark.parametrize("is_limited", [False, True])

@@ -8,7 +8,7 @@ import pytest
 from support.exports import label_project, text_uploads
 from support.measure import measure, run, values
 from support.models import ModelServer
-from support.server import Server, wait_for
+from support.server import PATIENCE_SECONDS, Server, wait_for
 from support.vectors import embeddings_response
 
 
@@ -78,7 +78,7 @@ def test_the_server_makes_the_report(frozen):
         assert report["schema"] == "quorum.report/1"
         request = urllib.request.Request(visitor.base + f"{root}/versions/v1/report.html")
         request.add_header("Authorization", f"Bearer {admin.token}")
-        with urllib.request.urlopen(request, timeout=60) as response:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
             assert "style-src 'unsafe-inline'" in response.headers["Content-Security-Policy"]
             page = response.read().decode()
     assert f"project &quot;{frozen.name}&quot;" in page and "<script" not in page

@@ -22,7 +22,7 @@ from support.browser import log_in
 from support.models import ProjectModel
 from support.program import REPOSITORY, quorum_binary
 from support.recordings import recording
-from support.server import wait_for
+from support.server import PATIENCE_SECONDS, wait_for
 from support.site import running_site
 from support.timed_talks import Talk, assert_within, cues_of
 
@@ -75,7 +75,7 @@ def hub(weights):
                         for _ in range(8):
                             self.wfile.write(content.read(10 << 20))
                             time.sleep(0.1)
-                        server.released.wait(60)
+                        server.released.wait(PATIENCE_SECONDS)
                     self.wfile.write(content.read())
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
@@ -174,7 +174,7 @@ def test_whisper_starts_again_after_a_crash_and_ends_when_idle(tmp_path, weights
         site.upload(project, "one.wav", recording(["dir-nomatch"], seed=2))
         assert "ended early" in model.wait()["problem"]["detail"]
         assert model.run()["predicted"] == 1
-        whispers()[0].wait(45)
+        whispers()[0].wait(PATIENCE_SECONDS)
 
 
 def test_aligning_needs_no_server_and_no_network(tmp_path, weights):

@@ -16,7 +16,7 @@ import soundfile
 from support.cuts import bursts, current_tasks, move_end
 from support.lifecycle import refusal
 from support.models import ModelServer, ProjectModel, transcribe_tones
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.site import Site, running_site
 
 TONES = [f"tone{300 + 100 * index}" for index in range(6)]
@@ -189,7 +189,8 @@ def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
     server.release()
     run = model.wait(lambda run: run["predicted"])
     assert run["problem"]["code"] == "rate_limited"
-    metrics = requests.get(f"{site.base}/metrics", headers={"Authorization": f"Bearer {site.lead.token}"}, timeout=60)
+    metrics = requests.get(
+        f"{site.base}/metrics", headers={"Authorization": f"Bearer {site.lead.token}"}, timeout=PATIENCE_SECONDS)
     assert 'quorum_model_runs{state="retrying"} 1\n' in metrics.text
     site.lead.call("DELETE", f"{model.root}/runs/{run['id']}")
 
@@ -219,17 +220,30 @@ def test_a_server_that_goes_away_is_waited_for(site):
 
 def test_a_lost_response_with_a_price_is_asked_for_again_only_on_request(site, server):
     model = project_of_tones(site)
-    model.connect(server.url, prices=PRICED["prices"], limits=ONE_CHUNK_A_REQUEST | {"timeout": 2})
-    server.faults = ["nonsense", "half", "hang up", "slow", (200, {"transcript": "hello"})]
+    model.connect(server.url, prices=PRICED["prices"], limits=ONE_CHUNK_A_REQUEST)
+    server.faults = ["nonsense", "half", "hang up", (200, {"transcript": "hello"})]
     run = model.run()
-    assert counts(run) == ("done", 1, 5, 6) and run["usage"]["cost"] == 0.6
+    assert counts(run) == ("done", 2, 4, 6) and run["usage"]["cost"] == 0.6
     assert [failure["problem"]["code"] for failure in model.failures()] == [
-        "invalid_response", "interrupted", "interrupted", "timeout", "invalid_response"]
+        "invalid_response", "interrupted", "interrupted", "invalid_response"]
+    assert counts(model.run()) == ("done", 0, 0, 0)
+
+    assert counts(model.run(retry_failed=True)) == ("done", 4, 0, 4)
+    assert drafts(model) == TONES and model.failures() == []
+
+
+def test_a_response_that_takes_too_long_is_lost_too(site, server):
+    """No other request has to beat the short timeout."""
+    model = project_of_tones(site, 1)
+    model.connect(server.url, prices=PRICED["prices"], limits=ONE_CHUNK_A_REQUEST | {"timeout": 2})
+    server.faults = ["slow"]
+    run = model.run()
+    assert counts(run) == ("done", 0, 1, 1) and run["usage"]["cost"] == 0.1
+    assert [failure["problem"]["code"] for failure in model.failures()] == ["timeout"]
     assert counts(model.run()) == ("done", 0, 0, 0)
 
     model.connect(server.url, **PRICED)
-    assert counts(model.run(retry_failed=True)) == ("done", 5, 0, 5)
-    assert drafts(model) == TONES and model.failures() == []
+    assert counts(model.run(retry_failed=True)) == ("done", 1, 0, 1)
 
 
 def test_a_model_with_a_key_counts_as_paid_even_without_a_price(site, server):

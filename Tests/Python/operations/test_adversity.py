@@ -15,7 +15,7 @@ import pytest
 
 from support.adversity import MovedClock, OwnPostgres, SmallDisk
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.workers import Worker, done, jobs, stand_still
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(200))
@@ -44,7 +44,7 @@ class Work:
                                          headers={"Content-Type": kind})
         request.add_header("Authorization", f"Bearer {self.lead.token}")
         try:
-            with urllib.request.urlopen(request, timeout=60) as response:
+            with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
                 return response.status, dict(response.headers), json.loads(response.read() or b"null")
         except urllib.error.HTTPError as error:
             return error.code, dict(error.headers), json.load(error)
@@ -131,7 +131,7 @@ def test_a_disk_that_cannot_be_written_is_said_and_found_writable_again(tmp_path
         done = subprocess.run(
             [quorum_binary(), "serve", "--data", str(disk.place / "data"), "--port", "0"], capture_output=True,
             text=True,
-            check=False, timeout=60)
+            check=False, timeout=PATIENCE_SECONDS)
         assert done.returncode == 2 and str(disk.place / "data") in done.stderr, done.stderr
 
 
@@ -145,7 +145,7 @@ def tus(work: Work, method: str, path: str, body: bytes | None, headers: dict) -
         "Authorization": f"Bearer {work.lead.token}", "Tus-Resumable": "1.0.0",
         "Content-Type": "application/offset+octet-stream"})
     try:
-        with urllib.request.urlopen(request, timeout=60) as response:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
             return response.status, dict(response.headers), {}
     except urllib.error.HTTPError as error:
         return error.code, dict(error.headers), json.load(error)
@@ -191,7 +191,7 @@ def test_a_database_that_was_gone_is_found_again(tmp_path):
             postgres.halt()
             os.kill(child, signal.SIGCONT)
             end = time.monotonic() + GONE
-            while time.monotonic() < end:
+            while time.monotonic() < end or statuses.count(503) <= GONE and people.is_alive():
                 status, headers, problem = work.ask("GET", f"{work.root}/progress")
                 assert (status, headers.get("Retry-After")) == (503, "5"), problem
                 assert "database cannot be reached just now" in problem["detail"]

@@ -15,7 +15,7 @@ import yaml
 from support.adversity import OwnPostgres
 from support.program import REPOSITORY, quorum_binary
 from support.recordings import recording
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.storage import free_ports
 
 DOCKERFILE = (REPOSITORY / "Dockerfile").read_text()
@@ -60,14 +60,14 @@ def test_what_compose_starts_works_together(postgres, tmp_path):
         lead.call("POST", f"{root}?filename=a.wav", recording(["digits/3"], 3), "application/octet-stream")
         wait_for(lambda: lead.call("GET", root)["sources"][0]["state"] == "ready", "the worker to cut it")
         assert not any((tmp_path / "data" / "blobs").iterdir())
-        with urllib.request.urlopen(base + "/login", timeout=30) as page:
+        with urllib.request.urlopen(base + "/login", timeout=PATIENCE_SECONDS) as page:
             assert b"Quorum" in page.read()
     finally:
         for process in running:
             process.terminate()
-        codes = [process.wait(timeout=30) for process in running]
+        codes = [process.wait(timeout=PATIENCE_SECONDS) for process in running]
         storage.kill()
-        storage.wait(timeout=30)
+        storage.wait(timeout=PATIENCE_SECONDS)
     assert codes == [0, 0]
 
 
@@ -150,8 +150,9 @@ def is_healthy(port: int) -> bool:
 ])
 def test_no_address_of_a_database_shows_its_password(tmp_path, address):
     command = [quorum_binary(), "serve", "--data", str(tmp_path / "data"), "--port", "0", "--database", address]
-    shown = subprocess.run([*command, "--print-config"], capture_output=True, text=True, check=False, timeout=60)
-    refused = subprocess.run(command, capture_output=True, text=True, check=False, timeout=60)
+    shown = subprocess.run(
+        [*command, "--print-config"], capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS)
+    refused = subprocess.run(command, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS)
     assert refused.returncode != 0 and refused.stderr
     for done in (shown, refused):
         assert "geheim" not in done.stdout + done.stderr

@@ -6,14 +6,14 @@ import subprocess
 import pytest
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server, set_up_token
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token
 
 PROJECT = {"name": "Mood", "kind": "classification", "labels": ["glad", "sad"], "policy": "1/1"}
 
 
 def run(data, database, *arguments, content: str | None = None) -> subprocess.CompletedProcess:
     return subprocess.run([quorum_binary(), *arguments, "--data", str(data), *database], input=content,
-                          capture_output=True, text=True, timeout=60, check=False)
+                          capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
 
 
 def log_in(visitor: Client, name: str, password: str) -> Client:

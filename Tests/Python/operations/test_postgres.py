@@ -13,7 +13,7 @@ import pytest
 
 from support.adversity import OwnPostgres
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.storage import free_ports
 
 
@@ -40,7 +40,7 @@ def pooled(blank_postgres):
             yield blank_postgres.replace(server["host"], name) + "&port=6432"
         finally:
             process.terminate()
-            process.wait(timeout=30)
+            process.wait(timeout=PATIENCE_SECONDS)
 
 
 def test_people_label_through_a_pooler(pooled, tmp_path):
@@ -88,16 +88,21 @@ def seconds_to_keepalive(port: int, at: int = 2) -> float | None:
     ("connect_timeout=2", 1, 10), ("connect_timeout=2&keepalives_idle=900", 800, 900)])
 def test_a_silent_host_is_given_up(tmp_path, options, shortest, longest):
     """What the URL says counts."""
-    with socket.create_server(("127.0.0.1", 0)) as silent:
-        port = silent.getsockname()[1]
-        command = [quorum_binary(), "serve", "--data", tmp_path / "data", "--port", "0", "--database",
-                   f"postgresql://quorum@127.0.0.1:{port}/quorum?{options}"]
-        process = subprocess.Popen(command, stderr=subprocess.PIPE, text=True)
-        due = wait_for(lambda: seconds_to_keepalive(port), "a connection")
-        begun = time.monotonic()
-        assert shortest < due <= longest
-        assert "PostgreSQL cannot be reached" in process.communicate(timeout=30)[1]
-        assert process.returncode != 0 and time.monotonic() - begun < 8
+
+    def follows_the_url() -> bool:
+        """A stall can make the right timers look wrong, but not the reverse, so one good attempt is enough."""
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            port = silent.getsockname()[1]
+            command = [quorum_binary(), "serve", "--data", tmp_path / "data", "--port", "0", "--database",
+                       f"postgresql://quorum@127.0.0.1:{port}/quorum?{options}"]
+            begun = time.monotonic()
+            process = subprocess.Popen(command, stderr=subprocess.PIPE, text=True)
+            due = wait_for(lambda: seconds_to_keepalive(port) or process.poll(), "a connection")
+            assert "PostgreSQL cannot be reached" in process.communicate(timeout=PATIENCE_SECONDS)[1]
+            assert process.returncode != 0
+            return shortest < due <= longest and time.monotonic() - begun < 8
+
+    wait_for(follows_the_url, "the timers of the URL")
 
 
 def test_the_database_gives_up_a_silent_server(tmp_path):
@@ -110,5 +115,5 @@ def test_the_database_gives_up_a_silent_server(tmp_path):
         url = f"postgresql://quorum@127.0.0.1:{port}/postgres"
         with Server(tmp_path / "data", ["--database", url]):
             # A new connection has the system's timer until its first query, and none while data is in flight.
-            wait_for(lambda: 0 < (seconds_to_keepalive(port, at=1) or 0) <= 10, "the database's short timers", 20)
-            assert wait_for(lambda: seconds_to_keepalive(port), "the server's keepalive timer", 20) <= 10
+            wait_for(lambda: 0 < (seconds_to_keepalive(port, at=1) or 0) <= 10, "the database's short timers")
+            assert wait_for(lambda: seconds_to_keepalive(port), "the server's keepalive timer") <= 10

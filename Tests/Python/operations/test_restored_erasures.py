@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.site import Site
 
 PEOPLE = ["ada", "ben", "cleo", "dan"]
@@ -169,7 +169,7 @@ def ask(backup: Path, restored: Path, answer: str) -> int:
     while b"[y/N]" not in said:
         said += os.read(leader, 1000)
     os.write(leader, answer.encode() + b"\n")
-    code = process.wait(timeout=60)
+    code = process.wait(timeout=PATIENCE_SECONDS)
     os.close(leader)
     return code
 
@@ -234,11 +234,12 @@ def test_a_server_finds_a_restored_postgres(tmp_path, postgres):
         for number, name in enumerate(["Ada", "Ben"]):
             site.upload_speech(project, name, seed=number)
         with open(dump, "w") as out:
-            subprocess.run(["pg_dump", "--clean", "--if-exists", postgres], stdout=out, check=True, timeout=60)
+            subprocess.run(
+                ["pg_dump", "--clean", "--if-exists", postgres], stdout=out, check=True, timeout=PATIENCE_SECONDS)
         site.lead.call("POST", f"{root}/erasures", {"speaker": "Ada", "confirm": True})
         quorum("erase", "--data", data, *options, "--user", "ada", "--yes")
     psql = ["psql", postgres, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", f"--file={dump}"]
-    subprocess.run(psql, check=True, timeout=60, stdout=subprocess.DEVNULL)
+    subprocess.run(psql, check=True, timeout=PATIENCE_SECONDS, stdout=subprocess.DEVNULL)
     for start in range(2):
         with Server(data, options) as visitor:
             lead = visitor.log_in("lead")

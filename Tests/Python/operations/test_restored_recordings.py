@@ -41,7 +41,7 @@ def assert_stored_audio(server, count):
         has_upload = any(content.startswith(b"RIFF") for content in files.values())
         return not has_upload and sum(name.endswith(".flac") for name in files) == count
 
-    wait_for(is_clean, "the erased audio to be deleted", seconds=30)
+    wait_for(is_clean, "the erased audio to be deleted")
 
 
 def test_a_backup_from_before_a_new_cut_loses_every_chunk_with_her_audio(server, root):

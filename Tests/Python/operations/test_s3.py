@@ -16,7 +16,7 @@ from support.gate import Project
 from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import MEDIA, PREFIX, Service, admin, answer, answer_upload
-from support.server import Client, Server, wait_for
+from support.server import PATIENCE_SECONDS, Client, Server, wait_for
 from support.storage import SECRET_KEY, changed
 from support.uploads import client as tus_client
 
@@ -39,7 +39,7 @@ def worker(service):
     process = subprocess.Popen(command, stdout=subprocess.DEVNULL, env=os.environ | service.storage.environment)
     yield process
     process.terminate()
-    assert process.wait(timeout=60) == 0
+    assert process.wait(timeout=PATIENCE_SECONDS) == 0
 
 
 @pytest.mark.slow
@@ -136,12 +136,12 @@ def assert_sent_to_the_storage(service, audio: str, stored: bytes) -> None:
     assert status == 307 and headers["Cache-Control"] == "no-store"
     address = headers["Location"]
     assert SECRET_KEY not in address
-    with urllib.request.urlopen(address, timeout=30) as found:
+    with urllib.request.urlopen(address, timeout=PATIENCE_SECONDS) as found:
         assert (found.read(), found.headers["Content-Type"]) == (stored, "audio/flac")
     for altered in (address.replace("chunk-00000", "chunk-00001"), address.replace("Expires=300", "Expires=3000")):
         assert altered != address
         with pytest.raises(urllib.error.HTTPError, match="403"):
-            urllib.request.urlopen(altered, timeout=30)
+            urllib.request.urlopen(altered, timeout=PATIENCE_SECONDS)
     assert answer(Client(service.base), "GET", audio, **{"Sec-Fetch-Mode": "no-cors"})[0] == 401
 
 

@@ -15,7 +15,7 @@ import pytest
 from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import MEDIA, Service, admin, answer, answer_upload
-from support.server import Client, Server, wait_for
+from support.server import PATIENCE_SECONDS, Client, Server, wait_for
 from support.storage import ACCESS_KEY, BUCKET, SECRET_KEY, aged, changed
 
 
@@ -39,7 +39,7 @@ def test_machines_that_share_no_folder(storage, postgres, tmp_path):
     finally:
         if worker:
             worker.terminate()
-            assert worker.wait(timeout=60) == 0
+            assert worker.wait(timeout=PATIENCE_SECONDS) == 0
 
 
 def test_a_recording_goes_on_where_the_storage_broke_off(storage, tmp_path):
@@ -140,11 +140,13 @@ def test_what_is_wrong_with_a_place_is_said(storage, tmp_path, change, complaint
 def test_the_configuration_shows_no_secret(storage, tmp_path):
     command = [quorum_binary(), "serve", "--print-config", "--media", MEDIA]
     done = subprocess.run(
-        command, capture_output=True, text=True, check=True, timeout=60, env=os.environ | storage.environment)
+        command, capture_output=True, text=True, check=True, timeout=PATIENCE_SECONDS,
+        env=os.environ | storage.environment)
     assert f"media = {MEDIA} at {storage.endpoint}" in done.stdout
     assert SECRET_KEY not in done.stdout
     keyless = {key: value for key, value in os.environ.items() if not key.startswith("AWS_")}
-    refused = subprocess.run(command, capture_output=True, text=True, check=False, timeout=60, env=keyless)
+    refused = subprocess.run(
+        command, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS, env=keyless)
     assert refused.returncode == 2 and "AWS_ACCESS_KEY_ID" in refused.stderr
 
 
@@ -168,7 +170,7 @@ def test_files_move_to_a_storage_and_are_backed_up_with_it(storage, tmp_path):
     assert any(key.endswith(".flac") for key in kept)
     refused = subprocess.run(
         [quorum_binary(), "serve", "--data", str(data), "--port", "0"], capture_output=True, text=True, check=False,
-        timeout=60)
+        timeout=PATIENCE_SECONDS)
     assert refused.returncode == 2 and "stored in s3://quorum/moved" in refused.stderr
     with Server(data, ["--workers", "0", "--media", "s3://quorum/moved"], storage.environment) as visitor:
         assert answer(Client(visitor.base, service.lead.token), "GET", audio)[2] == before
@@ -181,8 +183,8 @@ def test_files_move_to_a_storage_and_are_backed_up_with_it(storage, tmp_path):
     assert (survey["missing"], survey["strays"], survey["removed"]) == ([], [stray.removeprefix("moved/")], 0)
     with aged(storage) as environment:
         subprocess.run(
-            [quorum_binary(), "media", "verify", "--data", str(data), "--remove-strays", "6"], check=True, timeout=60,
-            env=os.environ | environment)
+            [quorum_binary(), "media", "verify", "--data", str(data), "--remove-strays", "6"], check=True,
+            timeout=PATIENCE_SECONDS, env=os.environ | environment)
     assert storage.keys("moved/") == kept
 
     lost = next(key for key in kept if key.endswith(".flac"))
@@ -192,6 +194,6 @@ def test_files_move_to_a_storage_and_are_backed_up_with_it(storage, tmp_path):
     for command in (["backup", "--data", str(data), "--out", str(tmp_path / "late")],
                     ["restore", "--from", str(tmp_path / "backup"), "--data", str(tmp_path / "restored")]):
         done = subprocess.run(
-            [quorum_binary(), *command], capture_output=True, text=True, check=False, timeout=60,
+            [quorum_binary(), *command], capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS,
             env=os.environ | storage.environment)
         assert done.returncode == 2 and lost.removeprefix("moved/") in done.stderr

@@ -17,7 +17,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
 
 from support.program import quorum_binary
-from support.server import Client, Server, wait_for
+from support.server import PATIENCE_SECONDS, Client, Server, wait_for
 from support.storage import Storage, changed
 from support.webhooks import Receiver, cut, start
 
@@ -229,7 +229,10 @@ def test_spans_are_sent_once_however_long_the_answer(tmp_path):
     with Collector(length=100_000) as collector, Server(tmp_path / "data", options(collector)) as visitor:
         traced(visitor, "/healthz")
         wait_for(lambda: collector.texts, "a span")
-        time.sleep(2)
+        # The exporter sends one request at a time, so it has repeated the first by the time that it sends another span.
+        sent = len(collector.spans)
+        traced(visitor, "/healthz")
+        wait_for(lambda: len(collector.spans) > sent, "another span")
         ids = [span.span_id for span in collector.spans]
     assert len(set(ids)) == len(ids) > 0
 
@@ -238,7 +241,8 @@ def test_headers_that_are_wrong_are_named_and_not_shown(tmp_path):
     environment = os.environ | {"OTEL_EXPORTER_OTLP_HEADERS": "Authorization: Basic U0VDUkVUS0VZ=="}
     command = [quorum_binary(), "serve", "--data", str(tmp_path / "data"), "--port", "0",
                "--otlp-endpoint", "http://127.0.0.1:9"]
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=60)
+    done = subprocess.run(
+        command, env=environment, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS)
     assert done.returncode != 0 and "OTEL_EXPORTER_OTLP_HEADERS" in done.stderr
     assert "U0VDUkVUS0VZ" not in done.stdout + done.stderr
 
@@ -248,16 +252,30 @@ def test_a_collector_that_is_silent_holds_up_nobody(tmp_path):
     with socket.socket() as hole:
         hole.bind(("127.0.0.1", 0))
         hole.listen(1)
-        with Server(data, ["--otlp-endpoint", f"http://127.0.0.1:{hole.getsockname()[1]}"]) as visitor:
+        hole.settimeout(PATIENCE_SECONDS)
+        options = ["--otlp-endpoint", f"http://127.0.0.1:{hole.getsockname()[1]}", "--log-level", "debug"]
+        with Server(data, options) as visitor:
             start(visitor, data)
-            for _ in range(300):
-                begin = time.monotonic()
-                visitor.call("GET", "/readyz")
-                # The exporter waits ten seconds for a response.
-                assert time.monotonic() - begin < 8
-            begin = time.monotonic()
-        assert time.monotonic() - begin < 8
-    assert "Spans were dropped" in (tmp_path / "data.log").read_text()
+
+            def answers_while_the_exporter_waits() -> bool:
+                with hole.accept()[0] as connection:
+                    for _ in range(100):
+                        visitor.call("GET", "/readyz")
+                    return is_open(connection)
+
+            wait_for(answers_while_the_exporter_waits, "requests that do not wait for the collector")
+    log = (tmp_path / "data.log").read_text()
+    assert "Spans were dropped" in log and "shutdown took longer than allowed" not in log
+
+
+def is_open(connection: socket.socket) -> bool:
+    connection.setblocking(False)
+    try:
+        while connection.recv(1 << 16):
+            pass
+    except BlockingIOError:
+        return True
+    return False
 
 
 def test_without_a_collector_nothing_is_passed_on(tmp_path):

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from support.program import quorum_binary
 from support.recordings import recording
-from support.server import PASSWORD, Client, Server, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, wait_for
 from support.workers import Worker, done, jobs, stand_still, state
 
 FILES = 4
@@ -53,7 +53,7 @@ def test_servers_share_a_database(tmp_path, database):
         if not database:
             other = subprocess.run(
                 [quorum_binary(), "serve", "--data", str(data), "--port", "0"], capture_output=True, text=True,
-                check=False, timeout=60)
+                check=False, timeout=PATIENCE_SECONDS)
             assert other.returncode == 2 and "in use by another server" in other.stderr
             return
         with Server(data, database) as second:

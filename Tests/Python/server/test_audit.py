@@ -9,7 +9,7 @@ import subprocess
 import pytest
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server
 
 
 @pytest.fixture(scope="module")
@@ -31,8 +31,8 @@ def data(tmp_path_factory):
 
 
 def audit(*arguments: str) -> subprocess.CompletedProcess:
-    return subprocess.run([quorum_binary(), "audit", *arguments], capture_output=True, text=True, timeout=60,
-                          check=False)
+    return subprocess.run(
+        [quorum_binary(), "audit", *arguments], capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
 
 
 def netstring(value) -> bytes:

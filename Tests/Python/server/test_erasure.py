@@ -15,7 +15,7 @@ from support.exports import manifest_of
 from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import Service, admin
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.site import Site
 from support.storage import BUCKET
 from support.uploads import client as tus_client
@@ -51,7 +51,7 @@ def state_of(site, root, job) -> str:
 
 def quorum(site, *arguments: str) -> list[dict]:
     command = [quorum_binary(), arguments[0], "--data", str(site.data), *arguments[1:]]
-    done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=60)
+    done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS)
     assert done.returncode == 0, done.stdout + done.stderr
     return [json.loads(line) for line in done.stdout.splitlines()]
 
@@ -176,7 +176,7 @@ def test_what_a_server_had_of_it_goes_when_it_comes_back(storage, postgres, tmp_
         assert done["sources"] == 2
         assert unfinished_parts(storage, key) == 0
         with Server(two, options, storage.environment):
-            wait_for(lambda: not list((two / "uploads").iterdir()), "the server to clear away", seconds=45)
+            wait_for(lambda: not list((two / "uploads").iterdir()), "the server to clear away")
 
 
 def unfinished_parts(storage, key: str) -> int:

@@ -2,16 +2,30 @@
 
 import json
 import signal
-import time
 import urllib.request
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
-from support.server import PASSWORD, Client, Server, wait_for
+from support.browser import PATIENCE, log_in
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
+DEBUG_LOG = ["--log-level", "debug"]
+COUNT_EVENTS = """{
+  const Original = EventSource;
+  window.progressEvents = 0;
+  window.EventSource = class extends Original {
+    constructor(url) {
+      super(url);
+      this.addEventListener("progress", ({ data }) => {
+        window.progressEvents += 1;
+        window.announcedAnswers = JSON.parse(data).annotations;
+      });
+    }
+  };
+}"""
 
 
 class Listener:
@@ -24,7 +38,7 @@ class Listener:
             self.request.add_header("Last-Event-ID", last_id)
 
     def __enter__(self) -> "Listener":
-        self.response = urllib.request.urlopen(self.request, timeout=60)
+        self.response = urllib.request.urlopen(self.request, timeout=PATIENCE_SECONDS)
         return self
 
     def __exit__(self, *_):
@@ -65,13 +79,13 @@ def answer(client: Client, project: int) -> None:
 
 def test_what_one_server_takes_another_tells(tmp_path, database):
     data = tmp_path / "data"
-    first = Server(data, database)
+    first = Server(data, [*database, *DEBUG_LOG])
     with first as visitor:
         token = (data / "setup-token").read_text().strip()
         account = {"token": token, "name": "lead", "password": PASSWORD}
         admin = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
         # SQLite has one server.
-        other = Server(data, database) if database else None
+        other = Server(data, [*database, *DEBUG_LOG]) if database else None
         far = Client(other.__enter__().base, admin.token) if other else admin
         try:
             project = mood(admin)
@@ -130,11 +144,10 @@ def test_a_stream_ends_when_its_project_is_deleted(site):
 
 def ends_with_its_server(server: Server, listener: Listener) -> None:
     """A stop waits for no stream: each is ended as a whole answer is, and the process goes before its deadline."""
-    start = time.monotonic()
     server.process.send_signal(signal.SIGTERM)
     assert listener.next() is None
-    assert server.process.wait(timeout=30) == 0
-    assert time.monotonic() - start < 15
+    assert server.process.wait(timeout=PATIENCE_SECONDS) == 0
+    assert "shutdown took longer than allowed" not in Path(server.log.name).read_text()
 
 
 def person(admin: Client, name: str, role: str, project: int) -> Client:
@@ -149,6 +162,7 @@ def watching(site, new_page, name: str, annotator: str):
     site.upload(project, "a.txt", TEXT.encode())
     page = new_page(site.base, is_fresh=True)
     page.clock.install()
+    page.add_init_script(COUNT_EVENTS)
     log_in(page, "lead", f"/projects/{project['id']}")
     with page.expect_response(lambda response: response.url.endswith("/events?language=en")):
         page.reload()
@@ -170,7 +184,7 @@ def test_a_page_changes_by_itself_when_somebody_answers(site, new_page):
         return not looks
 
     # The first events of the stream cause a refresh, however late they arrive.
-    wait_for(stays_quiet, "the page to stop polling", 30)
+    wait_for(stays_quiet, "the page to stop polling")
     site.answer("ines", project, "glad")
     expect(page.get_by_role("link", name="Settled 1")).to_be_visible()
 
@@ -180,14 +194,14 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     project, page = watching(site, new_page, "Seen", "jon")
     # This page does not request the progress, so it cannot use up the route below.
     page.get_by_role("link", name="Settings", exact=True).click()
-    page.wait_for_timeout(1_500)
-    page.clock.pause_at(page.evaluate("Date.now()") + 2_000)
+    wait_for(lambda: page.evaluate("progressEvents"), "the stream's first event")
+    page.clock.pause_at(page.evaluate("Date.now()") + PATIENCE)
 
     def answer_meanwhile(route):
         response = route.fetch()
         site.answer("jon", project, "glad")
         # The page hears of it before it has what it asked for.
-        time.sleep(2)
+        wait_for(lambda: page.evaluate("announcedAnswers"), "the page to hear of the answer")
         route.fulfill(response=response)
 
     page.route("**/timeline?*", answer_meanwhile, times=1)
@@ -195,9 +209,12 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
         page.get_by_role("link", name="Overview").click()
     expect(page.get_by_role("link", name="Settled 0")).to_be_visible()
 
+    steps = iter(range(450))
+
     def shows_the_answer() -> bool:
-        page.clock.run_for(100)
+        # The page's clock stops before the minute after which it would look without having heard.
+        if next(steps, None) is not None:
+            page.clock.run_for(100)
         return page.get_by_role("link", name="Settled 1").is_visible()
 
-    # Less than the minute after which it would look without having heard.
-    wait_for(shows_the_answer, "the page to refresh", 45)
+    wait_for(shows_the_answer, "the page to refresh")

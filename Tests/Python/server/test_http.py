@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 
 HEAD = (
     "POST /api/v1/projects/{project}/sources?filename=a.wav HTTP/1.1\r\n"
@@ -48,7 +48,7 @@ def server(tmp_path):
 
 
 def connect(server: Server) -> socket.socket:
-    return socket.create_connection(("127.0.0.1", server.port), timeout=30)
+    return socket.create_connection(("127.0.0.1", server.port), timeout=PATIENCE_SECONDS)
 
 
 def open_files(server: Server) -> int:
@@ -111,7 +111,7 @@ def test_bodies_that_come_slowly_or_end_early_leave_nothing(server):
         assert answer == b"" or status(answer) == 400, answer
         one.close()
     wait_for(lambda: open_files(server) <= files + SPARE, "what came in to be let go")
-    wait_for(lambda: not any((server.data / "tmp").iterdir()), "the work folders to be removed", 20)
+    wait_for(lambda: not any((server.data / "tmp").iterdir()), "the work folders to be removed")
     assert lead.call("GET", f"/api/v1/projects/{project}/sources")["sources"] == []
 
 
@@ -126,7 +126,7 @@ def test_who_says_that_nothing_more_comes_is_answered(server):
 def exchange(site, project, rest: str, answered: bool = True) -> bytes:
     """Sends a raw request and, if an answer is wanted, reads until the server closes."""
     address = urllib.parse.urlsplit(site.base)
-    with socket.create_connection((address.hostname, address.port), timeout=30) as connection:
+    with socket.create_connection((address.hostname, address.port), timeout=PATIENCE_SECONDS) as connection:
         head = HEAD.format(project=project["id"], token=site.lead.token)
         connection.sendall((head + rest).encode())
         parts = []

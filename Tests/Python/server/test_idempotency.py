@@ -4,14 +4,13 @@ import http.client
 import json
 import socket
 import threading
-import time
 import urllib.error
 import urllib.request
 import uuid
 
 import pytest
 
-from support.server import PASSWORD, Client, Server
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, wait_for
 
 ROUNDS = 5
 # Nothing but the key keeps two of one name apart.
@@ -25,7 +24,7 @@ def post(client: Client, path: str, body: dict, key: str) -> tuple[int, dict, bo
     request.add_header("Authorization", "Bearer " + client.token)
     request.add_header("Idempotency-Key", key)
     try:
-        with urllib.request.urlopen(request, timeout=60) as response:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
             return response.status, json.load(response), response.headers["Idempotent-Replayed"] == "true"
     except urllib.error.HTTPError as error:
         return error.code, json.load(error), False
@@ -60,7 +59,7 @@ def test_killed_servers_do_nothing_twice(tmp_path, database):
             for thread in threads:
                 thread.start()
             # Killed once one is done: others are on their way.
-            assert enough.wait(60)
+            assert enough.wait(PATIENCE_SECONDS)
             killed.process.kill()
             for thread in threads:
                 thread.join()
@@ -119,11 +118,13 @@ def test_a_request_that_broke_off_was_no_attempt(site):
 
 def retrying(request: urllib.request.Request):
     """Waits while the first attempt is still being given up."""
-    for _ in range(300):
+
+    def attempt():
         try:
-            return urllib.request.urlopen(request, timeout=60)
+            return urllib.request.urlopen(request, timeout=PATIENCE_SECONDS)
         except urllib.error.HTTPError as error:
             if error.code != 409:
                 raise
-            time.sleep(0.1)
-    raise AssertionError("the first attempt never ended")
+            return None
+
+    return wait_for(attempt, "the first attempt to end")

@@ -16,7 +16,7 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.oidc import LABEL, Provider, Service
-from support.server import PASSWORD, Server
+from support.server import PASSWORD, PATIENCE_SECONDS, Server
 from support.storage import free_ports
 from support.tenant_provider import TENANTS
 
@@ -230,7 +230,7 @@ def test_a_client_without_a_secret_is_known_by_its_verifier(open_page, tmp_path)
             "redirect_uri": own.base + "/login/callback", "code_verifier": "x" * 43}
         thief = urllib.request.Request(provider.issuer + "/oauth2/token", urllib.parse.urlencode(form).encode())
         with pytest.raises(urllib.error.HTTPError) as refusal:
-            urllib.request.urlopen(thief, timeout=30)
+            urllib.request.urlopen(thief, timeout=PATIENCE_SECONDS)
         assert json.load(refusal.value)["error"] == "invalid_grant"
 
 
@@ -288,7 +288,7 @@ class NoRedirect(urllib.request.HTTPErrorProcessor):
 
 def call(browser, url: str, body: dict) -> dict:
     request = urllib.request.Request(url, json.dumps(body).encode(), {"Content-Type": "application/json"})
-    with browser.open(request, timeout=60) as response:
+    with browser.open(request, timeout=PATIENCE_SECONDS) as response:
         content = response.read()
     assert response.status == 201, content
     return json.loads(content)

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from support.run_size import quick_or_whole
-from support.server import PASSWORD, Client, Server
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server
 
 TESTS = Path(__file__).parents[1]
 # What stands in no schema: names that are taken, tasks that are closed, policies that make no sense.
@@ -57,5 +57,5 @@ def test_schemathesis_finds_nothing(service, tmp_path):
     done = subprocess.run(
         command, capture_output=True, text=True, cwd=tmp_path, timeout=900, check=False, env=environment)
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
-    with urllib.request.urlopen(base + "/readyz", timeout=30) as ready:
+    with urllib.request.urlopen(base + "/readyz", timeout=PATIENCE_SECONDS) as ready:
         assert json.load(ready) == {"status": "ready"}

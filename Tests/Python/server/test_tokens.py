@@ -6,12 +6,12 @@ import subprocess
 import pytest
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, Server
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server
 
 
 def token(data, database, *arguments):
     command = [quorum_binary(), "token", *arguments, "--data", str(data), *database]
-    return subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
+    return subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False)
 
 
 def test_a_pipeline_gets_its_token_where_the_data_is(tmp_path, database):

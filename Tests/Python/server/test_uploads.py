@@ -13,7 +13,7 @@ from tusclient.exceptions import TusCommunicationError
 
 from support.browser import log_in
 from support.recordings import recording
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.uploads import client, source_named
 
 MIB = 1 << 20
@@ -48,7 +48,7 @@ def test_what_was_given_up_is_gone(site, project):
     uploader.upload_chunk()
     assert uploader.get_offset() == 10
     request = urllib.request.Request(uploader.url, method="DELETE", headers=uploader.get_headers())
-    with urllib.request.urlopen(request, timeout=30) as answer:
+    with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as answer:
         assert answer.status == 204
     with pytest.raises(TusCommunicationError) as refusal:
         uploader.get_offset()
@@ -71,7 +71,7 @@ def test_an_upload_outlives_kill_9(tmp_path, database):
         connection = send_part(uploader, content[:40 * MIB], of=len(content))
         wait_for(lambda: uploader.get_offset() >= 16 * MIB, "some of it to be secured")
         server.process.kill()
-        server.process.wait(timeout=30)
+        server.process.wait(timeout=PATIENCE_SECONDS)
         connection.close()
     with Server(data, database) as visitor:
         lead = Client(visitor.base, lead.token)
@@ -162,7 +162,7 @@ def test_a_file_chosen_anew_goes_on_where_it_was(site, new_page, long_file):
 def send_part(uploader, part: bytes, of: int) -> http.client.HTTPConnection:
     """Announces the whole file and sends the first part of it; the connection stays open until it is forgotten."""
     address = urllib.parse.urlsplit(uploader.url)
-    connection = http.client.HTTPConnection(address.hostname, address.port, timeout=30)
+    connection = http.client.HTTPConnection(address.hostname, address.port, timeout=PATIENCE_SECONDS)
     connection.putrequest("PATCH", address.path)
     headers = uploader.get_headers() | {
         "Upload-Offset": "0", "Content-Type": "application/offset+octet-stream", "Content-Length": str(of)}
@@ -184,7 +184,7 @@ def test_nothing_is_kept_of_a_file_that_is_refused(site):
     blobs = {path for path in (site.data / "blobs").rglob("*") if path.is_file()}
     # In chunks, so that its length is known only when it is there.
     body = (part for part in [b"It was a bright cold day in April, ", b"and the clocks were striking."])
-    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=60)
+    connection = http.client.HTTPConnection(site.lead.base.removeprefix("http://"), timeout=PATIENCE_SECONDS)
     connection.request("POST", f"{root}/sources?filename=a.txt", body, {
         "Authorization": f"Bearer {site.lead.token}", "Content-Type": "text/plain"}, encode_chunked=True)
     assert connection.getresponse().status == 413

@@ -4,11 +4,11 @@ import os
 from importlib.resources import files
 from urllib.parse import urlsplit
 
-from support.server import PASSWORD
+from support.server import PASSWORD, PATIENCE_SECONDS
 
 AXE = files("axe_playwright_python").joinpath("axe.min.js").read_text()
-# Milliseconds that a test waits for a page. Pages need a few seconds, but a busy machine can stall for a minute.
-PATIENCE = int(os.environ.get("QUORUM_TEST_PATIENCE", "120000"))
+# Playwright counts in milliseconds.
+PATIENCE = int(os.environ.get("QUORUM_TEST_PATIENCE", PATIENCE_SECONDS * 1000))
 WIDE = {"width": 1440, "height": 900}
 NARROW = {"width": 360, "height": 740}
 

@@ -6,7 +6,7 @@ import urllib.request
 import numpy
 import soundfile
 
-from support.server import Client
+from support.server import PATIENCE_SECONDS, Client
 
 
 def bursts(count: int, rate: int = 16_000, subtype: str = "PCM_16") -> bytes:
@@ -28,7 +28,7 @@ def samples_of(content: bytes) -> numpy.ndarray:
 
 def download(client: Client, path: str) -> bytes:
     request = urllib.request.Request(client.base + path, headers={"Authorization": f"Bearer {client.token}"})
-    with urllib.request.urlopen(request, timeout=60) as response:
+    with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
         return response.read()
 
 

@@ -188,7 +188,7 @@ class Deployment:
         self.restart()
         with contextlib.suppress(AssertionError):
             # Files come first, because a long query would put the scrub off until the next round.
-            wait_for(lambda: not (self.files_with(marker) or self.columns_with(marker)), "maintenance", seconds=45)
+            wait_for(lambda: not (self.files_with(marker) or self.columns_with(marker)), "maintenance")
         assert not (places := self.places_with(marker)), places
         assert self.call("GET", "/audit/verification")["is_intact"]
 

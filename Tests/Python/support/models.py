@@ -13,7 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import numpy
 import soundfile
 
-from support.server import wait_for
+from support.server import PATIENCE_SECONDS, wait_for
 
 
 @dataclass
@@ -61,7 +61,7 @@ class ModelServer:
                 if request.fault == "hang up":
                     return
                 if request.fault == "slow":
-                    model.released.wait(60)
+                    model.released.wait(PATIENCE_SECONDS)
                 reply = request.fault if isinstance(request.fault, tuple) else model.respond(request)
                 status, content, headers = (*reply, {})[:3] if isinstance(reply, tuple) else (200, reply, {})
                 data = b"<html>Welcome</html>" if request.fault == "nonsense" else json.dumps(content).encode()

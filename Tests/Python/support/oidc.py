@@ -6,7 +6,7 @@ import sys
 import urllib.request
 from pathlib import Path
 
-from support.server import PASSWORD, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 
 LABEL = "Continue with Acme"
 PEOPLE = [{"sub": "a-1", "name": "Ada Lovelace"}, {"sub": "b-2", "preferred_username": "ben"}]
@@ -30,7 +30,7 @@ class Provider:
 
     def __exit__(self, *_):
         self.process.terminate()
-        self.process.wait(timeout=30)
+        self.process.wait(timeout=PATIENCE_SECONDS)
 
     def _answers(self) -> bool:
         assert self.process.poll() is None, self.log.read_text()
@@ -45,7 +45,7 @@ class Provider:
         body = json.dumps({"redirect_uris": [redirect], "token_endpoint_auth_method": method}).encode()
         request = urllib.request.Request(
             self.issuer + "/oauth2/clients", body, {"Content-Type": "application/json"})
-        with urllib.request.urlopen(request, timeout=30) as response:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
             client = json.load(response)
         return client["client_id"], client["client_secret"]
 

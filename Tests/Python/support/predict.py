@@ -7,6 +7,7 @@ from pathlib import Path
 
 from support.models import ModelServer, ProjectModel, Request
 from support.program import quorum_binary
+from support.server import PATIENCE_SECONDS
 
 MOODS = ["happy", "sad"]
 
@@ -23,8 +24,8 @@ class Predict:
 
     def run(self, *arguments, **environment: str) -> subprocess.CompletedProcess:
         return subprocess.run(
-            self.command(*arguments), capture_output=True, text=True, env=os.environ | environment, timeout=90,
-            check=False)
+            self.command(*arguments), capture_output=True, text=True, env=os.environ | environment,
+            timeout=PATIENCE_SECONDS, check=False)
 
     def __call__(self, *arguments, status: int = 0, **environment: str) -> dict:
         """Returns the summary."""

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, set_up_token
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, set_up_token
 from support.storage import Storage
 
 PREFIX = "team"
@@ -45,7 +45,8 @@ class Service:
     def quorum(self, *arguments: str, code: int = 0) -> subprocess.CompletedProcess:
         command = [quorum_binary(), *arguments, "--data", str(self.data)]
         done = subprocess.run(
-            command, capture_output=True, text=True, check=False, timeout=60, env=os.environ | self.storage.environment)
+            command, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS,
+            env=os.environ | self.storage.environment)
         assert done.returncode == code, done.stdout + done.stderr
         return done
 
@@ -65,7 +66,7 @@ def answer(client: Client, method: str, path: str, **headers: str) -> tuple[int,
     if client.token:
         request.add_header("Authorization", f"Bearer {client.token}")
     try:
-        with urllib.request.build_opener(Stay).open(request, timeout=60) as found:
+        with urllib.request.build_opener(Stay).open(request, timeout=PATIENCE_SECONDS) as found:
             return found.status, dict(found.headers), found.read()
     except urllib.error.HTTPError as error:
         return error.code, dict(error.headers), error.read()
@@ -76,7 +77,7 @@ def answer_upload(lead: Client, root: str, content: bytes) -> tuple[int, dict, b
         f"{lead.base}{root}/sources?filename=b.wav&group=b.wav", data=content, method="POST",
         headers={"Authorization": f"Bearer {lead.token}", "Content-Type": "audio/wav"})
     try:
-        with urllib.request.urlopen(request, timeout=60) as found:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as found:
             return found.status, dict(found.headers), found.read()
     except urllib.error.HTTPError as error:
         return error.code, dict(error.headers), error.read()

@@ -18,6 +18,9 @@ from pathlib import Path
 from support.program import REPOSITORY, quorum_binary
 
 PASSWORD = "correct horse battery staple"
+# How long a test waits for something that must happen. It usually takes moments, but a busy machine can stall for a
+# minute. No test may depend on anything happening sooner.
+PATIENCE_SECONDS = 120
 # Turns the database of a server that has just started into one that is migrated, but that no server has used.
 UNCLAIM = "DELETE FROM media_location; DELETE FROM media_mark"
 
@@ -39,7 +42,7 @@ class Client:
 
     def call(
         self, method: str, path: str, body=None, content_type: str = "application/json",
-        headers: dict[str, str] | None = None, timeout: float = 60,
+        headers: dict[str, str] | None = None, timeout: float = PATIENCE_SECONDS,
     ):
         data = body if isinstance(body, bytes) or body is None else json.dumps(body).encode()
         request = urllib.request.Request(self.base + path, data=data, method=method, headers=headers or {})
@@ -100,7 +103,7 @@ class Server:
         if self.process.poll() is None:
             stopped_ports.add(self.port)
         self.process.terminate()
-        self.process.wait(timeout=30)
+        self.process.wait(timeout=PATIENCE_SECONDS)
         self.log.close()
 
     def _is_ready(self, base: str) -> bool:
@@ -126,7 +129,7 @@ def set_up_token(data: Path) -> str:
     return (data / "setup-token").read_text().strip()
 
 
-def wait_for(condition, what: str, seconds: float = 90):
+def wait_for(condition, what: str, seconds: float = PATIENCE_SECONDS):
     deadline = time.monotonic() + seconds
     pause = 0.02
     while time.monotonic() < deadline:

@@ -16,6 +16,8 @@ from pathlib import Path
 
 import minio
 
+from support.server import PATIENCE_SECONDS
+
 ACCESS_KEY, SECRET_KEY = "quorum-key", "quorum-secret"
 BUCKET = "quorum"
 _reservations: list[socket.socket] = []
@@ -83,7 +85,7 @@ class Storage:
     def kill(self) -> None:
         if self.process:
             self.process.kill()
-            self.process.wait(timeout=30)
+            self.process.wait(timeout=PATIENCE_SECONDS)
             self.process = None
 
     def keys(self, prefix: str = "") -> set[str]:
@@ -131,7 +133,7 @@ def changed(
 
         def pass_on(self) -> None:
             body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-            connection = http.client.HTTPConnection("127.0.0.1", storage.ports["s3"], timeout=60)
+            connection = http.client.HTTPConnection("127.0.0.1", storage.ports["s3"], timeout=PATIENCE_SECONDS)
             connection.putrequest(self.command, self.path, skip_host=True, skip_accept_encoding=True)
             for name, value in self.headers.items():
                 connection.putheader(name, value)

@@ -6,15 +6,16 @@ import subprocess
 from pathlib import Path
 
 from support.program import quorum_binary
-from support.server import PASSWORD, Client, set_up_token
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, set_up_token
 
 DIGEST = "ab" * 32
 DAY = 86_400
 
 
 def quorum(*arguments: str, environment: dict[str, str] | None = None, code: int = 0) -> subprocess.CompletedProcess:
-    done = subprocess.run([quorum_binary(), *arguments], capture_output=True, text=True, check=False, timeout=60,
-                          env=os.environ | (environment or {}))
+    done = subprocess.run(
+        [quorum_binary(), *arguments], capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS,
+        env=os.environ | (environment or {}))
     assert done.returncode == code, done.stdout + done.stderr
     return done
 

@@ -4,7 +4,7 @@ import json
 import urllib.parse
 import urllib.request
 
-from support.server import Client
+from support.server import PATIENCE_SECONDS, Client
 
 # Item ID, text, group, imported columns, and the answers of ann, bob and cem in turn.
 ROWS = [
@@ -41,7 +41,7 @@ class Tasks:
     def download(self, **query) -> str:
         url = f"{self.client.base}{self.root}/task-search/download?{query_string(query)}"
         request = urllib.request.Request(url, headers={"Authorization": f"Bearer {self.client.token}"})
-        with urllib.request.urlopen(request, timeout=60) as response:
+        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
             return response.read().decode("utf-8-sig")
 
     def add(self, role: str, rows: list[dict], filename: str = "") -> None:

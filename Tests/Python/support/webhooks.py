@@ -3,7 +3,7 @@
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from support.server import PASSWORD, Client, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(4))
 
@@ -31,7 +31,7 @@ class Receiver:
                 self.end_headers()
                 if dribbles:
                     self.wfile.write(b"x")
-                    receiver.released.wait(60)
+                    receiver.released.wait(PATIENCE_SECONDS)
 
             def log_message(self, *_):
                 pass

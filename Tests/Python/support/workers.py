@@ -7,7 +7,7 @@ import time
 from pathlib import Path
 
 from support.program import quorum_binary
-from support.server import Client
+from support.server import PATIENCE_SECONDS, Client
 
 # Seconds until a dead worker's job is taken over; the least that can be asked for.
 LEASE = "4"
@@ -27,7 +27,7 @@ class Worker:
 
     def __exit__(self, *_):
         self.process.terminate()
-        self.process.wait(timeout=60)
+        self.process.wait(timeout=PATIENCE_SECONDS)
 
     @property
     def child(self) -> int | None:
