@@ -158,7 +158,10 @@ def test_a_transcript_that_the_command_imported_is_erased_through_its_upload(ser
     root = speech_project(service, "Imported transcript")
     (tmp_path / "talk.json").write_bytes(transcript("Bramblewick"))
     service.quorum("import", tmp_path / "talk.json", "--project", root.rpartition("/")[2])
+    backup = service.back_up("before-upload")
     service.erase(root, source=service.upload(root, transcript("Bramblewick"), "talk.json")["id"])
+    assert not service.columns_with("Bramblewick")
+    service.restore(backup)
     assert not service.columns_with("Bramblewick")
 
 

@@ -8,12 +8,7 @@ extension ErasureStore.Transaction {
     /// The suggestions that a companion has given, with their tasks. There are none for any other source.
     func suggestions(from source: SourceID) throws(StoreError) -> [(id: PredictionID, task: TaskID)] {
         guard let imports = try imports(of: source) else { return [] }
-        return try query(
-            """
-            SELECT p.id, t.id FROM task t JOIN prediction p ON p.task = t.id
-            WHERE t.project = $1 AND p.created_at IN (\(CompanionImports.times))
-            """, imports.arguments
-        ).decodeAll(PredictionID.self, TaskID.self).map { (id: $0, task: $1) }
+        return try suggestions(from: imports)
     }
 
     /// Answers and labels cannot go without their tasks, and whoever erases a transcript may not mean its audio.
@@ -21,7 +16,7 @@ extension ErasureStore.Transaction {
     /// - Throws: `.conflict` if a companion has given answers or gold, or if its suggestions have become labels.
     func requireOnlySuggestions(from source: SourceID) throws(StoreError) {
         guard let imports = try imports(of: source) else { return }
-        let times = "(\(CompanionImports.times))"
+        let times = "(\(imports.times))"
         let names = try query(
             """
             SELECT DISTINCT r.filename FROM task t JOIN chunk c ON c.id = t.chunk JOIN source r ON r.id = c.source
@@ -47,11 +42,38 @@ extension ErasureStore.Transaction {
     ///
     /// - Parameter erasure: The tombstone that counts them.
     /// - Returns: The revocation that repeats this on a restored database, if there was anything to delete.
-    func eraseSuggestions(from source: SourceID, under erasure: Int64?, at: Timestamp) throws(StoreError)
-        -> [Revocation]
+    func eraseSuggestions(from source: SourceID, under erasure: Int64, at: Timestamp) throws(StoreError) -> [Revocation]
     {
-        let found = try suggestions(from: source)
-        guard !found.isEmpty else { return [] }
+        guard let imports = try imports(of: source), case let count = try eraseSuggestions(from: imports, at: at),
+            count > 0
+        else { return [] }
+        try run("UPDATE erasure SET predictions = predictions + $2 WHERE id = $1", erasure, count)
+        // It names no source, because a backup may have the suggestions from before the file was uploaded.
+        let createdAt: Timestamp = try fetchOne("SELECT created_at FROM project WHERE id = $1", imports.project)
+        return [Revocation(.suggestions, imports.project, createdAt: createdAt, details: imports.digests)]
+    }
+
+    /// - Returns: Whether the database had any of the suggestions.
+    func replaySuggestions(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
+        guard try exists("SELECT 1 FROM project WHERE id = $1 AND created_at = $2", revocation.id, revocation.createdAt)
+        else { return false }
+        let imports = CompanionImports(project: ProjectID(revocation.id), digests: revocation.details)
+        return try eraseSuggestions(from: imports, at: at) > 0
+    }
+
+    private func suggestions(from imports: CompanionImports) throws(StoreError) -> [(id: PredictionID, task: TaskID)] {
+        try query(
+            """
+            SELECT p.id, t.id FROM task t JOIN prediction p ON p.task = t.id
+            WHERE t.project = $1 AND p.created_at IN (\(imports.times))
+            """, imports.arguments
+        ).decodeAll(PredictionID.self, TaskID.self).map { (id: $0, task: $1) }
+    }
+
+    /// - Returns: The number of deleted suggestions.
+    private func eraseSuggestions(from imports: CompanionImports, at: Timestamp) throws(StoreError) -> Int {
+        let found = try suggestions(from: imports)
+        guard !found.isEmpty else { return 0 }
         _ = try lockTasks(found.map(\.task))
         let ids = found.map(\.id)
         for (table, column) in [("annotation", "prediction"), ("assignment", "prediction"), ("assignment", "withheld")]
@@ -70,12 +92,8 @@ extension ErasureStore.Transaction {
             // Exports can have suggestions and word times.
             try removeResults(withExamplesOf: recording, at: at)
         }
-        if let erasure {
-            try run("UPDATE erasure SET predictions = predictions + $2 WHERE id = $1", erasure, ids.count)
-        }
         try scheduleScrub()
-        let createdAt: Timestamp = try fetchOne("SELECT created_at FROM source WHERE id = $1", source)
-        return [Revocation(.suggestions, source, createdAt: createdAt)]
+        return ids.count
     }
 
     /// Deletes the imported word times whose words are in no remaining suggestion, answer or label of their task. That
@@ -109,16 +127,22 @@ extension ErasureStore.Transaction {
         else { return nil }
         // A list of clips is imported as a set of one file.
         let listing = ImportFile.digest(ofMembers: [(String(name.split(separator: "/").last ?? ""), bytes)])
-        return CompanionImports(arguments: [project, "project \(project)", "% of \(sha256):%", "% of \(listing):%"])
+        return CompanionImports(project: project, digests: [sha256, listing])
     }
 }
 
-/// The transactions in which a file was imported into project `$1`, also before it was uploaded the last time.
+/// The transactions in which a file was imported into a project, also before it was uploaded the last time.
 private struct CompanionImports {
-    static let times = """
-        SELECT e.at FROM audit_event e
-        WHERE e.action = 'rows.imported' AND e.subject = $2 AND (e.detail LIKE $3 OR e.detail LIKE $4)
-        """
+    let project: ProjectID
+    /// Those under which the audit log may know the file.
+    let digests: [String]
 
-    let arguments: [any SQLConvertible]
+    /// SQL for the times of the transactions. Like the query around it, it gets `arguments`.
+    var times: String {
+        let matches = digests.indices.map { "e.detail LIKE $\($0 + 3)" }.joined(separator: " OR ")
+        return "SELECT e.at FROM audit_event e WHERE e.action = 'rows.imported' AND e.subject = $2 AND (\(matches))"
+    }
+
+    /// The project is `$1`.
+    var arguments: [any SQLConvertible] { [project, "project \(project)"] + digests.map { "% of \($0):%" } }
 }

@@ -52,7 +52,7 @@ extension ErasureStore.Transaction {
     fileprivate func apply(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
         let (id, createdAt) = (revocation.id, revocation.createdAt)
         switch revocation.kind {
-        case .source, .chunks, .media, .suggestions:
+        case .source, .chunks, .media:
             return try applyToSource(revocation, at: at)
         case .account, .access, .password:
             let user = UserID(id)
@@ -80,6 +80,7 @@ extension ErasureStore.Transaction {
                 id,
                 createdAt, revocation.project, revocation.role) > 0
         case .project: return try replayDeletionStep(revocation, at: at)
+        case .suggestions: return try replaySuggestions(revocation, at: at)
         case .name: return try replayMention(revocation, at: at)
         case .webhook: return try replayWebhookStep(revocation, at: at)
         case .model:
@@ -105,7 +106,6 @@ extension ErasureStore.Transaction {
         guard let (source, mediaErasedAt) = try row?.decode(Source.self, Timestamp?.self) else { return false }
         switch revocation.kind {
         case .chunks: try replay(ErasedChunks(revocation), in: source, at: at)
-        case .suggestions: return try !eraseSuggestions(from: source.id, under: nil, at: at).isEmpty
         // A source that is not chunked yet has nothing but its media, so the default case erases it entirely.
         case .media where source.state == .ready:
             let scope = revocation.details.first.flatMap(ExpiredSource.Scope.init) ?? .media

@@ -11,7 +11,7 @@ package struct Revocation: Sendable, Hashable {
         case chunks
         /// A source's upload and audio. Texts and labels are kept.
         case media
-        /// The suggestions that a transcript has given. It precedes the revocation of that source.
+        /// The suggestions that a transcript has given. The ID is the project's, and the details are the file's digests.
         case suggestions
         /// An unfinished upload.
         case upload
