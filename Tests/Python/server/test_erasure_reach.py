@@ -84,6 +84,7 @@ def test_a_speaker_is_found_under_every_name_of_their_column(service):
         rows = [{"text": f"{column} says {name}", column: name} for name in ("17", "18")]
         service.load(root, rows, filename=f"{len(texts(service, root))}.jsonl")
     service.load(root, [{"text": "as a number", "speaker_id": 17}], filename="numbers.jsonl")
+    service.load(root, [{"text": "as a float", "speaker_id": "17.0"}], filename="floats.jsonl")
     service.load(root, [{"text": "by both", "speaker_id": "4", "speaker_name": "17"}], filename="both.jsonl")
     spared = [
         {"text": "about a product", "product": "17"}, {"text": "to a client", "speaker": "Agent", "client_id": "17"},
@@ -92,8 +93,8 @@ def test_a_speaker_is_found_under_every_name_of_their_column(service):
         service.load(root, [row], filename=f"spared-{number}.jsonl")
 
     listed = [json.loads(line) for line in service.quorum("person", "--speaker", "17").splitlines()]
-    assert sum(record["record"] == "chunk" for record in listed) == len(columns) + 2
-    assert service.erase(root, speaker="17")["chunks"] == len(columns) + 2
+    assert sum(record["record"] == "chunk" for record in listed) == len(columns) + 3
+    assert service.erase(root, speaker="17")["chunks"] == len(columns) + 3
     assert texts(service, root) == {f"{column} says 18" for column in columns} | {row["text"] for row in spared}
 
 

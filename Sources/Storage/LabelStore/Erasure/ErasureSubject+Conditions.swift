@@ -20,6 +20,9 @@ extension Chunk {
         let metadata = "json(\(Dialect.metadataText))"
         let own = SpeakerColumns.all.filter { $0 != SpeakerColumns.client }
         let stems = Set(SpeakerColumns.all.map { $0.prefix { $0 != "_" } }).sorted()
+        // A column of whole numbers with a gap is often stored as floats, so that 19 becomes 19.0.
+        let text = "CAST(\(name) AS TEXT)"
+        let asFloat = "CASE WHEN LTRIM(\(text), '0123456789') = '' THEN \(text) || '.0' END"
         // Most rows have no such column, and need not be parsed.
         let mayHaveColumn = stems.map { "LOWER(c.metadata) LIKE '%\($0)%'" }.joined(separator: " OR ")
         return """
@@ -27,7 +30,7 @@ extension Chunk {
                 SELECT 1 FROM json_each(\(metadata)) cell
                 WHERE (\(isNamed("cell", own)) OR \(isNamed("cell", [SpeakerColumns.client])) AND NOT EXISTS (
                     SELECT 1 FROM json_each(\(metadata)) other WHERE \(isNamed("other", own))))
-                AND TRIM(CAST(\(metadata) ->> cell.key AS TEXT)) = \(name)) END
+                AND TRIM(CAST(\(metadata) ->> cell.key AS TEXT)) IN (\(name), \(asFloat))) END
             """
     }
 
