@@ -29,10 +29,10 @@ extension CleanPlan {
             let staged = try StagedFolder(for: folder)
             var whole = input.withRelativeMediaPaths(from: staged.destination).splits.map(\.withVectorsInTable)
             // A file of one column has no separator.
-            let semicolons = whole.map { $0.table.separator == UInt8(ascii: ";") }
             let keepsSemicolons =
-                format == .csv && !semicolons.contains(false) && whole.allSatisfy { $0.columnNames.count > 1 }
-            if semicolons.contains(true), !keepsSemicolons { notes.formUnion(Self.useDecimalPoints(in: &whole)) }
+                format == .csv
+                && whole.allSatisfy { $0.table.separator == UInt8(ascii: ";") && $0.columnNames.count > 1 }
+            if !keepsSemicolons { notes.formUnion(Self.useDecimalPoints(in: &whole)) }
             for (output, name) in splits.enumerated() {
                 if let sources = try sources(input, output) {
                     try RowCopy.write(sources, to: "\(staged.path)/\(name).parquet")
@@ -61,19 +61,20 @@ extension CleanPlan {
         }
     }
 
-    /// Rewrites the numbers that were read with decimal commas, and returns a note that names their columns.
+    /// Rewrites the decimal commas of delimited files if a number could be misread, and returns a note that names the
+    /// columns. They are all rewritten, because one that kept its commas would change how the others are read.
     private static func useDecimalPoints(in splits: inout [Dataset.Split]) -> [String] {
+        let found = splits.map { $0.table.separator == nil ? nil : DecimalCommas(in: $0) }
+        guard found.contains(where: { $0?.areAmbiguous == true }) else { return [] }
         var names: Set<String> = []
-        for (index, split) in splits.enumerated() {
-            for name in split.columnNames {
-                guard let column = split.withDecimalPoints(name) else { continue }
-                names.insert(name)
+        for (index, commas) in found.enumerated() {
+            for column in commas?.withDecimalPoints ?? [] {
+                names.insert(column.name)
                 splits[index] = splits[index].rewriting(column)
             }
         }
-        guard !names.isEmpty else { return [] }
         let listed = names.sorted().map { "'\($0)'" }.joined(separator: ", ")
-        return ["the cleaned files have no semicolons, so the numbers in \(listed) are written with decimal points"]
+        return ["the numbers in \(listed) are written with decimal points, because a comma could be read as thousands"]
     }
 
     /// Notes on the plain columns whose JSON values the table holds as another type.

@@ -67,3 +67,28 @@ def test_so_do_numbers_that_move_into_parquet_and_they_keep_their_units(tmp_path
     assert list(frame.pop("price")[:2]) == ["1234.50 €", "1234.51 €"]
     assert_same_rows([frame], meant)
     assert means(path) == pytest.approx([meant["weight"].mean(), meant["people"].mean()])
+
+
+def test_numbers_among_texts_follow_their_file(tmp_path):
+    (text, train), (_, test) = semicolon_table(5), semicolon_table(6)
+    (tmp_path / "train.csv").write_text(text + "trace;<0,005;1.000;below the limit\n")
+    test.to_csv(tmp_path / "test.csv", index=False)
+    clean(tmp_path / "out", "--train", tmp_path / "train.csv", "--test", tmp_path / "test.csv")
+    frame = pandas.read_csv(tmp_path / "out/train.csv")
+    assert frame["weight"].iloc[-1] == "<0,005"
+    assert_same_rows([frame.iloc[:-1]], train)
+
+
+def test_a_split_keeps_its_values_without_the_row_that_showed_the_decimal_comma(tmp_path):
+    weights = [f"{n},273" for n in range(1, 60)] + ["0,5"]
+    (tmp_path / "data.tsv").write_text("sample\tweight\n" + "".join(f"s{n}\t{w}\n" for n, w in enumerate(weights)))
+    clean(tmp_path / "out", tmp_path / "data.tsv")
+    assert all(0 < means(tmp_path / f"out/{name}.csv")[0] < 60 for name in ("train", "validation", "test"))
+
+
+def test_numbers_that_cannot_be_misread_stay_as_they_are(tmp_path):
+    rows = "".join(f's{n},"{n},5","1,{n:03}.5"\n' for n in range(30))
+    (tmp_path / "data.csv").write_text("sample,weight,price\n" + rows)
+    assert "decimal points" not in clean(tmp_path / "out", tmp_path / "data.csv", "--no-split")
+    [path] = (path for path in (tmp_path / "out").iterdir() if path.stem != "changes")
+    assert path.read_text() == (tmp_path / "data.csv").read_text()
