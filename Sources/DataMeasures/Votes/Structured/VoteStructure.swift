@@ -46,26 +46,43 @@ package enum VoteStructure: Sendable, Equatable {
     /// Whether some answers parse as lists of numbers, but are the names of classes: ranges that do not overlap, such
     /// as `[0, 18]` and `[19, 35]`, or `[1]` beside `[none]` or `(1, 5]`.
     static func areBracketedClasses(_ answers: Column) -> Bool {
-        var lists: Set<[Double]> = []
+        var ranges: [ClosedRange<Double>] = []
+        var hasOtherLists = false
         var hasBracketedName = false
         var seen: Set<String> = []
         for row in 0..<answers.count where answers.isUTF8 {
             guard let cell = answers.text(row), let first = cell.first, "[(]".contains(first),
                 seen.insert(cell).inserted
             else { continue }
-            if let list = QuestionRule.list(in: cell) {
-                let numbers = list.compactMap { $0.numeral.flatMap(Double.init) }
-                guard numbers.count == list.count else { return false }
-                lists.insert(numbers)
+            if let range = range(in: cell) {
+                ranges.append(range)
+            } else if let list = QuestionRule.list(in: cell) {
+                guard list.allSatisfy({ $0.numeral != nil }) else { return false }
+                hasOtherLists = true
             } else if let last = cell.last, cell.count > 1, "])[".contains(last) {
                 hasBracketedName = true
             }
         }
-        guard !lists.isEmpty else { return false }
+        guard hasOtherLists || !ranges.isEmpty else { return false }
         if hasBracketedName { return true }
-        guard lists.allSatisfy({ $0.count == 2 && $0[0] < $0[1] }) else { return false }
-        let ranges = lists.sorted { $0[0] < $1[0] }
-        return zip(ranges, ranges.dropFirst()).allSatisfy { $0[1] <= $1[0] }
+        let sorted = Set(ranges).sorted { ($0.lowerBound, $0.upperBound) < ($1.lowerBound, $1.upperBound) }
+        // Neighbours may share an edge, unless that is all of one of them, as in the answers `[0, 0]` and `[0, 1]`.
+        return !hasOtherLists
+            && zip(sorted, sorted.dropFirst()).allSatisfy {
+                $0.upperBound <= $1.lowerBound && $0.lowerBound < $1.lowerBound && $0.upperBound < $1.upperBound
+            }
+    }
+
+    /// Reads `[0,18]`, `[36, inf]` or `[1,000, 4,999]`.
+    private static func range(in cell: String) -> ClosedRange<Double>? {
+        guard cell.hasPrefix("["), cell.hasSuffix("]"), cell.utf8.count <= 100 else { return nil }
+        let inside = cell.dropFirst().dropLast()
+        let edges = inside.split(separator: inside.contains(", ") ? ", " : ",")
+        let numbers = edges.compactMap { edge in
+            let groups = QuestionRule.trimmed(edge).split(separator: ",")
+            return groups.dropFirst().allSatisfy { $0.prefix { $0 != "." }.count == 3 } ? Double(groups.joined()) : nil
+        }
+        return edges.count == 2 && numbers.count == 2 && numbers[0] <= numbers[1] ? numbers[0]...numbers[1] : nil
     }
 
     /// Whether each task's lists differ only in their order. Unlike sets of labels, they are also all of one length.
