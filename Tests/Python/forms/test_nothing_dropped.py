@@ -135,11 +135,13 @@ def test_without_such_keys_a_guess_is_shown_and_a_doubt_is_refused(site):
     doubtful = lines({"id": "doubtful", "talk": dialogue("y", "x", *short)})
     with pytest.raises(AssertionError, match="could be the speaker of its turns; rename them"):
         form.load(doubtful)
+    form.load(lines({"id": "long name", "talk": dialogue("y", "x", ("Le Comte de Monte Cristo", "Oui."))}))
+    assert form.fields()[2]["talk"][0]["content"] == "Oui."
     with pytest.raises(AssertionError, match="422 .*form.fields.0.role_key"):
         form.change_form(fields=[{"name": "talk", "type": "chat", "role_key": "y"}])
     form.change_form(fields=[{"name": "talk", "type": "chat", "role_key": "y", "content_key": "x"}])
     form.load(doubtful)
-    assert form.fields()[2]["talk"] == dialogue("role", "content", *short)
+    assert form.fields()[3]["talk"] == dialogue("role", "content", *short)
 
 
 def test_a_chat_keeps_weights_and_tool_calls(site, tmp_path):

@@ -25,7 +25,9 @@ extension ChatTurn {
                     + "set the field's role_key and content_key")
             return turns.map(\.stored)
         }
-        let noChat = CellError("it is not a chat; give a list of messages, each with a role and a content")
+        let noChat =
+            declared.map { CellError("it is not a chat; give a list of turns that each have \"\($0.content)\"") }
+            ?? CellError("it is not a chat; give a list of messages, each with a role and a content")
         guard let turns = chat?.turns else {
             guard nested == nil, !text.filter({ !$0.isWhitespace }).hasPrefix("[{") else { throw noChat }
             return [ChatTurn(role: "user", text: Array(cell.utf8)).stored]
@@ -110,7 +112,6 @@ extension FormField.TurnKeys {
 
     /// Whether a text is too long for a name, or ends like a sentence.
     private static func isSentence(_ text: String) -> Bool {
-        text.utf8.count > 40 || text.split(separator: " ").count > 4 || text.last.map("?!。？！".contains) == true
-            || text.last == "." && text.contains(" ")
+        text.utf8.count > 60 || text.last.map(".?!。？！".contains) == true
     }
 }
