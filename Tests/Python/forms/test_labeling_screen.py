@@ -113,6 +113,19 @@ def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
     expect(shown.locator("img, b, em, del, [href]")).to_have_count(0)
 
 
+def test_formulas_are_found_as_models_write_them(site, new_page):
+    formulas = {
+        r"$\boxed{\$18}$": r"\boxed{\$18}", r"$$\$5 + \$6$$": r"\$5 + \$6", r"$ \{1\} \cup B $": r"\{1\} \cup B",
+        r"\begin{align*} a &= 1 \\ b &= 2 \end{align*}": r"a &= 1 \\ b &= 2",
+    }
+    prices = "Pay $ 5 now or $ 6 later."
+    text = "\n\n".join([*formulas, prices])
+    team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
+    shown = open_form(new_page(site.base), "ann", team.id).locator(".task-fields")
+    expect(shown.locator("math annotation")).to_contain_text(list(formulas.values()))
+    expect(shown.get_by_text(prices, exact=True)).to_be_visible()
+
+
 def test_formulas_that_differ_look_different(site, new_page):
     pairs = [
         (r"x = 1 \\ 2y = 6", "x = 12y = 6"), (r"\mathbb{R}", "R"), (r"\mathbf{v}", "v"), (r"\mathcal{L}", "L"),

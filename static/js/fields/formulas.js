@@ -6,12 +6,16 @@ import { element } from "../dom.js";
 
 const MAX_FORMULAS = 500;
 const CODE_OR_ADDRESS = /```[^]*?(?:```|$)|`[^`\n]*`|https?:\S+|\\[$\\]/;
-const DELIMITED = /\$\$[^$]{1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
+const DELIMITED = /\$\$(?:\\[^]|[^$\\]){1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
+const ENVIRONMENT = /\\begin\{(?<name>[a-zA-Z]+\*?)\}[^]{1,2000}?\\end\{\k<name>\}/;
 /** Pandoc's rule, which leaves prices alone: no space inside the dollars, and no digit after them. */
-const IN_DOLLARS = /(?<!\w)\$(?!\s)[^$\n`]{1,500}(?<![\s\\])\$(?!\w)/;
+const IN_DOLLARS = /(?<!\w)\$(?!\s)(?:\\.|[^$\n`\\]){1,500}(?<!\s)\$(?!\w)/;
+/** Models often put spaces inside the dollars. A backslash shows that these are no prices. */
+const IN_SPACED_DOLLARS = /(?<!\w)\$ [^$\n`\\]{0,500}\\.(?:\\.|[^$\n`\\]){0,500} \$(?!\w)/;
 /** In `2*3*4`, Markdown would take the asterisks for emphasis. */
 const TIMES = /(?<=[\w)])\*{1,2}(?=[\w(])/;
-const PATTERN = new RegExp(`${CODE_OR_ADDRESS.source}|(${DELIMITED.source}|${IN_DOLLARS.source}|${TIMES.source})`, "g");
+const FORMULA = [DELIMITED, ENVIRONMENT, IN_DOLLARS, IN_SPACED_DOLLARS, TIMES].map(({ source }) => source).join("|");
+const PATTERN = new RegExp(`${CODE_OR_ADDRESS.source}|(${FORMULA})`, "g");
 /** Words between dollars, without any sign of mathematics. */
 const PROSE = /^\$(?=.*\s)(?=.*\p{L}{2})[\p{L}\d\s.,;$]+$/su;
 const PLACEHOLDER = /\uE000(\d+)\uE001/;
@@ -54,8 +58,9 @@ export function showFormulas(container, source) {
 /** @param {string} formula with its delimiters */
 function rendered(formula) {
   if (formula.startsWith("*")) return formula;
-  const edge = /^\$[^$]/.test(formula) ? 1 : 2;
-  const options = { displayMode: /^(\$\$|\\\[)/.test(formula), strict: false, maxSize: 20 };
+  const edge = formula.startsWith("\\begin") ? 0 : /^\$[^$]/.test(formula) ? 1 : 2;
+  const tex = formula.slice(edge, formula.length - edge);
+  const options = { displayMode: /^(\$\$|\\\[|\\begin)/.test(formula), strict: false, maxSize: 20 };
   // A displayed formula scrolls where it is too wide, also by keyboard.
   const place = element("span", { class: "formula", dir: "ltr", tabindex: options.displayMode && 0 }, formula);
   if (DEFINES_MACRO.test(formula) || HAS_COMMENT.test(formula)) return place;
@@ -64,7 +69,7 @@ function rendered(formula) {
     load("link", { rel: "stylesheet", href: new URL("../../vendor/katex.css", import.meta.url) }),
   ]);
   loading
-    .then(() => place.replaceChildren(draw(formula.slice(edge, -edge), options)))
+    .then(() => place.replaceChildren(draw(tex, options)))
     .catch(() => (place.textContent = formula));
   return place;
 }
