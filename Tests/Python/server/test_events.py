@@ -1,6 +1,7 @@
 """Server-sent events: across servers, until somebody may not listen any more or the server stops; in a real page."""
 
 import json
+import re
 import signal
 import urllib.request
 from pathlib import Path
@@ -13,16 +14,12 @@ from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
 DEBUG_LOG = ["--log-level", "debug"]
-COUNT_EVENTS = """{
+NOTE_EVENTS = """{
   const Original = EventSource;
-  window.progressEvents = 0;
   window.EventSource = class extends Original {
     constructor(url) {
       super(url);
-      this.addEventListener("progress", ({ data }) => {
-        window.progressEvents += 1;
-        window.announcedAnswers = JSON.parse(data).annotations;
-      });
+      this.addEventListener("progress", ({ data }) => (window.announcedAnswers = JSON.parse(data).annotations));
     }
   };
 }"""
@@ -162,7 +159,7 @@ def watching(site, new_page, name: str, annotator: str):
     site.upload(project, "a.txt", TEXT.encode())
     page = new_page(site.base, is_fresh=True)
     page.clock.install()
-    page.add_init_script(COUNT_EVENTS)
+    page.add_init_script(NOTE_EVENTS)
     log_in(page, "lead", f"/projects/{project['id']}")
     with page.expect_response(lambda response: response.url.endswith("/events?language=en")):
         page.reload()
@@ -194,14 +191,15 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     project, page = watching(site, new_page, "Seen", "jon")
     # This page does not request the progress, so it cannot use up the route below.
     page.get_by_role("link", name="Settings", exact=True).click()
-    wait_for(lambda: page.evaluate("progressEvents"), "the stream's first event")
+    expect(page).to_have_url(re.compile("/settings$"))
+    page.wait_for_load_state()
     page.clock.pause_at(page.evaluate("Date.now()") + PATIENCE)
 
     def answer_meanwhile(route):
         response = route.fetch()
         site.answer("jon", project, "glad")
         # The page hears of it before it has what it asked for.
-        wait_for(lambda: page.evaluate("announcedAnswers"), "the page to hear of the answer")
+        wait_for(lambda: page.evaluate("window.announcedAnswers"), "the page to hear of the answer")
         route.fulfill(response=response)
 
     page.route("**/timeline?*", answer_meanwhile, times=1)
