@@ -1,6 +1,6 @@
 # Each target first installs what it needs (scripts/setup.sh).
-.PHONY: help demo test check test-all test-races test-readers test-spark test-install screenshots serve build package
-.PHONY: image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
+.PHONY: help demo test test-full check test-all test-races test-readers test-spark test-install screenshots serve build
+.PHONY: package image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
 .PHONY: bench-pages bench-rules bench-scale bench-server bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
@@ -11,7 +11,10 @@ help: ## List the targets
 demo: ## From recordings to a training run on real speech; then a server to try (DEMO_EXIT=1: none)
 	@scripts/demo.sh
 
-test: ## Lint and tests: units, store on SQLite and PostgreSQL, HTTP, browser, real readers
+test: ## The lint, the Swift tests and the core of the Python tests (Tests/core.txt)
+	@scripts/test.sh --core
+
+test-full: ## The same with all Python tests that are not slow: HTTP, browser, real readers, SQLite and PostgreSQL
 	@scripts/test.sh
 
 check: ## Build and test one area of Tests/areas.txt, as in: make check AREA=measures

@@ -15,11 +15,12 @@ Table = dict[str, dict[str, float]]
 
 
 def budgets() -> dict[str, int]:
-    """The budgets are those of `make test`, so a run with the slow tests has none."""
-    if os.environ.get("QUORUM_TEST_ALL"):
+    """The budgets are those of `make test`, so a run with more than the core has none."""
+    if os.environ.get("QUORUM_TEST_TIER") != "core":
         return {}
     lines = (Path(__file__).parents[1] / "Tests/areas.txt").read_text().splitlines()
-    return {fields[0]: int(fields[1]) for fields in map(str.split, lines) if fields and fields[0] != "#"}
+    areas = [line.split() for line in lines if line[:1].isalpha()]
+    return {name: int(budget) for name, budget, *_ in areas}
 
 
 def largest_first(table: Table) -> list[str]:

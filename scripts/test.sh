@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # Sets up, lints, builds and runs the tests, and prints their CPU seconds and the time of each phase.
 #
-#   scripts/test.sh            all areas
+#   scripts/test.sh --core     the lint, the Swift tests and the Python tests of Tests/core.txt: `make test`
+#   scripts/test.sh            the same with all Python tests that are not slow: `make test-full`
+#   scripts/test.sh --rest     after --core, only what that has left out; see Tests/Python/support/tiers.py
 #   scripts/test.sh AREA...    these areas of Tests/areas.txt, on both databases and without linting
 #
 # QUORUM_TEST_ALL=1 adds the slow tests and the long samples, as `make test-all` does.
@@ -11,6 +13,14 @@ cd "$(dirname "$0")/.." || exit
 . scripts/common.sh
 . scripts/phases.sh
 . scripts/postgres.sh
+
+case ${1:-} in
+    --core | --rest)
+        export QUORUM_TEST_TIER=${1#--}
+        shift
+        ;;
+esac
+tier=${QUORUM_TEST_TIER:-}
 
 mapfile -t all_areas < <(awk '/^[a-z]/ { print $1 }' Tests/areas.txt)
 areas=("$@")
@@ -31,8 +41,9 @@ lint_and_prepare() {
     # lint fills those minutes instead of delaying the build.
     renice --priority 19 --pid "$BASHPID" >/dev/null
     make --no-print-directory lint || return
-    # This compiles the modules that the tests import, which each of pytest's workers would otherwise do.
-    .venv/bin/python -m pytest --collect-only "${python_tests[@]}" >/dev/null || true
+    # This compiles the modules that the tests import, which each of pytest's workers would otherwise do. Status 4 is a
+    # mistake in Tests/core.txt. Other errors come up again when the tests run.
+    .venv/bin/python -m pytest --collect-only "${python_tests[@]}" >/dev/null || [ $? != 4 ]
 }
 
 # Installing the Python packages and linting use only one core, so they run beside the build.
@@ -68,20 +79,34 @@ logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 trap 'exit 130' INT TERM
 
-phase "system packages" scripts/setup.sh system || finish_phases
-if [ $# = 0 ]; then phase "build and lint" build; else phase build build "$@"; fi || finish_phases
+# The budget of `make test` is a share of a whole build, because both take longer on a slower machine.
+note_ratio() {
+    local hundredths=$((100 * $1 / $2))
+    phase_note=$(printf 'tests / build: %d.%02d (the budget is 0.50)' $((hundredths / 100)) $((hundredths % 100)))
+}
+
+is_whole_build=$([ -d .build/quick ] || echo 1)
+if [ "$tier" != rest ]; then
+    phase "system packages" scripts/setup.sh system || finish_phases
+    build_start=$SECONDS
+    if [ $# = 0 ]; then phase "build and lint" build; else phase build build "$@"; fi || finish_phases
+fi
+tests_start=$SECONDS
 start_postgres
 trap 'stop_postgres; rm -rf "$logs"' EXIT
 export QUORUM_CPU_LOG=$PWD/.build/cpu-seconds.tsv
 : >"$QUORUM_CPU_LOG"
 # Side by side, each suite fills the time that the other spends waiting.
-phase_beside "Swift tests" swift_tests
+[ "$tier" = rest ] || phase_beside "Swift tests" swift_tests
 if [ ${#python_tests[@]} != 0 ]; then
     # Files of tests share a server, so each stays in one process. Tests often wait, so four processes fill two cores.
     phase "Python tests" .venv/bin/python -m pytest -q --numprocesses 4 --dist loadfile --durations=10 \
         "${python_tests[@]}"
 fi
-finish_beside
+[ "$tier" = rest ] || finish_beside
+if [ "$tier" = core ] && [ -n "$is_whole_build" ]; then
+    note_ratio $((SECONDS - tests_start)) $((tests_start - build_start))
+fi
 printf 'shared\tPostgreSQL\tpostgres\t%s\n' "$(postgres_cpu_seconds)" >>"$QUORUM_CPU_LOG"
 .venv/bin/python scripts/cpu_report.py "$QUORUM_CPU_LOG"
 finish_phases

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the Python tests of `make test` against the wheel in dist/: its optimised program, libraries, pages and
+# Runs the Python tests of `make test-full` against the wheel in dist/: its optimised program, libraries, pages and
 # quorum_data. Arguments go to pytest.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

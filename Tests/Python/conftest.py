@@ -52,8 +52,8 @@ def pytest_configure(config):
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
     os.environ["ORT_DISABLE_TELEMETRY"] = "1"
     config.addinivalue_line("markers", "slow: runs only in `make test-all`")
-    config.addinivalue_line("markers", "both_databases: tests what each does differently, so `make test` runs both")
-    for plugin in ("support.cpu_time", "support.page_timeouts"):
+    config.addinivalue_line("markers", "both_databases: tests what each does differently, so every run has both")
+    for plugin in ("support.cpu_time", "support.page_timeouts", "support.tiers"):
         config.pluginmanager.import_plugin(plugin)
 
 

@@ -1,7 +1,7 @@
 """Every page is accessible and fits its window, for each role, wide and narrow, light and dark.
 
-`make test` opens the first scene of every page in English, checks its layout at both widths, and runs axe-core on one
-of the two. It also tries a sample of the dialogs, and of the pages in Arabic. `make test-all` does all of it for all.
+`make test-full` opens the first scene of every page in English, checks its layout at both widths, and runs axe-core on
+one. It also tries a sample of the dialogs, and of the pages in Arabic. `make test-all` does all of it for all.
 
 `make screenshots` sets QUORUM_SCREENSHOTS to a folder. These tests then try every combination, and save a picture of
 each.

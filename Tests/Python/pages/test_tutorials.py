@@ -109,7 +109,6 @@ def download_transcripts(tutorial, new_page, count):
     tutorial.run("ls")
 
 
-@pytest.mark.slow
 def test_whisper_up_to_the_training(tmp_path, new_page):
     tutorial = Tutorial("whisper", tmp_path)
     download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS) if TAKES_PICTURES else 3)
@@ -163,7 +162,6 @@ def test_cleaning(tmp_path, new_page):
     tutorial.finish()
 
 
-@pytest.mark.slow
 def test_team(tmp_path, new_page):
     tutorial = Tutorial("team", tmp_path)
     with tutorial.serve() as (visitor, link):

@@ -1,4 +1,4 @@
-"""`make test` runs a quick share of what is slow by nature, and `make test-all` the whole."""
+"""`make test` and `make test-full` run a quick share of what is slow by nature, and `make test-all` the whole."""
 
 import os
 
