@@ -32,7 +32,10 @@ extension CleanPlan {
             let keepsSemicolons =
                 format == .csv
                 && whole.allSatisfy { $0.table.separator == UInt8(ascii: ";") && $0.columnNames.count > 1 }
-            if !keepsSemicolons { notes.formUnion(Self.useDecimalPoints(in: &whole)) }
+            if !keepsSemicolons {
+                notes.formUnion(Self.useDecimalPoints(in: &whole))
+                notes.formUnion(Self.notesOnRemainingCommas(in: whole))
+            }
             for (output, name) in splits.enumerated() {
                 if let sources = try sources(input, output) {
                     try RowCopy.write(sources, to: "\(staged.path)/\(name).parquet")
@@ -75,6 +78,19 @@ extension CleanPlan {
         }
         let listed = names.sorted().map { "'\($0)'" }.joined(separator: ", ")
         return ["the numbers in \(listed) are written with decimal points, because a comma could be read as thousands"]
+    }
+
+    /// Commas remain in a column that is mostly text, and in a split whose files have different separators.
+    private static func notesOnRemainingCommas(in splits: [Dataset.Split]) -> [String] {
+        splits.flatMap { split -> [String] in
+            let hasCSVFile = split.files.contains { $0.path.lowercased().contains(".csv") }
+            let mayHaveSemicolons = split.table.separator.map { $0 == UInt8(ascii: ";") } ?? hasCSVFile
+            guard mayHaveSemicolons else { return [] }
+            return DecimalCommas.ambiguousColumns(in: split).map { name in
+                "numbers such as 1,234 in '\(name)' of \(split.name) keep their commas, which may be read as "
+                    + "thousands; if they are decimals, write them with points"
+            }
+        }
     }
 
     /// Notes on the plain columns whose JSON values the table holds as another type.

@@ -52,6 +52,7 @@ def test_numbers_that_move_into_a_file_with_commas_get_decimal_points(tmp_path):
     test.to_csv(tmp_path / "test.csv", index=False)
     said = clean(tmp_path / "out", "--train", tmp_path / "train.csv", "--test", tmp_path / "test.csv")
     assert "the numbers in 'people', 'weight' are written with decimal points" in said
+    assert "keep their commas" not in said
     for name, meant in {"train": train, "test": test}.items():
         assert_same_rows([pandas.read_csv(tmp_path / f"out/{name}.csv")], meant)
 
@@ -92,3 +93,14 @@ def test_numbers_that_cannot_be_misread_stay_as_they_are(tmp_path):
     assert "decimal points" not in clean(tmp_path / "out", tmp_path / "data.csv", "--no-split")
     [path] = (path for path in (tmp_path / "out").iterdir() if path.stem != "changes")
     assert path.read_text() == (tmp_path / "data.csv").read_text()
+
+
+@pytest.mark.parametrize("files", [
+    {"train-1.csv": "id;weight\n1;59,273\n2;1,500\n", "train-2.csv": "id,weight\n3,7\n4,8\n"},
+    {"train.csv": "id;weight\n1;59,273\n2;k.A.\n3;<0,005\n", "test.csv": "id,weight\n9,7.125\n"},
+], ids=["two separators in a split", "mostly text"])
+def test_commas_that_stay_in_doubt_get_a_warning(files, tmp_path):
+    (tmp_path / "data").mkdir()
+    for name, text in files.items():
+        (tmp_path / "data" / name).write_text(text)
+    assert "in 'weight' of train keep their commas" in clean(tmp_path / "out", tmp_path / "data", "--no-split")

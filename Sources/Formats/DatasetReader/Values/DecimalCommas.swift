@@ -52,6 +52,16 @@ package struct DecimalCommas {
         }
     }
 
+    /// The names of the columns in which a comma could mark either decimals or thousands, as in `59,273`.
+    package static func ambiguousColumns(in split: Dataset.Split) -> [String] {
+        split.columnNames.filter { name in
+            guard let column = split.original(name), hasComma(column) else { return false }
+            return readings(of: column).enumerated().contains { row, reading in
+                reading.isAmbiguous && column.text(row)?.contains(",") == true
+            }
+        }
+    }
+
     /// The number in a cell with each decimal separator, if it is one.
     private struct Reading {
         let comma: Double?
