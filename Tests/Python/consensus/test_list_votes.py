@@ -45,3 +45,11 @@ def test_pairs_of_numbers_can_still_be_sets_of_labels(tmp_path):
     source = write(votes("[1, 2]", "[2, 3]", "[3, 4]"), tmp_path / "votes.csv")
     assert "--kind multilabel reads them as lists" in run(source, "--out", "-").stderr
     assert '"[2,3]"' in run(source, "--out", "-", "--kind", "multilabel").stdout
+
+
+def test_a_label_that_loses_its_last_zero_is_reported(tmp_path):
+    source = write(votes("3.10", "3.10", "3.9"), tmp_path / "votes.csv")
+    assert "such as '3.10' as '3.1'; --exact-labels keeps them" in run(source, "--out", "-").stderr
+    assert "3.10" in run(source, "--out", "-", "--exact-labels").stdout
+    source = write(votes("2.0", "2.0", "2.5"), tmp_path / "ratings.csv")
+    assert "--exact-labels" not in run(source, "--out", "-").stderr
