@@ -144,6 +144,17 @@ def test_without_such_keys_a_guess_is_shown_and_a_doubt_is_refused(site):
     assert form.fields()[3]["talk"] == dialogue("role", "content", *short)
 
 
+def test_no_other_text_stands_in_for_the_one_that_the_form_names(site):
+    form = EmptyForm(site, talk="chat")
+    form.change_form(fields=[{"name": "talk", "type": "chat", "role_key": "author", "content_key": "translation"}])
+    turns = [{"author": "Ada", "text": "Hallo", "translation": "Hello"}, {"author": "Bo", "text": "Nein"}]
+    with pytest.raises(AssertionError, match="turns that each have .*translation"):
+        form.load(lines({"talk": turns}))
+    exported = dialogue("role", "content", ("user", "Hello"), ("assistant", "No"))
+    form.load(lines({"talk": exported}))
+    assert form.fields() == [{"talk": exported}]
+
+
 def test_a_chat_keeps_weights_and_tool_calls(site, tmp_path):
     turns = [
         {"role": "user", "content": "Weather?"}, {"role": "assistant", "content": "Go away.", "weight": 0},

@@ -12,7 +12,13 @@ extension ChatTurn {
     static func stored(in cell: String, keys declared: FormField.TurnKeys?, note: (Message) -> Void) throws(CellError)
         -> [JSONTree]
     {
-        if let declared, let turns = turns(in: cell, under: declared) { return turns.map(\.stored) }
+        let noChat =
+            declared.map { CellError("it is not a chat; give a list of turns that each have \"\($0.content)\"") }
+            ?? CellError("it is not a chat; give a list of messages, each with a role and a content")
+        if let declared, declared.areUsed(in: cell) {
+            guard let turns = turns(in: cell, under: declared) else { throw noChat }
+            return turns.map(\.stored)
+        }
         var text = cell.trimmed
         let (chat, nested) = text.withUTF8 { bytes in
             let cell = UnsafeRawBufferPointer(bytes)
@@ -25,9 +31,6 @@ extension ChatTurn {
                     + "set the field's role_key and content_key")
             return turns.map(\.stored)
         }
-        let noChat =
-            declared.map { CellError("it is not a chat; give a list of turns that each have \"\($0.content)\"") }
-            ?? CellError("it is not a chat; give a list of messages, each with a role and a content")
         guard let turns = chat?.turns else {
             guard nested == nil, !text.filter({ !$0.isWhitespace }).hasPrefix("[{") else { throw noChat }
             return [ChatTurn(role: "user", text: Array(cell.utf8)).stored]
@@ -85,6 +88,13 @@ extension FormField.TurnKeys {
         "said", "says", "text", "content", "message", "msg", "utterance", "line", "body", "phrase", "sentence",
         "speech",
     ]
+
+    /// Whether a turn has one of the keys. Those of the stored layout do not count, so that exports can be imported.
+    fileprivate func areUsed(in cell: String) -> Bool {
+        let own = [role, content].filter { $0 != "role" && $0 != "content" }
+        let turns = JSONTree.string(cell.trimmed).decoded.elements ?? []
+        return turns.contains { turn in own.isEmpty || own.contains { turn[$0] != nil } }
+    }
 
     /// Tells the speaker from the text in turns that have two keys of their own: by the names of the keys, or else by
     /// the one that holds sentences. Lengths alone would not do, since "Hi" is shorter than "Customer".
