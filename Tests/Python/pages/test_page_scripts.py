@@ -86,3 +86,17 @@ def test_flac_is_decoded_as_libsndfile_does(rate, subtype, level):
     }"""
     request = [base64.b64encode(target.getvalue()).decode(), 590_000, expected.size]
     assert numpy.array_equal(call_script("player/worker/flac.js", decode, [request])[0], expected)
+
+
+def test_formulas_are_found_across_lines_and_in_quotes():
+    cases = r"$$f = \begin{cases} 1 & \text{if $x$ is odd} \end{cases}$$"
+    formulas = {
+        "> $$\n> a = b\n> > c\n> $$": ["$$\n a = b\n > c\n $$"],
+        "Let $a\n+ b\n> c$ hold.": ["$a\n+ b\n> c$"],
+        f"{cases}\n\nThus the value is\n\n$$y = 2$$": [cases, "$$y = 2$$"],
+        "It costs $(5)\n\nor 6$.": [],
+        "- $5 for tea\n- $6 for coffee": [],
+        "He pays 2 x $3=$<<2+4=6>>6 today": [],
+    }
+    found = call_script("fields/formulas.js", "(script, text) => script.withoutFormulas(text).formulas", list(formulas))
+    assert found == list(formulas.values())

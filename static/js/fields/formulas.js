@@ -6,10 +6,13 @@ import { element } from "../dom.js";
 
 const MAX_FORMULAS = 500;
 const CODE_OR_ADDRESS = /```[^]*?(?:```|$)|`[^`\n]*`|https?:\S+|\\[$\\]/;
-const DELIMITED = /\$\$(?:\\[^]|[^$\\]){1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
+const DELIMITED = /\$\$(?!\$)(?:\\[^]|[^$\\]|\$(?!\$)){1,2000}\$\$|\\\[[^]{1,2000}?\\\]|\\\([^]{1,2000}?\\\)/;
 const ENVIRONMENT = /\\begin\{(?<name>[a-zA-Z]+\*?)\}[^]{1,2000}?\\end\{\k<name>\}/;
-/** Pandoc's rule, which leaves prices alone: no space inside the dollars, and no digit after them. */
-const IN_DOLLARS = /(?<!\w)\$(?!\s)(?:\\.|[^$\n`\\]){1,500}(?<!\s)\$(?!\w)/;
+/**
+ * Pandoc's rule, which leaves prices alone: one paragraph, no space inside the dollars, and no digit after them.
+ * GSM8K has calculations there, as in `$<<2*3=6>>6`.
+ */
+const IN_DOLLARS = /(?<!\w)\$(?!\s)(?:\\.|[^$\n`\\]|\n(?![ \t\r>]*\n)){1,500}(?<!\s)\$(?!\w|<<)/;
 /** Models often put spaces inside the dollars. A backslash shows that these are no prices. */
 const IN_SPACED_DOLLARS = /(?<!\w)\$ [^$\n`\\]{0,500}\\.(?:\\.|[^$\n`\\]){0,500} \$(?!\w)/;
 /** In `2*3*4`, Markdown would take the asterisks for emphasis. */
@@ -31,11 +34,22 @@ let loading;
 export function withoutFormulas(source) {
   /** @type {string[]} */
   const formulas = [];
-  const text = PLACEHOLDER.test(source) ? source : source.replace(PATTERN, (match, formula) =>
+  const text = PLACEHOLDER.test(source) ? source : source.replace(PATTERN, (match, formula, _name, start) =>
     formula && !PROSE.test(formula) && formulas.length < MAX_FORMULAS
-      ? `\uE000${formulas.push(formula) - 1}\uE001`
+      ? `\uE000${formulas.push(withoutQuoteMarks(formula, source, start)) - 1}\uE001`
       : match);
   return { text, formulas };
+}
+
+/**
+ * In a block quote, each further line of a formula starts with marks that would be drawn as greater-than signs.
+ *
+ * @type {(formula: string, source: string, start: number) => string}
+ */
+function withoutQuoteMarks(formula, source, start) {
+  const line = source.slice(source.lastIndexOf("\n", start) + 1, start);
+  const depth = (/^[ \t>]{0,100}/.exec(line)?.[0] ?? "").split(">").length - 1;
+  return depth === 0 ? formula : formula.replace(new RegExp(`\\n(?:[ \\t]*>){1,${depth}}`, "g"), "\n");
 }
 
 /**
