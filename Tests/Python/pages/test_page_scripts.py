@@ -100,3 +100,9 @@ def test_formulas_are_found_across_lines_and_in_quotes():
     }
     found = call_script("fields/formulas.js", "(script, text) => script.withoutFormulas(text).formulas", list(formulas))
     assert found == list(formulas.values())
+
+
+def test_a_row_of_a_ranking_lands_where_it_is_dropped():
+    drop = "({ placed }, side) => placed([[0], [1, 2], [3]], 3, side, 0)"
+    assert call_script("answers/rankings/tiers.js", drop, ["before", "with", "after"]) == [
+        [[3], [0], [1, 2]], [[0, 3], [1, 2]], [[0], [3], [1, 2]]]

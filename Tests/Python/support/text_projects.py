@@ -14,7 +14,7 @@ ENTITIES = ["person", "place", "work of art"]
 
 # Each text, with the parts that annotators mark in it.
 MARKED_TEXTS = {
-    'Zoë said, "see New York."': [("Zoë", "person"), ("New York", "place")],
+    'Zoë said, "see New York."': [("Zoë", "person"), ("see New", "person"), ("New York", "place")],
     "=1+1": [],
     "NA": [],
     "007": [("007", "person")],
