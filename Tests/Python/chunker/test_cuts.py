@@ -11,7 +11,7 @@ from support.cuts import bursts, context_of, current_tasks, download, move_end, 
 from support.exports import files_of
 from support.program import quorum_binary
 from support.s3_server import admin
-from support.server import Client, Server, wait_for
+from support.server import Client, Server, files_below, wait_for
 from support.site import Site
 
 CHUNKING = {"min": 1, "max": 2.5, "pause": 0.2}
@@ -244,7 +244,7 @@ def test_moved_cut_reopens_both_chunks_and_leaves_versions_alone(database, tmp_p
 
         site.lead.call("POST", f"{root}/erasures", {"speaker": "tones.wav", "confirm": True})
         assert tasks_of(site.lead, project) == []
-        wait_for(lambda: not list((data / "media").rglob("*.flac")), "the recordings to be deleted")
+        wait_for(lambda: not files_below(data / "media", "*.flac"), "the recordings to be deleted")
 
 
 def test_moving_a_cut_ends_the_leases_of_both_chunks(site, people):

@@ -18,7 +18,7 @@ from support.gate import REASON, Project, items
 from support.older_data import older_data
 from support.program import quorum_binary
 from support.python_package import quorum_data
-from support.server import Client, Server, wait_for
+from support.server import Client, Server, files_below, wait_for
 from support.stalled_exports import stalled_export
 
 
@@ -120,7 +120,7 @@ def test_a_job_keeps_the_shards_of_a_killed_attempt(speech, tmp_path):
     work = data / "tmp" / f"resumable-{job['id']}"
     options = ["--features", "whisper-80", "--fail-on", "none"]
     with stalled_export(speech, "webdataset", work / "export", 8, options):
-        wait_for(lambda: any(work.rglob(".journal-*/*.json")), "a finished shard")
+        wait_for(lambda: files_below(work, ".journal-*/*.json"), "a finished shard")
     for path in [work, *work.rglob("*")]:
         os.utime(path, (0, 0))
     execute(data, "UPDATE job SET state = 'running', attempt = 1 WHERE state = 'queued'")

@@ -15,7 +15,7 @@ from support.pictures import encoded, scene
 from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import MEDIA, Service, admin
-from support.server import Client, Server, wait_for
+from support.server import Client, Server, files_below, wait_for
 
 
 def download(client: Client, path: str) -> tuple[str, bytes]:
@@ -25,7 +25,7 @@ def download(client: Client, path: str) -> tuple[str, bytes]:
 
 
 def is_stored(folder, content: bytes) -> bool:
-    return any(folder.rglob(hashlib.sha256(content).hexdigest()))
+    return any(files_below(folder, hashlib.sha256(content).hexdigest()))
 
 
 def test_pictures_are_served_counted_copied_and_erased(site_on_each_database):

@@ -11,7 +11,7 @@ import pytest
 
 from support import transcripts as talk
 from support.cuts import bursts
-from support.server import Client, Server, wait_for
+from support.server import Client, Server, files_below, wait_for
 from support.site import Site, running_site
 from support.transcripts import ONE_TASK, SENTENCES, TALK, WORDS, drafts, labels, talk_project
 
@@ -115,7 +115,7 @@ def test_a_transcript_is_copied_and_erased_with_its_recording(site, subject):
         left = site.lead.call("GET", f"/api/v1/projects/{each['id']}/sources")["sources"]
         assert [source["filename"] for source in left] == ([] if subject == "source" else ["talk.wav"])
     digest = hashlib.sha256(content.encode()).hexdigest()
-    wait_for(lambda: not list((site.data / "blobs").rglob(f"*{digest[-40:]}*")), "the transcript's file to go")
+    wait_for(lambda: not files_below(site.data / "blobs", f"*{digest[-40:]}*"), "the transcript's file to go")
 
 
 def test_an_archive_is_imported_and_accounts_for_a_transcript_without_recording(site):

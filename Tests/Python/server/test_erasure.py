@@ -15,7 +15,7 @@ from support.exports import manifest_of
 from support.program import quorum_binary
 from support.recordings import recording
 from support.s3_server import Service, admin
-from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
+from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, files_below, set_up_token, wait_for
 from support.site import Site
 from support.storage import BUCKET
 from support.uploads import client as tus_client
@@ -57,8 +57,8 @@ def quorum(site, *arguments: str) -> list[dict]:
 
 
 def files(site) -> set[str]:
-    return {str(path.relative_to(site.data)) for path in site.data.rglob("*") if path.is_file()
-            and path.relative_to(site.data).parts[0] in ("blobs", "media", "reports", "exports")}
+    return {str(path.relative_to(site.data)) for path in files_below(site.data)
+            if path.relative_to(site.data).parts[0] in ("blobs", "media", "reports", "exports")}
 
 
 def test_a_speaker_is_listed_and_erased(site, labeled):

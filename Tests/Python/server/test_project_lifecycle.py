@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.lifecycle import Project, quorum, refusal, running_site
-from support.server import Client, Server, wait_for
+from support.server import Client, Server, files_below, wait_for
 from support.webhooks import Receiver
 
 MOODS = ["glad", "sad"]
@@ -154,7 +154,7 @@ def test_a_purge_erases_rows_and_files_but_not_those_of_a_copy(tmp_path, databas
         copy.client = Client(visitor.base, site.lead.token)
 
         def files(folder: str) -> list:
-            return [path for path in (data / folder).rglob("*") if path.is_file()]
+            return files_below(data / folder)
 
         wait_for(lambda: not files(f"media/{recording}") and not files("reports"), "the files to be erased")
         assert "Maintenance task failed" not in (tmp_path / "data.log").read_text()

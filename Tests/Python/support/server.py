@@ -129,6 +129,12 @@ def set_up_token(data: Path) -> str:
     return (data / "setup-token").read_text().strip()
 
 
+def files_below(folder: Path, pattern: str = "*") -> list[Path]:
+    """Unlike `rglob`, this does not fail if the server deletes a folder meanwhile."""
+    paths = (Path(parent, name) for parent, _, names in os.walk(folder) for name in names)
+    return [path for path in paths if path.match(pattern)]
+
+
 def wait_for(condition, what: str, seconds: float = PATIENCE_SECONDS):
     deadline = time.monotonic() + seconds
     pause = 0.02
