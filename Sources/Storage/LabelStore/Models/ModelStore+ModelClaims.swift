@@ -21,7 +21,8 @@ extension ModelStore {
     ) async throws(StoreError) -> ModelRunClaim? {
         try await write { (db) throws(StoreError) in
             // A lease that ends more than `maxDelay` ahead means that the clock was set back. Ordering by an
-            // expression keeps SQLite from scanning all past runs in ID order.
+            // expression keeps SQLite from scanning all past runs in ID order. SQLite 3.53 cannot plan the last two
+            // subqueries as one.
             let due = try db.first(
                 """
                 SELECT r.id, r.project FROM model_run r
@@ -30,9 +31,11 @@ extension ModelStore {
                     AND NOT EXISTS (
                         SELECT 1 FROM model_run o WHERE o.project = r.project AND o.leased_until IS NOT NULL
                             AND o.leased_until > $1 AND o.leased_until <= $2)
-                    AND (r.state = 'running' OR NOT EXISTS (
-                        SELECT 1 FROM model_run o WHERE o.project = r.project AND o.state IN ('queued', 'running')
-                            AND (o.state = 'running' OR o.id < r.id)))
+                    AND (r.state = 'running' OR (
+                        NOT EXISTS (SELECT 1 FROM model_run o WHERE o.project = r.project AND o.state = 'running')
+                        AND NOT EXISTS (
+                            SELECT 1 FROM model_run o WHERE o.project = r.project
+                                AND o.state IN ('queued', 'running') AND o.id < r.id)))
                 ORDER BY r.id + 0 LIMIT 1 \(db.dialect.forUpdateSkippingLocked)
                 """, at, at.advanced(by: JobRules.maxDelay))
             guard let (id, project) = try due?.decode(ModelRunID.self, ProjectID.self) else { return nil }
