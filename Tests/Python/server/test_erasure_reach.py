@@ -98,15 +98,6 @@ def test_a_speaker_is_found_under_every_name_of_their_column(service):
     assert texts(service, root) == {f"{column} says 18" for column in columns} | {row["text"] for row in spared}
 
 
-def test_a_speaker_is_found_in_a_list_and_as_a_whole_number(service):
-    root = service.project("Speaker cells")
-    cells = [["Zoé", "Bo"], "['Bo', 'Zoé']", "10", "10.0", ["Zoé Roe"], 'after "Zoé"', "100", "1"]
-    for number, cell in enumerate(cells):
-        service.load(root, [{"text": f"Row {number}", "speaker_id": cell}], filename=f"{number}.jsonl")
-    assert [service.erase(root, speaker=name)["chunks"] for name in ("Zoé", "10.0")] == [2, 2]
-    assert texts(service, root) == {f"Row {number}" for number in range(4, 8)}
-
-
 def speech_project(service: Deployment, name: str, chunking=talk.A_WORD_A_TASK) -> str:
     dispatch = {"prefill": True, "holdout": 0}
     root = service.project(name, TEAM, kind="transcription", labels=[], chunking=chunking, dispatch=dispatch)

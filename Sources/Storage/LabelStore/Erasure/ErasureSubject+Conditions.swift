@@ -22,13 +22,7 @@ extension Chunk {
         let stems = Set(SpeakerColumns.all.map { $0.prefix { $0 != "_" } }).sorted()
         // A column of whole numbers with a gap is often stored as floats, so that 19 becomes 19.0.
         let text = "CAST(\(name) AS TEXT)"
-        let sameNumber = """
-            CASE LTRIM(\(text), '0123456789') WHEN '' THEN \(text) || '.0' WHEN '.0' THEN REPLACE(\(text), '.0', '') END
-            """
-        let value = "TRIM(CAST(\(metadata) ->> cell.key AS TEXT))"
-        // A list of speakers, as JSON or as Python prints it.
-        let quoted = ["'\"'", "''''"].map { "REPLACE(\(value), \($0) || \(text) || \($0), '') <> \(value)" }
-        let isListed = "\(value) LIKE '[%' AND (\(quoted.joined(separator: " OR ")))"
+        let asFloat = "CASE WHEN LTRIM(\(text), '0123456789') = '' THEN \(text) || '.0' END"
         // Most rows have no such column, and need not be parsed.
         let mayHaveColumn = stems.map { "LOWER(c.metadata) LIKE '%\($0)%'" }.joined(separator: " OR ")
         return """
@@ -36,7 +30,7 @@ extension Chunk {
                 SELECT 1 FROM json_each(\(metadata)) cell
                 WHERE (\(isNamed("cell", own)) OR \(isNamed("cell", [SpeakerColumns.client])) AND NOT EXISTS (
                     SELECT 1 FROM json_each(\(metadata)) other WHERE \(isNamed("other", own))))
-                AND (\(value) IN (\(name), \(sameNumber)) OR \(isListed))) END
+                AND TRIM(CAST(\(metadata) ->> cell.key AS TEXT)) IN (\(name), \(asFloat))) END
             """
     }
 
