@@ -1,7 +1,9 @@
 """Pictures and recordings in a form's fields, from their import to their erasure."""
 
+import ctypes
 import fcntl
 import hashlib
+import os
 import subprocess
 import urllib.error
 import urllib.request
@@ -26,6 +28,14 @@ def download(client: Client, path: str) -> tuple[str, bytes]:
 
 def is_stored(folder, content: bytes) -> bool:
     return any(files_below(folder, hashlib.sha256(content).hexdigest()))
+
+
+def openings_of(path: str):
+    """A stream that has something to read once a process has opened the file."""
+    libc, in_open = ctypes.CDLL(None), 0x20
+    events = libc.inotify_init1(os.O_NONBLOCK | os.O_CLOEXEC)
+    assert libc.inotify_add_watch(events, os.fsencode(path), in_open) >= 0
+    return os.fdopen(events, "rb", buffering=0)
 
 
 def test_pictures_are_served_counted_copied_and_erased(site_on_each_database):
@@ -122,11 +132,9 @@ def test_a_file_that_is_erased_while_its_corpus_is_cut_is_stored_again(site):
     # The recording's lock holds the import between storing the picture and recording it.
     with ThreadPoolExecutor() as pool, (site.data / "locks" / hashlib.sha256(clip).hexdigest()[:2]).open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        importing = pool.submit(form.load, zipped(files), "set.zip")
-        wait_for((site.data / "blobs" / digest[:2] / digest).exists, "the picture")
-        # It is stored once its own lock is free again.
-        with (site.data / "locks" / digest[:2]).open("w") as own_lock:
-            fcntl.flock(own_lock, fcntl.LOCK_EX)
+        with openings_of(lock.name) as openings:
+            importing = pool.submit(form.load, zipped(files), "set.zip")
+            wait_for(lambda: openings.read(4096), "the import to try the recording's lock")
         (site.data / "blobs" / digest[:2] / digest).unlink()
     assert importing.result()["items"] == 1
     assert download(site.lead, form.fields()[0]["photo"])[1] == picture
