@@ -176,3 +176,12 @@ def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_questio
     submit(page)
     expect(page.get_by_role("progressbar", name="Your progress today")).to_have_js_property("position", 0.25)
     assert "Safe? yes\nKind? no" in page.locator("#own-answers").inner_text()
+
+
+def test_a_long_formula_is_whole_in_a_narrow_window(site, new_page):
+    text = "$$" + " + ".join(f"a_{{{n}}}" for n in range(40)) + "$$"
+    team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
+    page = new_page(site.base)
+    page.set_viewport_size({"width": 360, "height": 700})
+    last_term = open_form(page, "ann", team.id).locator(".katex-html").get_by_text("39", exact=True)
+    expect(last_term).to_be_in_viewport()
