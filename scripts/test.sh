@@ -28,6 +28,9 @@ if [ $# = 0 ]; then
     areas=("${all_areas[@]}")
     export QUORUM_TEST_ONE_DATABASE=1
 fi
+swift_areas=("${areas[@]}")
+# The core runs some of the store's tests on SQLite only.
+[ "$tier" != rest ] || swift_areas=(store)
 python_tests=()
 for area in "${areas[@]}"; do
     [[ " ${all_areas[*]} " = *" $area "* ]] || fail "choose an AREA from: ${all_areas[*]}"
@@ -60,7 +63,7 @@ build() {
 # Runs one target at a time, so that each gets its own CPU time.
 swift_tests() {
     local area target status=0 TIMEFORMAT='%U %S'
-    for area in "${areas[@]}"; do
+    for area in "${swift_areas[@]}"; do
         while read -r target; do
             { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh --filter "^$target\\." \
                 >"$logs/swift" 2>&1 </dev/null; } 2>"$logs/time" || status=1
@@ -97,13 +100,13 @@ trap 'stop_postgres; rm -rf "$logs"' EXIT
 export QUORUM_CPU_LOG=$PWD/.build/cpu-seconds.tsv
 : >"$QUORUM_CPU_LOG"
 # Side by side, each suite fills the time that the other spends waiting.
-[ "$tier" = rest ] || phase_beside "Swift tests" swift_tests
+phase_beside "Swift tests" swift_tests
 if [ ${#python_tests[@]} != 0 ]; then
     # Files of tests share a server, so each stays in one process. Tests often wait, so four processes fill two cores.
     phase "Python tests" .venv/bin/python -m pytest -q --numprocesses 4 --dist loadfile --durations=10 \
         "${python_tests[@]}"
 fi
-[ "$tier" = rest ] || finish_beside
+finish_beside
 if [ "$tier" = core ] && [ -n "$is_whole_build" ]; then
     note_ratio $((SECONDS - tests_start)) $((tests_start - build_start))
 fi

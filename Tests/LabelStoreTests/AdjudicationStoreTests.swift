@@ -30,7 +30,7 @@ struct AdjudicationStoreTests {
             at: World.now)
     }
 
-    @Test("A chosen answer becomes the label, with the answers that match it", arguments: Database.available)
+    @Test("A chosen answer becomes the label, with the answers that match it", arguments: Database.variants)
     func choose(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)
@@ -51,7 +51,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("An expert's own label goes into the next version with its decision", arguments: Database.available)
+    @Test("An expert's own label goes into the next version with its decision", arguments: Database.variants)
     func write(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)
@@ -73,7 +73,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("Two required experts must agree without seeing each other's decision", arguments: Database.available)
+    @Test("Two required experts must agree without seeing each other's decision", arguments: Database.variants)
     func twoExperts(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store, experts: 2)
@@ -96,7 +96,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("A reopened task gets no more answers than requested", arguments: Database.available)
+    @Test("A reopened task gets no more answers than requested", arguments: Database.variants)
     func moreVotes(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)
@@ -112,7 +112,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("With word voting, extra votes are based on the least agreed word", arguments: Database.available)
+    @Test("With word voting, extra votes are based on the least agreed word", arguments: Database.variants)
     func moreVotesForWords(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "3/4", match: .word, chunks: 1)
@@ -129,7 +129,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("A request for more votes can be undone before anyone is asked", arguments: Database.available)
+    @Test("A request for more votes can be undone before anyone is asked", arguments: Database.variants)
     func undoMoreVotes(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)
@@ -146,7 +146,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("A discarded task is left out, listed, and comes back when that is undone", arguments: Database.available)
+    @Test("A discarded task is left out, listed, and comes back when that is undone", arguments: Database.variants)
     func discard(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)
@@ -165,7 +165,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("Settling a task ends its remaining leases", arguments: Database.available)
+    @Test("Settling a task ends its remaining leases", arguments: Database.variants)
     func lateHolder(database: Database) async throws {
         try await database.withStore { store in
             // 3/3 allows three leases: a, b and one that is still active when the task becomes contested.
@@ -187,7 +187,7 @@ struct AdjudicationStoreTests {
         }
     }
 
-    @Test("Invalid adjudications are rejected without side effects", arguments: Database.available)
+    @Test("Invalid adjudications are rejected without side effects", arguments: Database.variants)
     func refusals(database: Database) async throws {
         try await database.withStore { store in
             let world = try await contested(in: store)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Dispatch order")
 struct DispatchStoreTests {
-    @Test("Started tasks come before fresh ones", arguments: Database.available)
+    @Test("Started tasks come before fresh ones", arguments: Database.variants)
     func startedFirst(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", chunks: 4)
@@ -16,7 +16,7 @@ struct DispatchStoreTests {
         }
     }
 
-    @Test("A released task goes to the back of the queue", arguments: Database.available)
+    @Test("A released task goes to the back of the queue", arguments: Database.variants)
     func releasedTask(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/2", chunks: 2)
@@ -28,7 +28,7 @@ struct DispatchStoreTests {
         }
     }
 
-    @Test("A prefetching annotator keeps both tasks", arguments: Database.available)
+    @Test("A prefetching annotator keeps both tasks", arguments: Database.variants)
     func ahead(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 3)
@@ -47,7 +47,7 @@ struct DispatchStoreTests {
         }
     }
 
-    @Test("Submitting returns the next task, also on a retry", arguments: Database.available)
+    @Test("Submitting returns the next task, also on a retry", arguments: Database.variants)
     func answerAndNext(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 2)
@@ -62,7 +62,7 @@ struct DispatchStoreTests {
         }
     }
 
-    @Test("Random order depends only on the seed", arguments: Database.available)
+    @Test("Random order depends only on the seed", arguments: Database.variants)
     func randomOrder(database: Database) async throws {
         var orders: [[Int]] = []
         for seed: UInt64 in [1, 1, 2] {
@@ -84,7 +84,7 @@ struct DispatchStoreTests {
         #expect(orders[0] != Array(0..<12))
     }
 
-    @Test("Uploaders can be barred from their own tasks", arguments: Database.available)
+    @Test("Uploaders can be barred from their own tasks", arguments: Database.variants)
     func ownUploads(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(
@@ -102,7 +102,7 @@ struct DispatchStoreTests {
         }
     }
 
-    @Test("Annotators with many answers still find every remaining task", arguments: Database.available)
+    @Test("Annotators with many answers still find every remaining task", arguments: Database.variants)
     func longHistory(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 3, chunks: 270)

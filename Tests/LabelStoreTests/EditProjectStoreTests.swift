@@ -40,7 +40,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("A new quorum settles or contests tasks from their existing answers", arguments: Database.available)
+    @Test("A new quorum settles or contests tasks from their existing answers", arguments: Database.variants)
     func stricterAndLooser(database: Database) async throws {
         try await withAnswers(database, policy: "3/3", ["a", "a"]) { world in
             try await edit(world, policy: "2/3")
@@ -58,7 +58,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("A contested task reopens when more answers are allowed", arguments: Database.available)
+    @Test("A contested task reopens when more answers are allowed", arguments: Database.variants)
     func reopened(database: Database) async throws {
         try await withAnswers(database, policy: "2/3", ["a", "b", "c"]) { world in
             #expect(try await tasks(of: world).map(\.task.state) == [.contested])
@@ -68,7 +68,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Settled tasks are unchanged", arguments: Database.available)
+    @Test("Settled tasks are unchanged", arguments: Database.variants)
     func settledTasksAreKept(database: Database) async throws {
         try await withAnswers(database, policy: "1/1", ["a"]) { world in
             let before = try await tasks(of: world)
@@ -77,7 +77,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Experts' decisions and vote requests are kept", arguments: Database.available)
+    @Test("Experts' decisions and vote requests are kept", arguments: Database.variants)
     func decisionsAreKept(database: Database) async throws {
         try await withAnswers(database, policy: "2/2", ["a", "b"]) { world in
             _ = try await world.store.review.adjudicate(
@@ -95,7 +95,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Active leases can still be answered", arguments: Database.available)
+    @Test("Active leases can still be answered", arguments: Database.variants)
     func heldTasks(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "3/5", chunks: 1)
@@ -113,7 +113,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("If the first leased answer settles a task, the other holders are told", arguments: Database.available)
+    @Test("If the first leased answer settles a task, the other holders are told", arguments: Database.variants)
     func heldAndSettled(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", chunks: 1)
@@ -139,7 +139,7 @@ struct EditProjectStoreTests {
         return best + maxAnswers - answers.count >= agree ? .open : .contested
     }
 
-    @Test("Every unsettled task follows the new quorum", arguments: Database.available)
+    @Test("Every unsettled task follows the new quorum", arguments: Database.variants)
     func anyChange(database: Database) async throws {
         var random = SplitMix64(seed: 11)
         for _ in 0..<6 {
@@ -165,7 +165,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("An edit based on stale settings is rejected", arguments: Database.available)
+    @Test("An edit based on stale settings is rejected", arguments: Database.variants)
     func stale(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -178,7 +178,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Settings that stored answers depend on are locked", arguments: Database.available)
+    @Test("Settings that stored answers depend on are locked", arguments: Database.variants)
     func fixedSettings(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(
@@ -202,7 +202,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("An expert's label locks those settings even without answers", arguments: Database.available)
+    @Test("An expert's label locks those settings even without answers", arguments: Database.variants)
     func expertsLabels(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(
@@ -222,7 +222,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Unstarted tasks follow a changed order", arguments: Database.available)
+    @Test("Unstarted tasks follow a changed order", arguments: Database.variants)
     func order(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 12)
@@ -246,7 +246,7 @@ struct EditProjectStoreTests {
         }
     }
 
-    @Test("Lifting the bar serves uploaders their own tasks", arguments: Database.available)
+    @Test("Lifting the bar serves uploaders their own tasks", arguments: Database.variants)
     func ownUploads(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(

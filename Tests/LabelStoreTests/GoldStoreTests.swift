@@ -49,7 +49,7 @@ struct GoldStoreTests {
 
     private func isGold(_ served: ServedTask, of gold: Int) -> Bool { served.chunk.ordinal < gold }
 
-    @Test("Gold tasks are served once each, at about the configured rate", arguments: Database.available)
+    @Test("Gold tasks are served once each, at about the configured rate", arguments: Database.variants)
     func rate(database: Database) async throws {
         try await withGold(database, gold: 100, items: 300, policy: "1/1", GoldPolicy(rate: 0.2)) { world in
             var seen: [TaskID] = []
@@ -72,7 +72,7 @@ struct GoldStoreTests {
     }
 
     @Test(
-        "Gold added later is served regardless of its position", arguments: Database.available)
+        "Gold added later is served regardless of its position", arguments: Database.variants)
     func becomesGold(database: Database) async throws {
         try await withGold(database, gold: 0, items: 2, policy: "1/1", GoldPolicy(rate: 1)) { world in
             func gold(_ number: Int) -> ImportedItem {
@@ -90,7 +90,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("Gold is excluded from progress, and from versions by default", arguments: Database.available)
+    @Test("Gold is excluded from progress, and from versions by default", arguments: Database.variants)
     func versions(database: Database) async throws {
         try await withGold(database, gold: 3, items: 4, policy: "1/1", GoldPolicy(rate: 0.5)) { world in
             try await world.settleAll(with: "x")
@@ -107,7 +107,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("Annotators see the correct answer if feedback is enabled", arguments: Database.available)
+    @Test("Annotators see the correct answer if feedback is enabled", arguments: Database.variants)
     func feedback(database: Database) async throws {
         try await withGold(database, gold: 2, items: 0, GoldPolicy(rate: 1, givesFeedback: true)) { world in
             for (answer, isRight) in [("x", true), ("y", false)] {
@@ -120,7 +120,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("An inaccurate annotator is paused and their tasks are reassigned", arguments: Database.available)
+    @Test("An inaccurate annotator is paused and their tasks are reassigned", arguments: Database.variants)
     func pause(database: Database) async throws {
         let rules = GoldPolicy(rate: 0.5, minAccuracy: 0.6, minAnswers: 15)
         try await withGold(database, gold: 20, items: 60, rules) { world in
@@ -152,7 +152,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("After resuming, their answers count again for undecided tasks", arguments: Database.available)
+    @Test("After resuming, their answers count again for undecided tasks", arguments: Database.variants)
     func lift(database: Database) async throws {
         try await withGold(database, gold: 0, items: 3, GoldPolicy.none) { world in
             let person = world.people[0]
@@ -185,7 +185,7 @@ struct GoldStoreTests {
 
     @Test(
         "Earlier answers are graded, and regraded when the gold answer changes",
-        arguments: Database.available)
+        arguments: Database.variants)
     func becomingGold(database: Database) async throws {
         try await withGold(database, gold: 0, items: 1, GoldPolicy(rate: 1)) { world in
             let answered = try #require(try await world.answer(world.people[0], "y"))
@@ -208,7 +208,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("Each annotator gets gold in a different order", arguments: Database.available)
+    @Test("Each annotator gets gold in a different order", arguments: Database.variants)
     func order(database: Database) async throws {
         try await withGold(database, gold: 30, items: 0, GoldPolicy(rate: 1)) { world in
             var orders: [[TaskID]] = []
@@ -223,7 +223,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("The bar on own uploads applies to gold", arguments: Database.available)
+    @Test("The bar on own uploads applies to gold", arguments: Database.variants)
     func ownUploads(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(
@@ -238,7 +238,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("A heartbeat does not revive a paused annotator's lease", arguments: Database.available)
+    @Test("A heartbeat does not revive a paused annotator's lease", arguments: Database.variants)
     func heartbeat(database: Database) async throws {
         try await withGold(database, gold: 0, items: 1, policy: "1/1", .none) { world in
             let person = world.people[0]
@@ -254,7 +254,7 @@ struct GoldStoreTests {
 
     @Test(
         "Pausing requires authority over the role, and works for non-members who answered",
-        arguments: Database.available)
+        arguments: Database.variants)
     func pausePermissions(database: Database) async throws {
         try await withGold(database, gold: 0, items: 1, policy: "2/3", .none) { world in
             await expectRefusal(.forbidden) {
@@ -272,7 +272,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("Gold and set-aside answers do not count as agreement", arguments: Database.available)
+    @Test("Gold and set-aside answers do not count as agreement", arguments: Database.variants)
     func progress(database: Database) async throws {
         try await withGold(database, gold: 2, items: 2, policy: "1/1", GoldPolicy(rate: 1)) { world in
             while try await world.answer(world.people[0], "x") != nil {}
@@ -281,7 +281,7 @@ struct GoldStoreTests {
         }
     }
 
-    @Test("An answer can be imported for an annotator who holds the gold task", arguments: Database.available)
+    @Test("An answer can be imported for an annotator who holds the gold task", arguments: Database.variants)
     func importedWhileHeld(database: Database) async throws {
         try await withGold(database, gold: 1, items: 0, GoldPolicy(rate: 1)) { world in
             let held = try #require(try await world.serve(world.people[0]))

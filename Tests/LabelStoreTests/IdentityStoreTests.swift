@@ -13,7 +13,7 @@ struct IdentityStoreTests {
             by: world.admin.id, at: now)
     }
 
-    @Test("An invitation creates an account for the identity, once", arguments: Database.available)
+    @Test("An invitation creates an account for the identity, once", arguments: Database.variants)
     func invited(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, people: 0)
@@ -39,7 +39,7 @@ struct IdentityStoreTests {
         }
     }
 
-    @Test("An identity cannot take over an account by name", arguments: Database.available)
+    @Test("An identity cannot take over an account by name", arguments: Database.variants)
     func names(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, people: 0)
@@ -58,7 +58,7 @@ struct IdentityStoreTests {
         }
     }
 
-    @Test("Connecting and disconnecting", arguments: Database.available)
+    @Test("Connecting and disconnecting", arguments: Database.variants)
     func connecting(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, people: 1)
@@ -87,7 +87,7 @@ struct IdentityStoreTests {
         }
     }
 
-    @Test("A password reset disconnects identities unless access is kept", arguments: Database.available)
+    @Test("A password reset disconnects identities unless access is kept", arguments: Database.variants)
     func reset(database: Database) async throws {
         try await database.withStore { store in
             let user = try await store.accounts.signUp(ada, named: "Bea", at: now)
@@ -100,7 +100,7 @@ struct IdentityStoreTests {
         }
     }
 
-    @Test("An erased user's identity is forgotten", arguments: Database.available)
+    @Test("An erased user's identity is forgotten", arguments: Database.variants)
     func erased(database: Database) async throws {
         try await database.withStore { store in
             _ = try await World.make(in: store, people: 0)

@@ -39,7 +39,7 @@ struct ImportStoreTests {
         try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 1000)
     }
 
-    @Test("Items become tasks, once", arguments: Database.available)
+    @Test("Items become tasks, once", arguments: Database.variants)
     func items(database: Database) async throws {
         try await withProject(database) { world in
             // More rows than fit into one lookup batch or one insert batch.
@@ -60,7 +60,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("An item with a different text is rejected with its row", arguments: Database.available)
+    @Test("An item with a different text is rejected with its row", arguments: Database.variants)
     func conflict(database: Database) async throws {
         try await withProject(database) { world in
             _ = try await add([item(0)], to: world)
@@ -76,7 +76,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("Items from one file can go into different splits", arguments: Database.available)
+    @Test("Items from one file can go into different splits", arguments: Database.variants)
     func groups(database: Database) async throws {
         try await withProject(database, policy: "1/1") { world in
             _ = try await add((0..<10).map { item($0) }, to: world)
@@ -88,7 +88,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("The least certain tasks come first, and those without predictions last", arguments: Database.available)
+    @Test("The least certain tasks come first, and those without predictions last", arguments: Database.variants)
     func order(database: Database) async throws {
         try await withProject(database, policy: "1/1", order: .entropy) { world in
             func predicted(_ score: Double, by model: String = "m") -> [NewPrediction] {
@@ -121,7 +121,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("A prediction for an unknown item is rejected", arguments: Database.available)
+    @Test("A prediction for an unknown item is rejected", arguments: Database.variants)
     func unknownItem(database: Database) async throws {
         try await withProject(database) { world in
             for reference in [ItemReference.item("none"), .task(TaskID(99))] {
@@ -137,7 +137,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("Imported answers settle tasks as if submitted one by one", arguments: Database.available)
+    @Test("Imported answers settle tasks as if submitted one by one", arguments: Database.variants)
     func annotations(database: Database) async throws {
         try await withProject(database) { world in
             func answered(_ answers: String) -> [ImportedAnnotation] {
@@ -170,7 +170,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("Answers cannot be attributed to non-members", arguments: Database.available)
+    @Test("Answers cannot be attributed to non-members", arguments: Database.variants)
     func foreignNames(database: Database) async throws {
         try await withProject(database) { world in
             for person in world.people {
@@ -185,7 +185,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("An invalid answer is rejected with its row", arguments: Database.available)
+    @Test("An invalid answer is rejected with its row", arguments: Database.variants)
     func invalidAnswers(database: Database) async throws {
         try await withProject(database) { world in
             do {
@@ -199,7 +199,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("An imported table's file is neither stored nor backed up", arguments: Database.available)
+    @Test("An imported table's file is neither stored nor backed up", arguments: Database.variants)
     func files(database: Database) async throws {
         try await withProject(database) { world in
             _ = try await add([item(0)], to: world)
@@ -208,7 +208,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("Two imports of one file at once add each row once", arguments: Database.available)
+    @Test("Two imports of one file at once add each row once", arguments: Database.variants)
     func concurrentImports(database: Database) async throws {
         try await withProject(database) { world in
             let items = (0..<50).map { item($0, annotations: [ImportedAnnotation(annotator: "ann", answer: "x")]) }
@@ -221,7 +221,7 @@ struct ImportStoreTests {
         }
     }
 
-    @Test("A new user takes over the answers imported under their name", arguments: Database.available)
+    @Test("A new user takes over the answers imported under their name", arguments: Database.variants)
     func claimed(database: Database) async throws {
         try await withProject(database) { world in
             _ = try await add([item(0, annotations: [ImportedAnnotation(annotator: "Zed", answer: "x")])], to: world)

@@ -23,7 +23,7 @@ struct JobStoreTests {
         try await store.jobs.claimJob(by: "worker", for: World.lease, at: time)
     }
 
-    @Test("A dead worker's job is taken over and its late writes are ignored", arguments: Database.available)
+    @Test("A dead worker's job is taken over and its late writes are ignored", arguments: Database.variants)
     func takeover(database: Database) async throws {
         try await withJob(database) { store, world, source in
             let dead = try #require(try await claim(store, at: now))
@@ -51,7 +51,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("A heartbeat extends the lease and reports progress", arguments: Database.available)
+    @Test("A heartbeat extends the lease and reports progress", arguments: Database.variants)
     func renewal(database: Database) async throws {
         try await withJob(database) { store, _, _ in
             let held = try #require(try await claim(store, at: now))
@@ -68,7 +68,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("A failed attempt is retried with backoff, up to a limit", arguments: Database.available)
+    @Test("A failed attempt is retried with backoff, up to a limit", arguments: Database.variants)
     func retry(database: Database) async throws {
         try await withJob(database) { store, _, source in
             var time = now
@@ -91,7 +91,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("A job whose workers die is not retried forever", arguments: Database.available)
+    @Test("A job whose workers die is not retried forever", arguments: Database.variants)
     func repeatedCrashes(database: Database) async throws {
         try await withJob(database) { store, _, source in
             var time = now
@@ -106,7 +106,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("Releasing a job does not count as a failure", arguments: Database.available)
+    @Test("Releasing a job does not count as a failure", arguments: Database.variants)
     func release(database: Database) async throws {
         try await withJob(database) { store, _, source in
             for attempt in 1...(JobRules.maxFailures + 2) {
@@ -118,7 +118,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("A job is cancelled once, in its own project", arguments: Database.available)
+    @Test("A job is cancelled once, in its own project", arguments: Database.variants)
     func cancel(database: Database) async throws {
         try await withJob(database) { store, world, source in
             let held = try #require(try await claim(store, at: now))
@@ -139,7 +139,7 @@ struct JobStoreTests {
         }
     }
 
-    @Test("Setting the clock back does not delay jobs for long", arguments: Database.available)
+    @Test("Setting the clock back does not delay jobs for long", arguments: Database.variants)
     func clock(database: Database) async throws {
         try await withJob(database) { store, _, _ in
             let hour: Duration = .seconds(3600)

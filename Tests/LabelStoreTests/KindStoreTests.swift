@@ -36,7 +36,7 @@ struct KindStoreTests {
 
     private let text = TextSpan(startByte: 0, endByte: 9, text: "Ada sings")
 
-    @Test("Label sets settle label by label", arguments: Database.available)
+    @Test("Label sets settle label by label", arguments: Database.variants)
     func labelSets(database: Database) async throws {
         try await withProject(database, .multilabel, match: .label, of: text) { world, project in
             #expect(try await answer(world, project, 0, #"["y","x"]"#).annotation.answer == #"["x","y"]"#)
@@ -50,7 +50,7 @@ struct KindStoreTests {
         }
     }
 
-    @Test("Ratings within the tolerance agree with their median", arguments: Database.available)
+    @Test("Ratings within the tolerance agree with their median", arguments: Database.variants)
     func ratings(database: Database) async throws {
         try await withProject(database, .rating, match: .median, tolerance: 1, of: text) { world, project in
             #expect(project.scale == .default)
@@ -62,7 +62,7 @@ struct KindStoreTests {
         }
     }
 
-    @Test("Spans lie within their text", arguments: Database.available)
+    @Test("Spans lie within their text", arguments: Database.variants)
     func spans(database: Database) async throws {
         try await withProject(database, .span, match: .overlap, of: text) { world, project in
             _ = try await answer(world, project, 0, #"[{"start":0,"end":3,"label":"x"}]"#)
@@ -74,7 +74,7 @@ struct KindStoreTests {
         }
     }
 
-    @Test("Pairs are kept, and compared", arguments: Database.available)
+    @Test("Pairs are kept, and compared", arguments: Database.variants)
     func pairs(database: Database) async throws {
         let pair = TextSpan(startByte: 0, endByte: 9, text: "", pair: TextPair(a: "one", b: "two"))
         try await withProject(database, .pairwise, match: .answer, of: pair) { world, project in
@@ -87,7 +87,7 @@ struct KindStoreTests {
         }
     }
 
-    @Test("Experts' labels must be valid for the task kind", arguments: Database.available)
+    @Test("Experts' labels must be valid for the task kind", arguments: Database.variants)
     func experts(database: Database) async throws {
         try await withProject(database, .rating, match: .median, of: text) { world, project in
             var task: TaskID?

@@ -21,7 +21,7 @@ struct LineageStoreTests {
         }
     }
 
-    @Test("A diff does not depend on the page size", arguments: Database.available)
+    @Test("A diff does not depend on the page size", arguments: Database.variants)
     func pagedDiff(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 2, chunks: 12)
@@ -50,7 +50,7 @@ struct LineageStoreTests {
         }
     }
 
-    @Test("Exports count each erased example once, even if recorded after the erasure", arguments: Database.available)
+    @Test("Exports count each erased example once, even if recorded after the erasure", arguments: Database.variants)
     func erasedExamples(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 2, chunks: 3)

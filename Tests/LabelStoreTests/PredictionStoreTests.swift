@@ -40,7 +40,7 @@ struct PredictionStoreTests {
         try await world.store.review.tasks(in: world.project.id, state: nil, after: nil, limit: 500)
     }
 
-    @Test("Confident predictions become labels, except for the spot-check sample", arguments: Database.available)
+    @Test("Confident predictions become labels, except for the spot-check sample", arguments: Database.variants)
     func acceptance(database: Database) async throws {
         try await withPredictions(database, items: 60) { world in
             // The first task is already started.
@@ -70,7 +70,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("Versions mark accepted predictions as such", arguments: Database.available)
+    @Test("Versions mark accepted predictions as such", arguments: Database.variants)
     func versions(database: Database) async throws {
         try await withPredictions(database, items: 10) { world in
             _ = try await accept(world, from: 0, checked: 0)
@@ -83,7 +83,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("An acceptance can be undone once", arguments: Database.available)
+    @Test("An acceptance can be undone once", arguments: Database.variants)
     func undo(database: Database) async throws {
         try await withPredictions(database, items: 8, policy: "2/3") { world in
             let done = try await accept(world, from: 0, checked: 0)
@@ -102,7 +102,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("Prefilled answers record their prediction", arguments: Database.available)
+    @Test("Prefilled answers record their prediction", arguments: Database.variants)
     func suggestions(database: Database) async throws {
         try await withPredictions(database, items: 2, policy: "2/3", prefill: true) { world in
             let served = try #require(try await world.serve(world.people[0]))
@@ -122,7 +122,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("Predictions are compared with human labels only", arguments: Database.available)
+    @Test("Predictions are compared with human labels only", arguments: Database.variants)
     func judged(database: Database) async throws {
         try await withPredictions(database, items: 4) { world in
             _ = try await accept(world, from: 0.985, checked: 0)
@@ -141,7 +141,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("Undoing keeps the answers received in the meantime", arguments: Database.available)
+    @Test("Undoing keeps the answers received in the meantime", arguments: Database.variants)
     func undoAfterAnswers(database: Database) async throws {
         try await withPredictions(database, items: 3, policy: "2/3") { world in
             let done = try await accept(world, from: 0, checked: 0)
@@ -169,7 +169,7 @@ struct PredictionStoreTests {
         }
     }
 
-    @Test("Undoing a running acceptance leaves no labels", arguments: Database.available)
+    @Test("Undoing a running acceptance leaves no labels", arguments: Database.variants)
     func concurrentUndo(database: Database) async throws {
         // More than two pages, so that accepting and undoing overlap.
         try await withPredictions(database, items: 5000) { world in

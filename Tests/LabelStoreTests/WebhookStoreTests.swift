@@ -40,7 +40,7 @@ struct WebhookStoreTests {
 
     private func resume(_ world: World) async throws -> Webhook { try await change(world, isActive: true) }
 
-    @Test("Each event is delivered once, with task events batched", arguments: Database.available)
+    @Test("Each event is delivered once, with task events batched", arguments: Database.variants)
     func batching(database: Database) async throws {
         try await withWebhook(database, [.taskSettled, .versionFrozen]) { world, _ in
             try await world.answer(world.people[0], "a")
@@ -62,7 +62,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A failed delivery is retried with backoff for ten attempts", arguments: Database.available)
+    @Test("A failed delivery is retried with backoff for ten attempts", arguments: Database.variants)
     func repeated(database: Database) async throws {
         try await withWebhook(database) { world, webhook in
             try await world.answer(world.people[0], "a")
@@ -87,7 +87,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("Retry-After is honoured for up to a day", arguments: Database.available)
+    @Test("Retry-After is honoured for up to a day", arguments: Database.variants)
     func postponed(database: Database) async throws {
         try await withWebhook(database) { world, _ in
             try await world.answer(world.people[0], "a")
@@ -105,7 +105,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("Another sender takes over from a dead one", arguments: Database.available)
+    @Test("Another sender takes over from a dead one", arguments: Database.variants)
     func takenOver(database: Database) async throws {
         try await withWebhook(database) { world, _ in
             try await world.answer(world.people[0], "a")
@@ -120,7 +120,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A webhook is disabled after a 410 or five days of failures", arguments: Database.available)
+    @Test("A webhook is disabled after a 410 or five days of failures", arguments: Database.variants)
     func disabled(database: Database) async throws {
         for (status, wait) in [(500, Duration.seconds(5 * 86_400)), (410, .zero)] {
             try await withWebhook(database) { world, webhook in
@@ -143,7 +143,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("In-flight deliveries to a disabled webhook are not retried", arguments: Database.available)
+    @Test("In-flight deliveries to a disabled webhook are not retried", arguments: Database.variants)
     func disabledInFlight(database: Database) async throws {
         try await withWebhook(database, [.taskSettled, .versionFrozen]) { world, webhook in
             try await world.answer(world.people[0], "a")
@@ -165,7 +165,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A response from the old URL does not affect the new one", arguments: Database.available)
+    @Test("A response from the old URL does not affect the new one", arguments: Database.variants)
     func moved(database: Database) async throws {
         try await withWebhook(database, [.taskSettled, .versionFrozen]) { world, _ in
             try await world.answer(world.people[0], "a")
@@ -186,7 +186,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A job's failure message is not sent, because it may name a person", arguments: Database.available)
+    @Test("A job's failure message is not sent, because it may name a person", arguments: Database.variants)
     func failedJob(database: Database) async throws {
         try await withWebhook(database, [.jobFailed]) { world, _ in
             _ = try await world.store.sources.addSource(
@@ -200,7 +200,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A delivery can be resent, and is deleted with its webhook", arguments: Database.available)
+    @Test("A delivery can be resent, and is deleted with its webhook", arguments: Database.variants)
     func redelivered(database: Database) async throws {
         try await withWebhook(database) { world, webhook in
             try await world.answer(world.people[0], "a")
@@ -220,7 +220,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A paused webhook gets no new events but keeps its pending ones", arguments: Database.available)
+    @Test("A paused webhook gets no new events but keeps its pending ones", arguments: Database.variants)
     func paused(database: Database) async throws {
         try await withWebhook(database, [.taskSettled, .versionFrozen]) { world, webhook in
             try await world.answer(world.people[0], "a")
@@ -246,7 +246,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("An update based on stale state is rejected", arguments: Database.available)
+    @Test("An update based on stale state is rejected", arguments: Database.variants)
     func changed(database: Database) async throws {
         try await withWebhook(database, [.taskSettled]) { world, before in
             let after = try await change(world, events: [.versionFrozen], isActive: true)
@@ -264,7 +264,7 @@ struct WebhookStoreTests {
         }
     }
 
-    @Test("A test delivery is sent once, and its failure does not disable the webhook", arguments: Database.available)
+    @Test("A test delivery is sent once, and its failure does not disable the webhook", arguments: Database.variants)
     func tested(database: Database) async throws {
         try await withWebhook(database, [.taskSettled]) { world, webhook in
             func test() async throws -> WebhookDelivery {

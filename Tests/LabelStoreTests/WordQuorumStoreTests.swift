@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Settling transcripts word by word")
 struct WordQuorumStoreTests {
-    @Test("A task can settle without two equal answers, supported by all of them", arguments: Database.available)
+    @Test("A task can settle without two equal answers, supported by all of them", arguments: Database.variants)
     func settles(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", match: .word, chunks: 1)
@@ -23,7 +23,7 @@ struct WordQuorumStoreTests {
         }
     }
 
-    @Test("Leases are limited to what the least agreed word needs", arguments: Database.available)
+    @Test("Leases are limited to what the least agreed word needs", arguments: Database.variants)
     func asksNoMoreThanNeeded(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/4", match: .word, chunks: 1)
@@ -34,7 +34,7 @@ struct WordQuorumStoreTests {
         }
     }
 
-    @Test("A task is contested once a word cannot reach the quorum", arguments: Database.available)
+    @Test("A task is contested once a word cannot reach the quorum", arguments: Database.variants)
     func contested(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "3/4", match: .word, chunks: 1)
@@ -46,7 +46,7 @@ struct WordQuorumStoreTests {
         }
     }
 
-    @Test("Equal answers settle a task with their original text", arguments: Database.available)
+    @Test("Equal answers settle a task with their original text", arguments: Database.variants)
     func wholeAnswers(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", match: .word, chunks: 1)
@@ -58,7 +58,7 @@ struct WordQuorumStoreTests {
         }
     }
 
-    @Test("A classification is never matched by words", arguments: Database.available)
+    @Test("A classification is never matched by words", arguments: Database.variants)
     func refusesClassification(database: Database) async throws {
         try await database.withStore { store in
             await #expect(throws: StoreError.self) {

@@ -11,6 +11,10 @@ enum Database: String, CaseIterable, Sendable, CustomTestStringConvertible {
 
     static let available: [Database] = postgresURL == nil ? [.sqlite] : [.sqlite, .postgres]
 
+    /// For tests that do not guard against lost or leaked data. `make test` leaves their PostgreSQL case to the full run.
+    static let variants: [Database] =
+        ProcessInfo.processInfo.environment["QUORUM_TEST_TIER"] == "core" ? [.sqlite] : available
+
     private static let postgresURL = ProcessInfo.processInfo.environment["QUORUM_TEST_POSTGRES"]
 
     var testDescription: String { rawValue }
