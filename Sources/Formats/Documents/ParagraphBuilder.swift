@@ -12,13 +12,20 @@ struct ParagraphBuilder {
     private(set) var paragraphs: [Paragraph] = []
 
     private var text: [UInt8] = []
-    /// For each open table row, the index of each cell's first paragraph.
+    /// For each open table row, the index of each column's first paragraph.
     private var rows: [[Int]] = []
+    /// For each open group of rows, the number of rows for which a merged cell still covers each column.
+    private var rowSpans: [[Int: Int]] = []
+    /// For each open table row, the further columns that its last cell covers.
+    private var coveredColumns: [Int] = []
     /// The open superscripts and subscripts, outermost first, and where each begins in `text`.
     private var scripts: [(script: Script, start: Int)] = []
 
     /// A longer row holds prose, and the table only lays out the page.
     private static let maxRowBytes = 2000
+
+    /// Merged cells add no columns beyond this, so that a small file cannot ask for a huge table.
+    private static let maxMergedColumns = 100
 
     /// Runs of white space become one space, except in code. Soft hyphens are removed.
     mutating func append(_ bytes: some Sequence<UInt8>) {
@@ -75,19 +82,45 @@ struct ParagraphBuilder {
     /// Adds text that stands outside of the flow, such as a text box.
     mutating func append(_ others: [Paragraph]) { paragraphs += others }
 
+    /// Begins rows that a merged cell cannot reach beyond.
+    mutating func beginRowGroup() { rowSpans.append([:]) }
+
+    mutating func endRowGroup() { _ = rowSpans.popLast() }
+
     mutating func beginRow() {
         endParagraph()
         rows.append([])
+        coveredColumns.append(0)
+        guard let spans = rowSpans.popLast() else { return }
+        rowSpans.append(spans.compactMapValues { $0 > 1 ? $0 - 1 : nil })
     }
 
-    mutating func beginCell() {
+    /// A merged cell's text stands in its first row and column. The other places that it covers are empty.
+    mutating func beginCell(columnSpan: Int = 1, rowSpan: Int = 1) {
         endParagraph()
-        if !rows.isEmpty { rows[rows.count - 1].append(paragraphs.count) }
+        guard let row = rows.indices.last else { return }
+        let firstFree = min(rows[row].count + coveredColumns[row], Self.maxMergedColumns)
+        while rows[row].count < firstFree || rowSpans.last?[rows[row].count] != nil {
+            rows[row].append(paragraphs.count)
+        }
+        let column = rows[row].count
+        rows[row].append(paragraphs.count)
+        skipColumns(max(columnSpan, 1) - 1)
+        guard rowSpan > 1, !rowSpans.isEmpty else { return }
+        for covered in column...column + coveredColumns[row] where covered < Self.maxMergedColumns {
+            rowSpans[rowSpans.count - 1][covered] = rowSpan
+        }
+    }
+
+    /// Leaves columns empty before the row's next cell.
+    mutating func skipColumns(_ count: Int) {
+        if let row = rows.indices.last { coveredColumns[row] = min(max(count, 0), Self.maxMergedColumns) }
     }
 
     /// Joins the row's cells with tabs, if it is a row of data.
     mutating func endRow() {
         endParagraph()
+        _ = coveredColumns.popLast()
         guard let starts = rows.popLast(), starts.count > 1, starts[0] < paragraphs.count else { return }
         let cells = zip(starts, starts.dropFirst() + [paragraphs.count]).map { paragraphs[$0..<$1] }
         guard cells.allSatisfy({ $0.count <= 3 && $0.allSatisfy { $0.kind != .table && $0.kind != .code } }) else {

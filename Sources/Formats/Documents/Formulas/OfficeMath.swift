@@ -4,10 +4,10 @@ internal import TableIO
 enum OfficeMath {
     fileprivate static let elements: [StaticString] = [
         "acc", "bar", "d", "deg", "den", "e", "eqArr", "f", "fName", "func", "lim", "limLow", "limUpp", "m", "mr",
-        "nary", "num", "rad", "sPre", "sSub", "sSubSup", "sSup", "sub", "sup", "t",
+        "nary", "num", "phant", "rad", "sPre", "sSub", "sSubSup", "sSup", "sub", "sup", "t",
     ]
     /// Each stands in a list such as `dPr`, inside the element that it describes.
-    fileprivate static let properties: [StaticString] = ["begChr", "chr", "endChr", "sepChr", "type"]
+    fileprivate static let properties: [StaticString] = ["begChr", "chr", "endChr", "sepChr", "show", "type"]
 
     static func write(_ node: Formula.Node) -> Formula.Term {
         func all(_ name: String, _ separator: String = "") -> String {
@@ -29,6 +29,7 @@ enum OfficeMath {
         case "d":
             let body = all("e", String((properties["sepChr"] ?? "|").unicodeScalars.prefix(1)))
             return .init((properties["begChr"] ?? "(") + body + (properties["endChr"] ?? ")"))
+        case "phant" where ["0", "false", "off"].contains(properties["show"]): return .init("")
         case "m": return .init(all("mr", "; "))
         case "mr": return .init(all("e", ", "))
         case "eqArr": return .init(all("e", "; "))

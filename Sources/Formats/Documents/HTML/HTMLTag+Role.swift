@@ -4,7 +4,7 @@ extension HTMLTag {
         case inline
         /// A block of the given kind, or of the kind around it.
         case block(TextBlock.Kind?)
-        case lineBreak, row, cell
+        case lineBreak, rowGroup, row, cell
     }
 
     private static let blocks: Set<String> = [
@@ -14,12 +14,15 @@ extension HTMLTag {
     ]
     /// Their text is code, a control's label, a reading aid, or shown only by browsers that lack a feature.
     private static let unread: Set<String> = [
-        "annotation", "annotation-xml", "audio", "button", "canvas", "datalist", "dialog", "iframe", "noembed",
+        "annotation", "annotation-xml", "audio", "button", "canvas", "datalist", "desc", "dialog", "iframe", "metadata",
+        "noembed",
         "noframes", "noscript", "object", "rp", "rt", "rtc",
-        "script", "select", "style", "svg", "template", "textarea", "title", "video",
+        "script", "select", "style", "template", "textarea", "title", "video",
     ]
     /// The classes with which common site generators hide text, or mark the link to a heading.
     private static let unreadClasses: Set<Substring> = ["headerlink", "mw-editsection", "sr-only", "visually-hidden"]
+    /// The starts of the classes of a formula's second copy, and of icon fonts, whose text names the icon.
+    private static let drawnClasses = ["katex-html", "MathJax_Preview", "material-icons", "material-symbols"]
     private static let navigationRoles: Set<String> = ["contentinfo", "menu", "menubar", "navigation", "search"]
     /// Pages from before HTML5 have these as a class or an ID.
     private static let navigationNames: Set<Substring> = [
@@ -29,14 +32,25 @@ extension HTMLTag {
     var layout: Layout {
         switch name {
         case "h1", "h2", "h3", "h4", "h5", "h6": .block(.heading)
+        // A label in an SVG drawing.
+        case "text": .block(nil)
         case "li": .block(.list)
         case "pre", "listing", "plaintext", "xmp": .block(.code)
         case "br": .lineBreak
+        case "thead", "tbody", "tfoot": .rowGroup
         case "tr": .row
         case "td", "th": .cell
         default: Self.blocks.contains(name) ? .block(nil) : .inline
         }
     }
+
+    var columnSpan: Int { attributes["colspan"].flatMap { Int($0) } ?? 1 }
+
+    /// Zero stands for all remaining rows.
+    var rowSpan: Int { attributes["rowspan"].flatMap { Int($0) }.map { $0 == 0 ? .max : $0 } ?? 1 }
+
+    /// Whether it holds the source of a formula for MathJax 2.
+    var isTeX: Bool { name == "script" && attributes["type"]?.hasPrefix("math/tex") == true }
 
     var isMain: Bool { name == "main" || attributes["role"] == "main" }
 
@@ -68,6 +82,12 @@ extension HTMLTag {
 
     /// Whether a reader of the page does not see its text.
     var isUnread: Bool {
+        if isTeX { return false }
+        if classes.contains(where: { Self.drawnClasses.contains(where: $0.hasPrefix) }) { return true }
+        // MathJax 2 draws a formula beside its source.
+        if attributes["id"]?.hasPrefix("MathJax-Element-") == true, name != "script" { return true }
+        // These are icons. Elsewhere the attribute also marks real text, such as the page behind a dialog.
+        if attributes["aria-hidden"] == "true", ["i", "svg"].contains(name) { return true }
         if Self.unread.contains(name) || classes.contains(where: Self.unreadClasses.contains) { return true }
         // Some pages stay hidden until a script has run.
         guard name != "html", name != "body" else { return false }

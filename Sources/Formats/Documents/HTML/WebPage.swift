@@ -15,6 +15,8 @@ final class WebPage: HTMLHandler {
         var isStruck = false
         var isNoteReference = false
         var isPageBreak = false
+        /// For an EPUB `switch`: whether one of its branches has been read.
+        var hasChosenBranch = false
         var scripts: [Script] = []
         var font: SymbolFont?
     }
@@ -67,7 +69,8 @@ final class WebPage: HTMLHandler {
 
     func start(_ tag: HTMLTag) -> Bool {
         var element = open[open.count - 1]
-        element.isUnread = element.isUnread || tag.isUnread
+        element.isUnread = element.isUnread || tag.isUnread || skipsBranch(tag)
+        element.hasChosenBranch = false
         element.layout = element.isUnread ? .inline : tag.layout
         if element.layout != .inline, element.layout != .lineBreak { builders[element.region.rawValue].endParagraph() }
         if tag.isMain, !isBook {
@@ -86,13 +89,23 @@ final class WebPage: HTMLHandler {
         switch element.layout {
         case .block(let kind): element.kind = kind ?? element.kind
         case .lineBreak: builders[element.region.rawValue].breakLine()
+        case .rowGroup: builders[element.region.rawValue].beginRowGroup()
         case .row: builders[element.region.rawValue].beginRow()
-        case .cell: builders[element.region.rawValue].beginCell()
+        case .cell: builders[element.region.rawValue].beginCell(columnSpan: tag.columnSpan, rowSpan: tag.rowSpan)
         case .inline: break
         }
         open.append(element)
         if var character = tag.picturedCharacter { character.withUTF8(text) }
         return formula?.problem == nil
+    }
+
+    /// Of an EPUB `switch`, only the first branch in MathML is read, or else the default.
+    private func skipsBranch(_ tag: HTMLTag) -> Bool {
+        guard tag.name == "epub:case" || tag.name == "epub:default" else { return false }
+        let isUnderstood = tag.attributes["required-namespace"]?.hasSuffix("/MathML") ?? true
+        guard isUnderstood, !open[open.count - 1].hasChosenBranch else { return true }
+        open[open.count - 1].hasChosenBranch = true
+        return false
     }
 
     func end() {
@@ -104,6 +117,7 @@ final class WebPage: HTMLHandler {
         }
         switch element.layout {
         case .block, .cell: builders[element.region.rawValue].endParagraph()
+        case .rowGroup: builders[element.region.rawValue].endRowGroup()
         case .row: builders[element.region.rawValue].endRow()
         case .inline, .lineBreak: break
         }

@@ -28,6 +28,9 @@ final class WordPart: XMLHandler {
     /// The depth of the element whose content is being skipped.
     private var skipDepth: Int?
     private var textBytes = 0
+    /// The number of pieces of text so far, and that number at the start of each open `AlternateContent`.
+    private var textCount = 0
+    private var alternatives: [Int] = []
     private var isInText = false
     private var isInParagraphProperties = false
     private var paragraphFormat = RunFormat()
@@ -39,7 +42,7 @@ final class WordPart: XMLHandler {
     private var joinsNext = false
 
     /// The formatting of the open run.
-    private var run: RunFormat { directFormat.inheriting(from: characterFormat).inheriting(from: paragraphFormat) }
+    private var run: RunFormat { directFormat.inheriting(from: characterFormat.toggling(paragraphFormat)) }
 
     init(styles: WordStyles, notes: Set<String> = []) {
         self.styles = styles
@@ -56,12 +59,14 @@ final class WordPart: XMLHandler {
         if depth > Self.maxDepth { problem = "its elements are nested more than \(Self.maxDepth) deep; save it again" }
         guard skipDepth == nil, problem == nil else { return }
         let name = element.name
+        if name == "AlternateContent" { alternatives.append(textCount) }
+        let isSecondCopy = name == "Fallback" && alternatives.last != textCount
         if name == "del" || name == "moveFrom" {
             hasChanges = true
             joinsNext = joinsNext || isInParagraphProperties
             skipDepth = depth
-        } else if name == "Fallback" || name == "rt" || name == "pPrChange" || name == "rPrChange" {
-            // A second copy for older programs, a ruby reading, and earlier formatting.
+        } else if isSecondCopy || name == "rt" || name == "pPrChange" || name == "rPrChange" {
+            // A fallback for a choice that had text, a ruby reading, and earlier formatting.
             skipDepth = depth
         } else if formula != nil {
             formula?.start(office: element)
@@ -119,6 +124,10 @@ final class WordPart: XMLHandler {
             builder.beginRow()
         } else if name == "tc" {
             builder.beginCell()
+        } else if name == "gridSpan" || name == "gridBefore", let count = element.text("val").flatMap({ UInt16($0) }) {
+            builder.skipColumns(Int(count) - (name == "gridSpan" ? 1 : 0))
+        } else if name == "tcPrChange" || name == "trPrChange" {
+            skipDepth = depth
         } else if name == "txbxContent" {
             outer.append((builder, paragraphFormat))
             builder = ParagraphBuilder()
@@ -141,6 +150,7 @@ final class WordPart: XMLHandler {
             if skipDepth == depth { skipDepth = nil }
             return
         }
+        if name == "AlternateContent" { _ = alternatives.popLast() }
         if let symbol = symbols.end(name) { append(symbol.utf8) }
         if let text = formula?.end() {
             formula = nil
@@ -176,6 +186,7 @@ final class WordPart: XMLHandler {
     }
 
     private func append(_ bytes: some Collection<UInt8>) {
+        textCount += 1
         if formula != nil {
             formula?.append(bytes)
         } else if run.isStruck == true {

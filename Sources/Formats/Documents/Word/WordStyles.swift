@@ -25,6 +25,14 @@ struct RunFormat {
         return true
     }
 
+    /// Applies a character style to a paragraph style. If both strike or both hide the text, they cancel out.
+    func toggling(_ paragraph: RunFormat) -> RunFormat {
+        var format = inheriting(from: paragraph)
+        if isStruck == true, paragraph.isStruck == true { format.isStruck = false }
+        if isHidden == true, paragraph.isHidden == true { format.isHidden = false }
+        return format
+    }
+
     func inheriting(from base: RunFormat) -> RunFormat {
         RunFormat(
             font: font ?? base.font, isHidden: isHidden ?? base.isHidden, isStruck: isStruck ?? base.isStruck,
