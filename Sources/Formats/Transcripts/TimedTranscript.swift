@@ -7,6 +7,8 @@ package struct TimedTranscript: Sendable, Hashable {
         /// Empty if the file only says that somebody speaks.
         package var text: String
         package var speaker: String?
+        /// Whether the file says that the speaker's name stands for somebody else in other recordings.
+        package var isSpeakerLocal = false
         /// Zero-based; nil if the file names no channel.
         package var channel: Int?
         /// Empty if the file has no times for words.

@@ -39,6 +39,21 @@ def test_only_generated_labels_differ_between_recordings(site):
     assert speakers(project.load(files, "&cut=segments")) == expected
 
 
+@pytest.mark.parametrize("extension, declared, people", [
+    ("cha", "PAR0 Participant", 2), ("cha", "MOT Mother Mother", 2), ("cha", "CHI Ida Target_Child", 1),
+    ("trs", "local", 2), ("trs", "global", 1),
+])
+def test_a_format_can_say_that_a_name_is_local(site, extension, declared, people):
+    text = {
+        "cha": f"@UTF8\n@Participants:\t{declared}\n*{declared.split()[0]}:\tNAME . \x150_900\x15\n",
+        "trs": f'<Trans><Speaker id="s" name="caller" scope="{declared}"/>'
+               '<Turn speaker="s" startTime="0" endTime="0.9">NAME</Turn></Trans>',
+    }[extension]
+    files = {f"{name}.{extension}": text.replace("NAME", name) for name in ("one", "two")}
+    project = Transcribed(site).load(files | {"one.wav": tones(), "two.wav": tones()}, "&cut=segments")
+    assert len(speakers(project)) == people
+
+
 def test_a_manifest_of_turns_has_local_speakers_and_a_list_of_clips_has_not(site):
     turns = [
         {"audio_filepath": name, "offset": index, "duration": 0.5, "text": "yes", "speaker": f"speaker_{index}"}

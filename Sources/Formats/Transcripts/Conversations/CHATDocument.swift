@@ -56,12 +56,14 @@ struct CHATDocument {
 
     private var content: TranscriptContent {
         let names = participants
+        let local = Set(parts.map(\.speaker)).filter { Self.isRole(names[$0] ?? $0) }
         var (segments, waiting): ([TimedTranscript.Segment], [Part]) = ([], [])
         var (previous, placed): (ClosedRange<Double>?, Int) = (nil, 0)
         func add(_ part: Part, during time: ClosedRange<Double>) {
             var segment = TimedTranscript.Segment(
                 start: time.lowerBound, end: time.upperBound, text: part.piece.text,
                 speaker: names[part.speaker] ?? part.speaker)
+            segment.isSpeakerLocal = local.contains(part.speaker)
             segment.timeWords(by: part.words)
             if !segment.text.isEmpty { segments.append(segment) }
         }
@@ -93,6 +95,19 @@ struct CHATDocument {
         let byName = Dictionary(grouping: entries.filter { $0.count == 3 }) { String($0[1]).replacing("_", with: " ") }
         return Dictionary(byName.filter { $1.count == 1 }.map { (String($1[0][0]), $0) }) { first, _ in first }
     }
+
+    /// Whether a code or a name is only a role, which somebody else has in the next file, as `CHI`, `PAR0` or `Mother`.
+    private static func isRole(_ name: String) -> Bool {
+        let word = name.lowercased().filter(\.isLetter)
+        return roles.contains { word == $0 || word == $0.prefix(3) }
+    }
+
+    private static let roles = [
+        "adult", "boy", "brother", "caretaker", "child", "doctor", "examiner", "experimenter", "father", "friend",
+        "girl", "grandfather", "grandmother", "interviewer", "investigator", "mother", "observer", "other",
+        "participant", "sibling", "sister", "speaker", "student", "subject", "targetchild", "teacher", "unidentified",
+        "visitor",
+    ]
 
     /// An indented line continues the one above it.
     private static func lines(of text: TranscriptText) throws(TranscriptError) -> [Line] {

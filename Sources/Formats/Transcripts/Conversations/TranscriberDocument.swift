@@ -6,6 +6,7 @@ internal import TableIO
 final class TranscriberDocument: XMLHandler {
     private var transcript = TimedTranscript(segments: [])
     private var names: [String: String] = [:]
+    private var localNames: Set<String> = []
     private var turn: (speakers: [String], end: Double?)?
     private var segmentStart: Double?
     /// What each speaker has said since `segmentStart`.
@@ -46,6 +47,7 @@ final class TranscriberDocument: XMLHandler {
         } else if element.name == "Speaker", let id = filled("id") {
             // Transcriber proposes `speaker#1` for the first voice of every recording.
             names[id] = filled("name")?.replacing("speaker#", with: "Speaker ")
+            if filled("scope") == "local" { localNames.insert(names[id] ?? id) }
         } else if element.name == "Section", filled("type") == "nontrans",
             let time = TimedTranscript.time(from: seconds("startTime"), to: seconds("endTime"))
         {
@@ -81,8 +83,10 @@ final class TranscriberDocument: XMLHandler {
         for (speaker, bytes) in said {
             let text = String(decoding: bytes, as: UTF8.self).singleSpaced
             if let time = TimedTranscript.time(from: segmentStart, to: end), !text.isEmpty || segmentStart != end {
-                transcript.segments.append(
-                    .init(start: time.lowerBound, end: time.upperBound, text: text, speaker: speaker))
+                var segment = TimedTranscript.Segment(
+                    start: time.lowerBound, end: time.upperBound, text: text, speaker: speaker)
+                segment.isSpeakerLocal = speaker.map(localNames.contains) ?? false
+                transcript.segments.append(segment)
             } else if !text.isEmpty, problem == nil {
                 problem = Message("\"\(text.prefix(60))\" has no valid times; correct them")
             }

@@ -14,9 +14,11 @@ struct LocalSpeakers {
     let filename: String
     /// The names that the recording already has as its group or its speakers.
     var stored: Set<String> = []
+    /// The names that the transcript itself marks as local.
+    var declared: Set<String> = []
 
     func name(for label: String) -> String {
-        Self.isGenerated(label) && !stored.contains(label) && !isInFilename(label)
+        (declared.contains(label) || Self.isGenerated(label) && !isInFilename(label)) && !stored.contains(label)
             ? "\(label)@\(sha256.prefix(12))" : label
     }
 

@@ -170,7 +170,9 @@ struct RecordingMatcher {
 
     private func localiseSpeakers(of utterances: inout [Utterance]) {
         let stored = (tasks.chunks.map(\.speaker) + [work.source.details.group]).compactMap(\.self)
-        let speakers = LocalSpeakers(sha256: file.sha256, filename: file.name, stored: Set(stored))
+        let speakers = LocalSpeakers(
+            sha256: file.sha256, filename: file.name, stored: Set(stored),
+            declared: Set(utterances.filter(\.isSpeakerLocal).compactMap(\.speaker)))
         for index in utterances.indices { utterances[index].speaker = utterances[index].speaker.map(speakers.name) }
     }
 

@@ -14,6 +14,7 @@ struct Utterance: Sendable {
     var score: Double?
     var speaker: String?
     var channel: Int?
+    var isSpeakerLocal = false
 
     var hasWordTimes: Bool { words.contains { $0.time != nil } }
 
@@ -84,7 +85,8 @@ extension Utterance {
         self.init(
             row: row, time: max(segment.start, 0)..<segment.end, text: text, words: words,
             score: words.compactMap(\.confidence).min() ?? segment.score,
-            speaker: segment.speaker.map { String($0.unicodeScalars.prefix(100)) }, channel: segment.channel)
+            speaker: segment.speaker.map { String($0.unicodeScalars.prefix(100)) }, channel: segment.channel,
+            isSpeakerLocal: segment.isSpeakerLocal)
     }
 }
 
