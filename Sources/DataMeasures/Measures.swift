@@ -24,7 +24,8 @@ public enum Measures {
     ]
 
     /// Also those that need a settings file or an earlier report.
-    private static let known: [any NamedCheck] = RuleCheck.allCases + checks + DataChange.allCases
+    private static let known: [any NamedCheck] = conditional + checks + DataChange.allCases
+    private static let conditional: [any Check] = ReadingCheck.allCases as [any Check] + RuleCheck.allCases
 
     static let knownCheckIDs = known.map(\.id)
 
@@ -36,7 +37,7 @@ public enum Measures {
 
     /// A line for each check, with its ID, title and advice between tabs.
     package static var declarations: [String] {
-        (checks + RuleCheck.allCases).map { "\($0.id)\t\($0.title)\t\($0.advice)" }
+        (checks + conditional).map { "\($0.id)\t\($0.title)\t\($0.advice)" }
             + DataChange.allCases.map { "\($0.id)\t\($0.title)\t\($0.advice)" }
     }
 
@@ -93,7 +94,7 @@ public enum Measures {
         let clock = ContinuousClock()
         let start = clock.now
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
-        let chosen = checks(chosenBy: settings)
+        let chosen = checks(for: data)
         let ofForm = FormOutcomes(input, checks: chosen, settings: settings)
         let inRunOrder = chosen.filter(needsMostMemory) + chosen.filter { !needsMostMemory($0) }
         let outcomes = try inRunOrder.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
@@ -120,9 +121,10 @@ public enum Measures {
             for index in results.indices { results[index].isRepairable = false }
         }
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
+        let reading = try! ReadingReport(data)
         let elapsed = clock.now - start
         return Report(
-            of: data, results, snapshot: snapshot,
+            of: data, results, reading: reading, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 
@@ -146,6 +148,13 @@ public enum Measures {
         Set(checks(chosenBy: settings).map(\.id))
     }
 
+    /// The chosen checks, after those that doubt how the data was read. A run without checks gives no verdict at all.
+    static func checks(for data: PartitionedData) -> [any Check] {
+        guard data.settings.checks != [] else { return [] }
+        let doubting: [any Check] = ReadingCheck.allCases.filter { !$0.symptoms(data).isEmpty }
+        return doubting + checks(chosenBy: data.settings)
+    }
+
     static func checks(chosenBy settings: MeasureSettings) -> [any Check] {
         let ruled: [any Check] = RuleCheck.allCases.filter(settings.rules.map(RuleCheck.init).contains)
         return (ruled + checks).filter { settings.checks?.contains($0.id) ?? true }
@@ -153,16 +162,21 @@ public enum Measures {
 }
 
 extension Report {
-    init(of data: PartitionedData, _ results: [CheckResult], snapshot: DataSnapshot?, seconds: Double) {
+    init(
+        of data: PartitionedData, _ results: [CheckResult], reading: ReadingReport, snapshot: DataSnapshot?,
+        seconds: Double
+    ) {
         let results = results.accepting(data.settings.declared?.acceptances ?? [])
+        let notes = ReportNotes.sentences(data, results)
+        let repeated = ReportNotes.repeatingAccount(data, results)
         self.init(
             inputs: data.splits.map { split in
                 Input(
                     split: split.name, path: split.path, sha256: split.sha256, rows: split.rowCount,
                     columns: split.columnNames, files: split.files.count > 1 ? split.files : [])
-            }, notes: ReportNotes.sentences(data, results),
+            }, notes: notes,
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
-            seconds: seconds)
+            seconds: seconds, reading: reading, remarks: notes.filter { !repeated.contains($0) })
         unlabeledSplits = data.unlabeledSplits
         (declared, self.snapshot) = (data.settings.declared, snapshot)
         (thresholds, ranAllChecks) = (data.settings.thresholds, data.settings.checks == nil)

@@ -207,7 +207,7 @@ struct DataComparison {
     private var lostChecks: [Symptom] {
         let lost = earlier.checks.filter { before in
             before.verdict > .skipped && report[check: before.id].map { $0.verdict == .skipped } ?? report.ranAllChecks
-                && Measures.knownCheckIDs.contains(before.id)
+                && Measures.knownCheckIDs.contains(before.id) && !ReadingCheck.ids.contains(before.id)
                 && !Growth(novelty: novelty(in: [])).runsByChance(before.id)
         }.map { (id: $0.id, reason: report[check: $0.id]?.summary ?? "the settings have no such rule") }
         return lost.indices.filter { index in lost.firstIndex { $0.reason == lost[index].reason } == index }.map {

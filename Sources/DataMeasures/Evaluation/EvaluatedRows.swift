@@ -10,7 +10,7 @@ struct EvaluatedRows {
         let members: [Int]
     }
 
-    private static let usualSlices = ["speaker", "speaker_id", "language", "lang", "locale"]
+    private static let usualSlices = SpeakerColumns.all + RoleNames.languages
     /// More numbers than this are divided into quarters.
     private static let maxNumbers = 10
 

@@ -1,6 +1,7 @@
 package import DatasetReader
 package import MapReduce
 internal import TableIO
+internal import TableScans
 
 /// A measurement or a cleaning that runs as rounds of tasks. It holds what every task must know, and is stored in the
 /// plan.
@@ -67,25 +68,32 @@ package struct MeasureJob: Codable {
             let dataset = try PartitionedDataset(
                 layout, input: input, roles: roles, options: options, threads: threads, job: job)
             let data = PartitionedData(dataset, settings: settings)
+            try data.startEarly { try ReadingReport(data) }
             if let cleaning {
                 try data.locatingRecordings().writeChanges(cleaning, listingAllRows: layout.isOneTable)
-                return { Report(of: data, [], snapshot: nil, seconds: $0) }
+                let reading = try ReadingReport(data)
+                return { Report(of: data, [], reading: reading, snapshot: nil, seconds: $0) }
             }
             let (outcomes, snapshot) = try together {
-                try Measures.checks(chosenBy: settings).mapTogether { check in
+                try Measures.checks(for: data).mapTogether { check in
                     (check: check, outcome: try job.remember("finding.\(check.id)") { try check.measure(data) })
                 }
             } _: {
                 takesSnapshot ? try DataSnapshot(data) : nil
             }
-            return { Report(of: data, Measures.results(of: outcomes), snapshot: snapshot, seconds: $0) }
+            let reading = try ReadingReport(data)
+            return {
+                Report(of: data, Measures.results(of: outcomes), reading: reading, snapshot: snapshot, seconds: $0)
+            }
         }
     }
 
     private var options: ReadingOptions {
-        ReadingOptions(
+        var options = ReadingOptions(
             tables: TableOptions(separator: separator, hasHeader: hasHeader, encoding: encoding, sheet: sheet),
             exactLabels: exactLabels)
+        options.declaredColumns = declared?.rules.declaredColumns ?? [:]
+        return options
     }
 
     private func settings(threads: Int) -> MeasureSettings {

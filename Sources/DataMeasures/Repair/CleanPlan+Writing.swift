@@ -7,50 +7,43 @@ internal import TableIO
 extension CleanPlan {
     /// Atomically creates a folder with the cleaned splits and `changes.csv`, which explains each dropped or moved row.
     ///
-    /// CSV and TSV input is written as CSV, and everything else as Parquet, with the types that came in. Files with
-    /// semicolons keep them. Recordings and pictures are not copied; their paths become relative to the new folder.
+    /// CSV and TSV input is written as CSV, and everything else as Parquet, with the types that came in. The records
+    /// of CSV files are copied as they are. Recordings and pictures are not copied; their paths become relative to the new folder.
     ///
     /// - Parameter folder: A folder that is empty or does not exist.
     public func write(_ input: Dataset, to folder: String) throws(DatasetError) {
         _ = try write(input, to: folder, inInputFormat: false)
     }
 
-    /// - Parameter inInputFormat: Whether to write JSON, TSV and CoNLL input as such.
+    /// - Parameters:
+    ///   - inInputFormat: Whether to write JSON, TSV and CoNLL input as such.
+    ///   - withCard: Whether to add a README.md if `load_dataset` needs one.
     /// - Returns: Notes on what could not be written as it came in.
-    package func write(_ input: Dataset, to folder: String, inInputFormat: Bool) throws(DatasetError) -> [String] {
-        let own = CleanFormat(of: input)
-        let format = inInputFormat ? own ?? .parquet : own?.isDelimited == true ? .csv : .parquet
-        var notes: Set<String> =
-            inInputFormat && own == nil ? ["the input's format cannot be written, so this is Parquet"] : []
+    package func write(_ input: Dataset, to folder: String, inInputFormat: Bool, withCard: Bool = true)
+        throws(DatasetError) -> [String]
+    {
+        let own = CleanFormat(of: input, byContent: true)
+        let isNamedDelimited = CleanFormat(of: input, byContent: false)?.isDelimited == true
+        let format = inInputFormat ? own ?? .parquet : isNamedDelimited ? .csv : .parquet
+        var notes: Set<String> = []
+        if let own, own != format {
+            let loss = own == .conll ? ", with only its tokens and tags" : ""
+            notes = [
+                "\(own.title) was converted to \(format.title)\(loss); \(option: .cleanFormat, "input") keeps the records as they are"
+            ]
+        } else if own == nil, inInputFormat || input.splits.contains(where: TypedColumns.lacksTypes) {
+            notes = ["the input's format cannot be written, so this is Parquet"]
+        }
         if let name = splits.first(where: { !SplitName.isFileName($0) }) {
             throw DatasetError("bad_split", folder, "split '\(name)' is not a valid file name; rename it")
         }
         do {
             let staged = try StagedFolder(for: folder)
-            var whole = input.withRelativeMediaPaths(from: staged.destination).splits.map(\.withVectorsInTable)
-            // A file of one column has no separator.
-            let keepsSemicolons =
-                format == .csv
-                && whole.allSatisfy { $0.table.separator == UInt8(ascii: ";") && $0.columnNames.count > 1 }
-            if !keepsSemicolons {
-                notes.formUnion(Self.useDecimalPoints(in: &whole))
-                notes.formUnion(Self.notesOnRemainingCommas(in: whole))
+            let card = try writeSplits(input, from: own, as: format, in: staged, notes: &notes)
+            if withCard, let text = card.text {
+                try Data(text.utf8).write(to: URL(filePath: staged.path + "/README.md"))
             }
-            for (output, name) in splits.enumerated() {
-                if let sources = try sources(input, output) {
-                    try RowCopy.write(sources, to: "\(staged.path)/\(name).parquet")
-                } else if format == .jsonl, let lines = try lines(input, output) {
-                    try lines.write(to: URL(filePath: "\(staged.path)/\(name).jsonl"))
-                } else {
-                    let table = table(whole, contributors(input, output), output)
-                    let stem = "\(staged.path)/\(name)"
-                    notes.formUnion(try format.write(table, to: stem, csvSeparator: keepsSemicolons ? ";" : ","))
-                    if own == .jsonl, let lines = try lines(input, output) {
-                        notes.formUnion(Self.conversionNotes(table, from: lines))
-                    }
-                }
-            }
-            try CSVFile.write(changeTable(input), to: "\(staged.path)/changes.csv")
+            try CSVFile.write(ChangeLog.table(of: self, input), to: "\(staged.path)/changes.csv")
             try staged.publish()
             return notes.sorted()
         } catch let error as FileError {
@@ -62,6 +55,50 @@ extension CleanPlan {
         } catch {
             throw DatasetError("unwritable", folder, "cannot be written: \(error)")
         }
+    }
+
+    /// Copies the records if the format stays, and otherwise writes the rows from their cells.
+    private func writeSplits(
+        _ input: Dataset, from own: CleanFormat?, as format: CleanFormat, in staged: borrowing StagedFolder,
+        notes: inout Set<String>
+    ) throws -> CleanCard {
+        var card = CleanCard(splits: splits, format: format)
+        let folder = staged.path
+        var whole = input.withRelativeMediaPaths(from: staged.destination).splits.map(\.withVectorsInTable)
+        // A file of one column has no separator.
+        let keepsSemicolons =
+            format == .csv && whole.allSatisfy { $0.table.separator == UInt8(ascii: ";") && $0.columnNames.count > 1 }
+        let rewriting = keepsSemicolons ? [] : Self.useDecimalPoints(in: &whole)
+        notes.formUnion(rewriting)
+        let keepsTextFormat = own == format && format != .parquet && rewriting.isEmpty
+        let copies = keepsTextFormat || own == .jsonl ? try copies(input, relocated: whole) : nil
+        if keepsTextFormat, let copies {
+            for (name, content) in zip(splits, copies) {
+                try Data(content).write(to: URL(filePath: "\(folder)/\(name).\(format.rawValue)"))
+            }
+            card.describe(input.splits.compactMap { $0.files[0].records })
+            return card
+        }
+        if keepsTextFormat {
+            notes.insert(
+                "the records could not be copied as they are, so the columns that were read are written anew as UTF-8")
+        }
+        if format == .parquet { whole = TypedColumns.applied(to: whole) }
+        if keepsSemicolons {
+            card.options = ["sep: ';'"]
+        } else {
+            notes.formUnion(Self.notesOnRemainingCommas(in: whole))
+        }
+        for (output, name) in splits.enumerated() {
+            if let sources = try sources(input, output) {
+                try RowCopy.write(sources, to: "\(folder)/\(name).parquet")
+                continue
+            }
+            let table = table(whole, contributors(input, output), output)
+            notes.formUnion(try format.write(table, to: "\(folder)/\(name)", csvSeparator: keepsSemicolons ? ";" : ","))
+            if let copies { notes.formUnion(Self.conversionNotes(table, from: copies[output])) }
+        }
+        return card
     }
 
     /// Rewrites the decimal commas of delimited files if a number could be misread, and returns a note that names the
@@ -94,8 +131,8 @@ extension CleanPlan {
     }
 
     /// Notes on the plain columns whose JSON values the table holds as another type.
-    private static func conversionNotes(_ table: Table, from lines: Data) -> [String] {
-        NestedType.mixedMembers(of: Array(lines)).compactMap { table[$0] }.filter { !$0.isNested }.map { column in
+    private static func conversionNotes(_ table: Table, from lines: [UInt8]) -> [String] {
+        NestedType.mixedMembers(of: lines).compactMap { table[$0] }.filter { !$0.isNested }.map { column in
             "no Parquet type holds all values of '\(column.name)', so they are stored as "
                 + "\(column.isUTF8 ? "text" : "floats"); \(option: .cleanFormat, "input") keeps JSON files as they are"
         }
@@ -118,18 +155,11 @@ extension CleanPlan {
         return try RowCopy.haveSameSchema(sources.map(\.path)) ? sources : nil
     }
 
-    /// The lines of an output split, or nil if they cannot be copied verbatim.
-    private func lines(_ input: Dataset, _ output: Int) throws -> Data? {
-        guard input.mediaPathColumn == nil, !input.splits.contains(where: { SQuADFile.wasFlattened($0.table) }) else {
-            return nil
-        }
-        var all = Data()
-        for (index, split) in input.splits.enumerated() {
-            let own = rows[output].filter { $0.split == index }.map(\.row)
-            guard let lines = try LineCopy.lines(own, of: split) else { return nil }
-            all += lines
-        }
-        return all
+    /// The content of each output split, or nil if some record cannot be copied verbatim.
+    private func copies(_ input: Dataset, relocated: [Dataset.Split]) throws -> [[UInt8]]? {
+        guard let copy = try RecordCopy(input, relocated: relocated) else { return nil }
+        let contents = splits.indices.compactMap { copy.content(of: rows[$0], home: input.splits.count > 1 ? $0 : 0) }
+        return contents.count == splits.count ? contents : nil
     }
 
     /// The input splits that supply rows to an output split. The split of the same name comes first, which preserves
@@ -154,27 +184,5 @@ extension CleanPlan {
                             ?? Column(nulls: rowsBySplit[split].count, name: name)
                     })
             })
-    }
-
-    private func changeTable(_ input: Dataset) -> Table {
-        func column(_ name: String, _ cell: (Change) -> String?) -> Column {
-            let cells = changes.map(cell)
-            return Column(
-                name: name, storage: .utf8(UTF8Column(cells.map { $0 ?? "" })), validity: cells.map { $0 != nil })
-        }
-        let hasSeveralFiles = input.splits.contains { $0.files.count > 1 }
-        let files = hasSeveralFiles ? [column("file") { input.splits[$0.split].file($0.row) }] : []
-        let keptFiles =
-            hasSeveralFiles
-            ? [column("kept_file") { change in change.kept.flatMap { input.splits[$0.split].file($0.row) } }] : []
-        return Table(
-            columns: [
-                column("split") { input.splits[$0.split].name },
-                column("row") { "\(input.splits[$0.split].fileRow($0.row))" },
-                column("change") { $0.to == nil ? "dropped" : "moved" }, column("to") { $0.to.map { splits[$0] } },
-                column("reason") { $0.explanation },
-                column("kept_split") { $0.kept.map { input.splits[$0.split].name } },
-                column("kept_row") { $0.kept.map { "\(input.splits[$0.split].fileRow($0.row))" } },
-            ] + files + keptFiles)
     }
 }

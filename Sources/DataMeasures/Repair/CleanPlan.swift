@@ -7,7 +7,8 @@ internal import SemanticSimilarity
 /// - Rows that are equal after normalisation, ignoring the identifier and split columns, are kept once. The training
 ///   copy is preferred, because an evaluation row seen in training measures nothing. Otherwise the first split wins.
 ///   Rows that differ at all, such as one text with two labels, are kept. So is a duplicate that has a column which the
-///   kept row's split lacks, and so are rows that are equal by chance.
+///   kept row's split lacks, and so are rows that are equal by chance. Within a split, so are rows that differ in a
+///   system prompt or in indentation.
 /// - Related rows end up in one split: rows with the same input, near-duplicate texts, and rows of one group. They move
 ///   to the split that has most of them, or to training on a tie. For transcripts the input is the recording, so equal
 ///   text does not make rows related.

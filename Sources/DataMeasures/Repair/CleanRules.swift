@@ -14,6 +14,8 @@ struct CleanRules {
     let relations: [RowRelation]
     /// Whether rows with similar texts are related.
     let comparesTexts: Bool
+    /// Whether equal rows may differ in a system prompt or in indentation.
+    let hasNuances: Bool
     /// The items to drop from training; nil if there is no reference.
     let benchmark: BenchmarkItems?
     /// Whether the input is a single split that is divided.
@@ -41,6 +43,7 @@ struct CleanRules {
                 "not_supported", archive.path,
                 "a clean copy of a tar archive would lack its recordings; unpack it and list them in a manifest first")
         }
+        try Self.requireAllData(data)
         let compared = try Self.comparedColumns(data)
         let preserved = try Self.indices(of: options.keptSplits, in: splits.map(\.name))
         isPreserved = splits.indices.map(preserved.contains)
@@ -52,6 +55,7 @@ struct CleanRules {
         (training, maxLoss) = (data.trainingSplit, options.maxLoss)
         let input = data.variants.contains(.prompts) ? .prompts : data.inputVariants.last
         let whole = data.variants.contains(.normalised) ? .normalised : data.variants.first
+        try data.startEarly(data.hasNuances)
         try data.startEarly { try Periods(data, divides: divides) }
         let ((isChance, benchmark), (strata, comparesTexts)) = try together(
             {
@@ -64,6 +68,7 @@ struct CleanRules {
                     { try Strata(data, column: divides ? data.labelColumn : nil) },
                     { try !data.roles.textIsAnswer && data.reasonForNoProse() == nil })
             })
+        hasNuances = try data.hasNuances()
         comparedColumns = isChance[0] ? nil : compared
         periods = try Periods(data, divides: divides)
         // A split by time is meant to share the groups that were only detected.
@@ -71,6 +76,18 @@ struct CleanRules {
         let isByTime = try periods != nil || hasDetectedGroups && data.splitDesigns().contains(where: \.kind.isByTime)
         relations = RowRelation.all(data, inputEquality: isChance[1] ? nil : input).filter { $0.dropsRows || !isByTime }
         (self.divides, self.benchmark, self.strata, self.comparesTexts) = (divides, benchmark, strata, comparesTexts)
+    }
+
+    /// A cleaned copy would lack the files that were not read, unless the settings accept that.
+    private static func requireAllData(_ data: PartitionedData) throws(DatasetError) {
+        let check = ReadingCheck.files
+        let result = [check.result(of: check.outcome(data))].accepting(data.settings.declared?.acceptances ?? [])[0]
+        let unread = data.outline.account.unread.filter(\.reason.mayHoldExamples)
+        guard result.verdict == .fail, let largest = unread.max(by: { $0.bytes < $1.bytes }) else { return }
+        throw DatasetError(
+            "unread_data", largest.path,
+            "it was not read, so a cleaned copy would lack it; name the files of each split with \(option: .train), "
+                + "\(option: .validation) and \(option: .test)")
     }
 
     private static func benchmark(_ data: PartitionedData) throws -> BenchmarkItems? {

@@ -10,7 +10,7 @@ extension Dataset {
     /// recordings.
     func locatingRecordings(from workingDirectory: String = FileManager.default.currentDirectoryPath) -> Dataset {
         guard let audio = roles.audio?.column, hasRecordingPaths else { return self }
-        return Dataset(
+        var located = Dataset(
             splits: splits.map { split in
                 split.replacing(audio, workingDirectory) { paths in
                     Column(
@@ -19,6 +19,8 @@ extension Dataset {
                 }
             }, votes: votes, roles: roles, reference: reference, source: source, comparisonNote: comparisonNote,
             bookkeeping: bookkeeping, leftOut: leftOut)
+        located.account = account
+        return located
     }
 
     /// The column with the paths of recordings, or else of pictures that are files.

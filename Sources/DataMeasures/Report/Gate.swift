@@ -83,11 +83,13 @@ public struct Gate: Equatable, Sendable {
     }
 
     /// The ids of the checks that are named individually, and so must run.
-    package var requiredChecks: Set<String> { Set(rules.filter(\.namesCheck).flatMap { $0.checks ?? [] }) }
+    package var requiredChecks: Set<String> {
+        Set(rules.filter(\.namesCheck).flatMap { $0.checks ?? [] }).subtracting(ReadingCheck.ids)
+    }
 
     /// The families that the rules name, but none of whose checks are among the chosen ones.
     package func families(without chosen: Set<String>) -> [String] {
-        let chosen = chosen.union(DataChange.allCases.map(\.id))
+        let chosen = chosen.union(DataChange.allCases.map(\.id)).union(ReadingCheck.ids)
         let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks).filter { $0.isDisjoint(with: chosen) }
         return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
     }
@@ -123,7 +125,9 @@ extension Gate.Rule {
     }
 
     fileprivate func failure(of check: CheckResult, _ comparison: ReportComparison?) -> Gate.Failure? {
-        guard checks?.contains(check.id) ?? true else { return nil }
+        // No check can vouch for data that was not read.
+        let affectsAllChecks = ReadingCheck.ids.contains(check.id) && check.verdict == .fail
+        guard affectsAllChecks || checks?.contains(check.id) ?? true else { return nil }
         if check.verdict == .skipped {
             let couldNotRunBefore = isForNewFindings && comparison?.ranBefore(check.id) == false
             return namesCheck && !couldNotRunBefore

@@ -23,6 +23,9 @@ public struct Report: Equatable, Sendable {
     public let checks: [CheckResult]
     /// The running time. This is the only part of a report that differs between runs on the same input.
     public let seconds: Double
+    let reading: ReadingReport
+    /// The notes that `reading` and its checks do not already state.
+    let remarks: [String]
     /// The changes since an earlier report, if one was provided.
     public var comparison: ReportComparison?
     /// The outcome of the gate, if one was applied.
@@ -64,8 +67,10 @@ public struct Report: Equatable, Sendable {
     /// The checks that only repeat an alarm.
     func repeats(of alarm: CheckResult) -> [CheckResult] { checks.filter { $0.cause == alarm.id } }
 
-    /// The command that repairs what a check found, if cleaning does.
-    func repair(of alarm: CheckResult) -> String? { alarm.isRepairable ? repairCommand : nil }
+    /// The command that repairs what a check found, if cleaning does. It would lose data that was not read.
+    func repair(of alarm: CheckResult) -> String? {
+        alarm.isRepairable && self[check: ReadingCheck.files.id]?.verdict != .fail ? repairCommand : nil
+    }
 
     /// What the examples are, such as "chats".
     var shape: String? { settings["examples"]?["description"]?.stringValue }

@@ -21,6 +21,12 @@ enum ReportNotes {
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
 
+    /// Those of the sentences that the account of files and roles states too.
+    static func repeatingAccount(_ data: PartitionedData, _ checks: [CheckResult]) -> [String] {
+        guard !data.outline.account.sources.isEmpty else { return [] }
+        return leftOut(data.outline) + label(data) + (checks.isEmpty ? [] : data.outline.account.doubts)
+    }
+
     private static func leftOut(_ input: DatasetOutline) -> [String] {
         guard !input.leftOut.isEmpty else { return [] }
         let more = input.leftOut.count > maxFiles ? " and \(Wording.count(input.leftOut.count - maxFiles)) more" : ""

@@ -1,6 +1,7 @@
 package import DatasetReader
 internal import Foundation
 internal import MapReduce
+internal import TableIO
 internal import TableScans
 internal import YAMLFiles
 
@@ -40,8 +41,9 @@ package struct SettingsDraft {
             "# Everything below was inferred from the data, so read it and correct it.",
         ]
         let rows = ["# The data has \(Wording.count(data.rowCount, "row")).", "rows: {min: \(minRows)}"]
-        return [header + source, roleLines, rows, columnLines, Self.examples].map { $0.joined(separator: "\n") + "\n" }
-            .joined(separator: "\n")
+        return [header + source, roleLines, rows, columnLines, Self.examples + acceptedLayout, Self.baselineExample].map
+        { $0.joined(separator: "\n") + "\n" }
+        .joined(separator: "\n")
     }
 
     private static let examples = [
@@ -53,11 +55,25 @@ package struct SettingsDraft {
         "# Known findings that are fine. The report prints the line for each of its findings.",
         "accept:",
         "  # - {check: drift.columns, column: price, size: 0.4, reason: \"Prices rose in March.\", until: 2030-06-30}",
-        "",
+    ]
+
+    private static let baselineExample = [
         "# To fail on changes too, run once with --write-baseline baseline.json, and commit that file.",
         "# compare: baseline.json",
         "# fail_on: [fail, new]",
     ]
+
+    /// Accepts the titles, units, totals and empty rows that the files have now. A footnote could be the error message of
+    /// a failed export, so a person must look at it.
+    private var acceptedLayout: [String] {
+        let skipped = input.account.sources.flatMap(\.skipped)
+        return [SkippedLines.Reason.title, .subheader, .totals, .emptyRow].compactMap { reason in
+            let count = skipped.filter { $0.reason == reason }.reduce(0) { $0 + $1.count }
+            guard count > 0 else { return nil }
+            return "  - {check: \(ReadingCheck.lines.id), kind: \(reason.rawValue), size: \(count), "
+                + "reason: \"Part of the layout when this file was written.\"}"
+        }
+    }
 
     /// Half of the rows, rounded down to one digit.
     private var minRows: Int {

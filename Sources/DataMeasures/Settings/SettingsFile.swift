@@ -70,7 +70,9 @@ package struct SettingsFile {
         try readColumns(field("columns"), &reader)
         for rule in try Self.list(field("rules"), of: "rules") { try reader.readRule(rule) }
         let acceptances = try Self.list(field("accept"), of: "findings").map(Acceptance.init)
+        _ = try field("description")?.text()
         try mapping.rejectUnknownKeys()
+        reading.declaredColumns = reader.rules.declaredColumns
         // A file does not switch off its own rules.
         if let chosen = checks, !reader.rules.isEmpty { checks = chosen == "none" ? "rules" : chosen + ",rules" }
         declarations = Declarations(path: root.file, rules: reader.rules, acceptances: acceptances)

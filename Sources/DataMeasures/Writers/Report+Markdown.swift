@@ -9,7 +9,8 @@ extension Report {
     /// The report as Markdown, for a pull request.
     public func markdown() -> String {
         var lines = ["# \(title)", "", headline + ".", ""]
-        let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + notes
+        let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + remarks
+        lines += reading.lines(isComplete: false).flatMap { ["**\($0.heading):** \(Self.escaped($0.text))", ""] }
         if !notes.isEmpty { lines += notes.map { "- " + Self.escaped($0) } + [""] }
         lines += Self.table(
             ["Split", "Rows", "Columns", "File", "SHA-256"],

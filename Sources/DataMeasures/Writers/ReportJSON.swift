@@ -111,6 +111,7 @@ extension Report {
                             }),
                     ]
                 }),
+            "reading": reading.value,
             "settings": settings,
             "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),

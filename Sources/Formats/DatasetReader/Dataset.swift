@@ -148,6 +148,12 @@ public struct Dataset: Sendable {
         /// Nil for input that can be read only once, such as a pipe.
         public let sha256: String?
         public let rows: Int
+        /// Nil if the rows were supplied by another program.
+        package var skipped: [SkippedSummary]?
+        /// Where its rows are. Only the process that has read the file knows that.
+        package var records: FileRecords?
+
+        private enum CodingKeys: CodingKey { case path, sha256, rows, skipped }
     }
 
     /// Answers from several annotators to the same tasks.
@@ -208,6 +214,8 @@ public struct Dataset: Sendable {
     /// The assumptions made about files, columns and values, as sentences without a final period. Reports begin with
     /// them.
     public let notes: [String]
+    /// What became of the files and their lines.
+    package var account = ReadingAccount()
     /// Set if the rows are the tasks of a form.
     package internal(set) var form: Form?
     var votesByQuestion: [String: Table] = [:]

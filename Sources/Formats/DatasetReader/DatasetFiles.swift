@@ -26,17 +26,43 @@ public enum DatasetFiles {
         _ path: String, roles: ColumnRoles = ColumnRoles(), references: [String], configuration: String? = nil,
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
-        let layout = try DataLayout.find(path, configuration: configuration)
-        let splits = try read(layout.splits, options, threads: threads)
-        if splits.count > 1 { try requireNoSplitColumn(roles, path) }
-        if roles == ColumnRoles(), references.isEmpty, options.tables.vectorColumn == nil, options.opensPictureFiles,
-            let export = try ExportFolder(path), let tasks = Dataset(form: export, splits: splits, threads: threads)
+        try load(
+            path, roles: roles, references: references, configuration: configuration, options: options, corpora: nil,
+            threads: threads)
+    }
+
+    /// - Parameter corpora: The reader for speech corpora whose files are not tables.
+    package static func load(
+        _ path: String, roles: ColumnRoles, references: [String], configuration: String?, options: ReadingOptions,
+        corpora: CorpusListing.Reader?, threads: Int
+    ) throws(DatasetError) -> Dataset {
+        let raw: RawDataset
+        if configuration == nil,
+            let corpus = try RawDataset(corpusAt: path, roles: roles, options: options, reader: corpora)
         {
+            raw = corpus
+        } else {
+            let layout = try DataLayout.find(path, configuration: configuration)
+            do {
+                raw = try RawDataset(reading: layout, options: options, threads: threads)
+            } catch {
+                // The wrong choice of files may be the cause.
+                guard FilePattern.isFolder(path), layout.splits.contains(where: { $0.files.count > 1 }) else {
+                    throw error
+                }
+                throw DatasetError(
+                    error.code, error.path,
+                    "\(error.reason); to read other files, name them with \(option: .train) and \(option: .test)")
+            }
+        }
+        if raw.splits.count > 1 { try requireNoSplitColumn(roles, path) }
+        if roles == ColumnRoles(), references.isEmpty, options.tables.vectorColumn == nil, options.opensPictureFiles,
+            let export = try ExportFolder(path), var tasks = Dataset(form: export, splits: raw.splits, threads: threads)
+        {
+            tasks.account = raw.account.adding(ReadingAccount(of: raw.splits))
             return tasks
         }
-        return try Dataset(
-            assembling: splits, reference: try reference(references, options, threads: threads), roles: roles,
-            options: options, mayDivide: true, leftOut: layout.leftOut, notes: layout.notes, threads: threads)
+        return try assemble(raw, roles: roles, references: references, options, mayDivide: true, threads: threads)
     }
 
     /// Loads explicitly listed splits.
@@ -56,16 +82,33 @@ public enum DatasetFiles {
         _ splits: [(split: String, paths: [String])], roles: ColumnRoles = ColumnRoles(), references: [String],
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
-        var layouts: [DataLayout.Split] = []
+        try load(splits, roles: roles, references: references, options: options, corpora: nil, threads: threads)
+    }
+
+    package static func load(
+        _ splits: [(split: String, paths: [String])], roles: ColumnRoles, references: [String], options: ReadingOptions,
+        corpora: CorpusListing.Reader?, threads: Int
+    ) throws(DatasetError) -> Dataset {
         try requireNoSplitColumn(roles, splits.flatMap(\.paths).joined(separator: ", "))
-        for (split, paths) in splits {
-            let origin = paths.joined(separator: ", ")
-            layouts.append(DataLayout.Split(name: split, files: try DataLayout.files(paths), origin: origin))
+        var raw = RawDataset()
+        var layout = DataLayout(splits: [])
+        for (name, paths) in splits {
+            if paths.count == 1,
+                let corpus = try RawDataset(
+                    corpusAt: paths[0], as: name, roles: roles, options: options, reader: corpora)
+            {
+                raw.append(corpus)
+            } else {
+                let listed = try DataLayout.listing(paths, as: name)
+                layout.splits += listed.splits
+                layout.account = layout.account.adding(listed.account)
+            }
         }
-        return try Dataset(
-            assembling: try read(layouts, options, threads: threads),
-            reference: try reference(references, options, threads: threads), roles: roles, options: options,
-            mayDivide: false, threads: threads)
+        raw.append(try RawDataset(reading: layout, options: options, threads: threads))
+        let order = splits.map(\.split)
+        raw.splits.sort { order.firstIndex(of: $0.name)! < order.firstIndex(of: $1.name)! }
+        raw.account.markAsUsed(raw.splits.flatMap(\.files).map(\.path))
+        return try assemble(raw, roles: roles, references: references, options, mayDivide: false, threads: threads)
     }
 
     /// Reads one table, dropping the trailing empty rows that spreadsheets leave. Throws if no rows remain.
@@ -75,19 +118,16 @@ public enum DatasetFiles {
         return table
     }
 
-    private static func read(
-        _ splits: [DataLayout.Split], _ options: ReadingOptions, threads: Int
-    ) throws(DatasetError) -> [Dataset.Split] {
-        let haveLabels = ClassFolders.haveLabels(splits.flatMap(\.files))
-        var read: [Dataset.Split] = []
-        for split in splits {
-            read.append(
-                try Dataset.Split(
-                    name: split.name, files: split.files, origin: split.origin, haveLabels: haveLabels,
-                    options: options,
-                    threads: threads))
-        }
-        return read
+    private static func assemble(
+        _ raw: RawDataset, roles: ColumnRoles, references: [String], _ options: ReadingOptions, mayDivide: Bool,
+        threads: Int
+    ) throws(DatasetError) -> Dataset {
+        let reference = try reference(references, options, threads: threads)
+        var account = raw.account
+        account.markAsUsed(reference?.files.map(\.path) ?? [])
+        return try Dataset(
+            assembling: raw.splits, reference: reference, roles: raw.completing(roles), options: options,
+            mayDivide: mayDivide, account: account, notes: raw.notes, threads: threads)
     }
 
     private static func reference(

@@ -10,9 +10,21 @@ public struct ReadingOptions: Hashable, Sendable {
     public var audioRoot: String?
     /// Whether the paths of pictures in a table may be opened.
     package var opensPictureFiles = true
+    /// What a settings file says about columns, by name. It overrides what their cells suggest.
+    package var declaredColumns: [String: DeclaredColumn] = [:]
 
     public init(tables: TableOptions = TableOptions(), exactLabels: Bool = false) {
         self.tables = tables
         self.exactLabels = exactLabels
     }
+}
+
+/// What the user has declared about the values of a column.
+package struct DeclaredColumn: Hashable, Sendable {
+    /// Whether cells stay as they are written, even if they look like numbers, dates or booleans.
+    package var isText = false
+    /// None of these marks a missing value.
+    package var values: Set<String> = []
+
+    package init() {}
 }

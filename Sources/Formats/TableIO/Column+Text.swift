@@ -42,7 +42,7 @@ extension Column {
             case .bool(let values): .bool(rows.map { values[$0] })
             }
         return Column(name: name, storage: storage, validity: validity.isEmpty ? [] : rows.map { validity[$0] })
-            .markedNested(isNested)
+            .markedNested(isNested).stored(as: storedTypes.isEmpty ? [] : rows.map { storedTypes[$0] })
     }
 }
 

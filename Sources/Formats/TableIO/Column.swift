@@ -8,6 +8,13 @@ public struct Column: Sendable {
         case bool([Bool])
     }
 
+    /// What a cell that is held as text was in its file.
+    package enum StoredType: UInt8, Sendable {
+        /// The format has no types, or the cell is a date, a decimal or the like.
+        case unspecified
+        case string, numberOrBoolean, nested
+    }
+
     public let name: String
     public let storage: Storage
     /// One element per row, false for nulls. Empty if there are no nulls.
@@ -17,6 +24,8 @@ public struct Column: Sendable {
     public internal(set) var sourceOffsets: SourceOffsets?
     /// Whether the file has lists or objects in this column. Their cells hold them as JSON.
     package private(set) var isNested = false
+    /// One element per row of a text column from JSON, Parquet or Arrow. Empty if all are unspecified.
+    package private(set) var storedTypes: [StoredType] = []
 
     public init(name: String, storage: Storage, validity: [Bool] = []) {
         precondition(validity.isEmpty || validity.count == storage.count, "validity and storage differ in length")
@@ -29,6 +38,18 @@ public struct Column: Sendable {
 
     @inlinable
     public func isNull(_ row: Int) -> Bool { !validity.isEmpty && !validity[row] }
+
+    package func stored(as types: [StoredType]) -> Column {
+        var column = self
+        column.storedTypes = isUTF8 ? types : []
+        return column
+    }
+
+    /// The stored type of every cell, for when the column becomes a part of a text column.
+    package var storedTypesAsText: [StoredType] {
+        guard storedTypes.isEmpty else { return storedTypes }
+        return Array(repeating: isUTF8 ? .unspecified : .numberOrBoolean, count: count)
+    }
 
     package func markedNested(_ isNested: Bool) -> Column {
         var column = self

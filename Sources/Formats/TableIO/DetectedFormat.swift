@@ -5,9 +5,6 @@ struct DetectedFormat {
     let format: TableFormat
     private(set) var notes: [TableNote] = []
 
-    /// Extensions that suggest text but no particular format.
-    private static let plainExtensions: Set<String> = ["", "txt", "text", "data", "dat"]
-
     /// - Parameters:
     ///   - name: the file name that suggests the format. Errors use `path` instead.
     ///   - stated: the format the user specified. Only a Parquet, Arrow or Excel signature overrides it, since no other
@@ -23,7 +20,7 @@ struct DetectedFormat {
             }
             return
         }
-        let isPlain = Self.plainExtensions.contains(TableFormat.extension(of: name))
+        let isPlain = TableFormat.isPlainText(name)
         if let kind = FileKind(start: Array(start), name: name), !kind.mayBeTable || named == nil && !isPlain {
             throw TableError(kind, path: path, needing: .table)
         }

@@ -45,6 +45,7 @@ private struct GrowingColumn {
     private var reals: [Double] = []
     private var flags: [Bool] = []
     private var validity: [Bool] = []
+    private var storedTypes: [Column.StoredType] = []
 
     init(name: String) { self.name = name }
 
@@ -58,6 +59,10 @@ private struct GrowingColumn {
         if !validity.isEmpty || !part.validity.isEmpty {
             validity += repeatElement(true, count: runLength - validity.count)
             validity += part.validity.isEmpty ? Array(repeating: true, count: part.count) : part.validity
+        }
+        if !storedTypes.isEmpty || !part.storedTypes.isEmpty {
+            storedTypes += repeatElement(.unspecified, count: runLength - storedTypes.count)
+            storedTypes += part.storedTypesAsText
         }
         (count, isNested) = (count + part.count, isNested || part.isNested)
         (runType, runLength) = (part.storage.fieldType, runLength + part.count)
@@ -85,7 +90,8 @@ private struct GrowingColumn {
             case .binary: .binary(texts)
             default: .utf8(texts)
             }
-        finishedRuns.append(Column(name: name, storage: storage, validity: validity))
+        finishedRuns.append(Column(name: name, storage: storage, validity: validity).stored(as: storedTypes))
+        storedTypes = []
         (runLength, texts, integers, reals, flags, validity) = (0, UTF8Column(), [], [], [], [])
     }
 }

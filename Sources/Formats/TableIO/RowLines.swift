@@ -1,4 +1,5 @@
-/// Maps each row to the line of the text file on which it starts. Rows on consecutive lines are stored as one run.
+/// Maps each row to the line of the text file on which it starts, and lists the lines that are not part of a row.
+/// Rows on consecutive lines are stored as one run.
 public struct RowLines: Hashable, Sendable {
     private struct Run: Hashable, Sendable {
         let row: Int
@@ -6,6 +7,9 @@ public struct RowLines: Hashable, Sendable {
     }
 
     private var runs: [Run] = []
+
+    /// The headers and the lines that were left out, in order. Batches may lack them.
+    package internal(set) var skipped: [SkippedLines] = []
 
     public init() {}
 
@@ -18,7 +22,11 @@ public struct RowLines: Hashable, Sendable {
     /// Appends the mapping for a later part of the file.
     mutating func append(_ other: RowLines, rowsBefore: Int, linesBefore: Int) {
         for run in other.runs { append(row: rowsBefore + run.row, line: linesBefore + run.line) }
+        for run in other.skipped { skipped.add(run.renumbered { $0 + linesBefore }) }
     }
+
+    /// Records lines that are not part of a row. They must be added in ascending order.
+    package mutating func skip(_ lines: SkippedLines) { skipped.add(lines) }
 
     /// The line of a row, or nil if the source has no lines.
     ///

@@ -44,6 +44,7 @@ extension Column {
             ? kept.flatMap { $0.validity.isEmpty ? Array(repeating: true, count: $0.count) : $0.validity } : []
         return Column(name: first.name, storage: joinedStorage(kept), validity: validity)
             .markedNested(columns.contains(where: \.isNested))
+            .stored(as: kept.allSatisfy(\.storedTypes.isEmpty) ? [] : kept.flatMap(\.storedTypesAsText))
     }
 
     /// All-null columns affect the result type only if there are no others.

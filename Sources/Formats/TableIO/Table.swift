@@ -8,9 +8,11 @@ public struct Table: Sendable {
     /// The assumptions made while reading the file.
     public internal(set) var notes: [TableNote]
     /// The file's text encoding, such as `windows-1252`; nil for binary formats.
-    package internal(set) var encoding: String?
+    package var encoding: String?
     /// The field separator of a delimited file; nil for other formats.
     package var separator: UInt8?
+    /// Nil for formats without lines, and for tables that were not read from one file.
+    package var syntax: TableSyntax?
     /// The names of integer-encoded labels, if the file's metadata has them.
     package var classLabels: ClassLabels?
     /// The source line of each row, for text formats.

@@ -50,6 +50,12 @@ public enum TableFormat: String, CaseIterable, Sendable {
         self = format
     }
 
+    /// Whether a file's extension suggests text but no particular format. It may name a split, as in `eng.train`.
+    package static func isPlainText(_ path: String) -> Bool {
+        let fileExtension = Self.extension(of: path)
+        return ["", "txt", "text", "data", "dat"].contains(fileExtension) || SplitWords.exactly(fileExtension) != nil
+    }
+
     /// The lowercased extension without its dot, ignoring a compression suffix. Empty if there is none.
     package static func `extension`(of path: String) -> String {
         let file = path.split(separator: "/").last.map(String.init) ?? ""

@@ -24,6 +24,8 @@ public struct TableNote: Hashable, Sendable {
         case part
         /// The file was read differently than its name or format suggests.
         case format
+        /// Another way to read the file is about as plausible.
+        case ambiguous
     }
 
     public let code: Code

@@ -33,6 +33,21 @@ extension TableReader {
         return String(decoding: bytes.prefix(length), as: UTF8.self)
     }
 
+    /// The content of a file after decompression, in its own encoding.
+    package static func readBytes(_ path: String) throws(TableError) -> [UInt8] {
+        let input = try InputFile(path)
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(input.file?.length ?? 0)
+        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: InputFile.chunkLength, alignment: 16)
+        defer { buffer.deallocate() }
+        while case let count = try input.read(into: buffer), count > 0 { bytes += buffer[..<count] }
+        return bytes
+    }
+
+    package static func byteOrderMarkLength(of bytes: some Collection<UInt8>) -> Int {
+        TextEncoding.byteOrderMark(bytes)?.length ?? 0
+    }
+
     /// Converts a text to UTF-8. Returns nil if the encoding is unknown, or the text is invalid in it.
     package static func decode(_ bytes: [UInt8], from encoding: String) -> [UInt8]? {
         guard let decoder = TextDecoder(encoding) else { return nil }

@@ -123,6 +123,7 @@ quorum_column PlainColumn::view() const {
     view.validity = validity.empty() ? nullptr : validity.data();
     view.has_replaced_text = has_replaced_text;
     view.is_nested = is_nested;
+    view.is_string = is_string;
     switch (type) {
         case quorum_column_utf8:
         case quorum_column_binary: {
@@ -233,6 +234,7 @@ arrow::Status append_plain_columns(
     }
     ARROW_ASSIGN_OR_RAISE(
         PlainColumn column, arrow::is_nested(type.id()) ? json_column(name, array) : plain_column(name, array));
+    column.is_string = arrow::is_string(type.id()) || type.id() == arrow::Type::STRING_VIEW;
     unpack_bits(column);
     columns.push_back(std::move(column));
     return arrow::Status::OK();

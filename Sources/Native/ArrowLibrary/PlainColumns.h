@@ -21,6 +21,7 @@ struct PlainColumn {
     std::vector<uint8_t> bools;
     bool has_replaced_text = false;
     bool is_nested = false;
+    bool is_string = false;
 
     quorum_column view() const;
 };

@@ -31,7 +31,7 @@ extension UploadedDataset {
             let (plan, isConverted) = try applying(changes) { input in
                 let plan = try CleanPlan(
                     input, settings: settings, options: options, joiningSimilar: chosen.joinSimilar == true)
-                _ = try plan.write(input, to: cleanFolder, inInputFormat: true)
+                _ = try plan.write(input, to: cleanFolder, inInputFormat: true, withCard: false)
                 return plan
             }
             if !changes.isEmpty { try AtomicFile.write(Self.log(changes).csv, to: cleanFolder + "/changed-labels.csv") }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataMeasures
 import DatasetReader
+import Importer
 import QuorumCore
 import TableIO
 
@@ -36,23 +37,26 @@ struct DataOptions: ParsableArguments {
 
     /// Calls `body` with the dataset, a decoder if its recordings have to be downloaded, and a version's tasks.
     func withInput(
-        threads: Int, vectorColumn: String? = nil,
+        threads: Int, vectorColumn: String? = nil, declared: [String: DeclaredColumn] = [:],
         _ body: (MeasureInput, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void
     )
         async throws
     {
-        if let input = try loadFiles(threads: threads, vectorColumn: vectorColumn) {
+        if let input = try loadFiles(threads: threads, vectorColumn: vectorColumn, declared: declared) {
             return try await body(input, nil, nil)
         }
         try await frozen.withInput(body)
     }
 
     /// Validates the options and reads the files. Returns nil if the dataset is a frozen version.
-    private func loadFiles(threads: Int, vectorColumn: String?) throws -> MeasureInput? {
+    private func loadFiles(threads: Int, vectorColumn: String?, declared: [String: DeclaredColumn] = [:]) throws
+        -> MeasureInput?
+    {
         let roles = columns.roles
         let references = columns.reference
         var options = try readingOptions()
         options.tables.vectorColumn = vectorColumn
+        options.declaredColumns = declared
         let inputCount = [file != nil, !splits.files.isEmpty, frozen.isSpecified].count { $0 }
         guard inputCount == 1 else {
             throw CommandFailure(
@@ -65,7 +69,7 @@ struct DataOptions: ParsableArguments {
         if let file {
             return try DataFiles.load(
                 file, roles: roles, references: references, configuration: splits.configuration, options: options,
-                threads: threads)
+                corpora: CorpusListing.read, threads: threads)
         }
         guard splits.configuration == nil else {
             throw CommandFailure(
@@ -74,7 +78,8 @@ struct DataOptions: ParsableArguments {
         if !splits.files.isEmpty {
             try splits.checkNames()
             return try DataFiles.load(
-                splits.files, roles: roles, references: references, options: options, threads: threads)
+                splits.files, roles: roles, references: references, options: options, corpora: CorpusListing.read,
+                threads: threads)
         }
         guard roles == ColumnRoles(), references.isEmpty else {
             throw CommandFailure(

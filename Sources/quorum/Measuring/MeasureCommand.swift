@@ -1,6 +1,7 @@
 import ArgumentParser
 import CSystemCalls
 import DataMeasures
+import DatasetReader
 import Foundation
 
 /// `quorum measure`: reports on the quality of a dataset.
@@ -133,8 +134,14 @@ struct MeasureCommand: AsyncParsableCommand {
         let isSilent = try checkOutputs() || output.quiet
         let rowFolder = try rows.map { try FlaggedRowFolder($0) }
         status.show("Reading \(data.source)", fraction: 0)
-        try await data.withInput(threads: settings.threads, vectorColumn: embedding.column) {
+        let declared = file?.reading.declaredColumns ?? [:]
+        let otherFiles: [String?] = [
+            checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan,
+        ]
+        try await data.withInput(threads: settings.threads, vectorColumn: embedding.column, declared: declared) {
             input, recordings, tasks in
+            var input = input
+            input.account.markAsUsed(embedding.vectors + otherFiles.compactMap(\.self))
             var settings = settings
             if let recordings { settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings) }
             // A model takes far longer than the checks.

@@ -39,7 +39,7 @@ def test_a_file_with_semicolons_keeps_them(options, tmp_path):
     text, meant = semicolon_table(1)
     (tmp_path / "data.csv").write_text(text)
     clean(tmp_path / "out", tmp_path / "data.csv", *options)
-    files = [path for path in (tmp_path / "out").iterdir() if path.stem != "changes"]
+    files = [path for path in (tmp_path / "out").glob("*.csv") if path.stem != "changes"]
     frames = [pandas.read_csv(path, sep=";", decimal=",", thousands=".") for path in files]
     assert_same_rows(frames, meant)
     for path, frame in zip(files, frames, strict=True):
@@ -91,7 +91,7 @@ def test_numbers_that_cannot_be_misread_stay_as_they_are(tmp_path):
     rows = "".join(f's{n},"{n},5","1,{n:03}.5"\n' for n in range(30))
     (tmp_path / "data.csv").write_text("sample,weight,price\n" + rows)
     assert "decimal points" not in clean(tmp_path / "out", tmp_path / "data.csv", "--no-split")
-    [path] = (path for path in (tmp_path / "out").iterdir() if path.stem != "changes")
+    [path] = (path for path in (tmp_path / "out").glob("*.csv") if path.stem != "changes")
     assert path.read_text() == (tmp_path / "data.csv").read_text()
 
 

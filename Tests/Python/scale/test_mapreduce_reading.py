@@ -56,7 +56,8 @@ def test_typed_columns_get_their_roles_in_two_passes(tmp_path):
     report, steps = both_ways(tmp_path, *files, "--checks", "none")
     assert roles(report) == {"label": "label", "text": "opinion", "id": "n", "groups": ["author"], "protected": ["sex"]}
     assert "'Good ' as 'good'" in report["notes"][0]
-    assert steps == ["map", "map"]
+    # The third pass counts the rewritten cells. The checks would share it.
+    assert steps == ["map", "map", "map"]
 
 
 def test_identifiers_are_distinct_across_parts(tmp_path):

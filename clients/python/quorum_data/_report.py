@@ -26,6 +26,7 @@ class Report(Generic[FrameT]):
         passed: Whether the data passes the gate.
         failures: The reason for each check that fails the gate, by its name.
         notes: What was compared, and what was inferred about the data.
+        reading: The files that were `read` and `left_out`, the `rewritten` cells and the columns' `roles`.
         shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
         splits: The number of rows in each split.
         changes: How the data differs from that of `compare`, by names such as `changes.rows`.
@@ -55,6 +56,7 @@ class Report(Generic[FrameT]):
             for failure in document["gate"]["failures"]
         }
         self.notes: list[str] = document["notes"]
+        self.reading: dict[str, Any] = document["reading"]
         self.shape: str = document["settings"]["examples"]["shape"]
         self.splits: dict[str, int] = {split["split"]: split["rows"] for split in document["inputs"]}
         self._checks: dict[str, CheckResult[FrameT]] = {
@@ -66,6 +68,8 @@ class Report(Generic[FrameT]):
             for change in document.get("comparison", {}).get("changes", [])
             if change["verdict"] in ("warn", "fail")
         }
+        # Frames reach the program as temporary files, whose names would mean nothing.
+        self._has_frames = inputs is not None and any(not source.paths for source in inputs.sources.values())
         self._baseline = baseline
         self._html = html
         self._markdown = markdown
@@ -150,13 +154,14 @@ class Report(Generic[FrameT]):
         findings = [f"{check.verdict}  {check.id}: {check.summary}" for check in self._alarms()]
         findings += [f"accepted  {line}" for line in self._accepted()]
         shape = f"the examples are {self._document['settings']['examples']['description']}"
-        notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self.notes]]
+        notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self._reading_notes(), *self.notes]]
         return "\n".join([f"{self.verdict.upper()}  {self._headline()}", *findings, *notes])
 
     def _repr_html_(self) -> str:
         return _html.container(
             _html.paragraph(self._headline(), self.verdict),
             *map(_html.paragraph, self._gate_notes()),
+            *map(_html.paragraph, self._reading_notes()),
             _html.check_table(self._alarms()),
             *(_html.paragraph(f"Accepted: {line}") for line in self._accepted()),
             _html.collapsed("What was compared", "".join(map(_html.paragraph, self.notes))),
@@ -186,6 +191,10 @@ class Report(Generic[FrameT]):
         checks = ", ".join(f"{counts[verdict]} {outcome}" for verdict, outcome in _OUTCOMES.items() if counts[verdict])
         rows = ", ".join(f"{split} {count:,}" for split, count in self.splits.items())
         return f"Checks: {checks or 'none'}. Rows: {rows}."
+
+    def _reading_notes(self) -> list[str]:
+        lines = [line for line in self.reading["summary"] if line["heading"] != "Read" or not self._has_frames]
+        return [f"{line['heading']}: {line['text']}" for line in lines]
 
     def _gate_notes(self) -> list[str]:
         """Explain the report's truth value where the verdict suggests the opposite."""

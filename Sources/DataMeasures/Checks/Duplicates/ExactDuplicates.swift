@@ -29,10 +29,17 @@ struct ExactDuplicates: Check {
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let variants = data.variants.filter { $0 != .prompts }
+        try data.startEarly(data.hasNuances)
         let found = try variants.mapTogether { try data.duplicateGroups($0).get() }
         var counts = zip(variants, found).flatMap { variant, splits in
             splits.enumerated().map {
                 Count(split: $0, variant: variant, groups: $1.groups, rows: $1.rows, conflicting: $1.conflicting)
+            }
+        }
+        if counts.contains(where: { $0.surplus > 0 }), try data.hasNuances() {
+            for (index, same) in try variants.mapTogether(data.duplicatesWithSameNuance).joined().enumerated() {
+                counts[index].groups = same.groups
+                counts[index].rows = same.rows
             }
         }
         let (ignoresLabels, chance) = try together(
@@ -86,10 +93,15 @@ struct ExactDuplicates: Check {
         let groups = data.variants.contains(.normalised) ? data.rowGroups(.normalised) : identical
         let (raw, normalised) = (FlaggedRow.Reason("raw"), FlaggedRow.Reason("normalised"))
         var rows: [FlaggedRow] = []
-        for split in data.splits.indices {
-            for (row, group) in groups.groupOfRow[split].enumerated() where groups.sizes[split][Int(group)] > 1 {
+        for (split, nuances) in data.nuances().enumerated() {
+            let repeated = groups.groupOfRow[split].enumerated().filter { groups.sizes[split][Int($1)] > 1 }
+                .map { (row: $0, key: RowKey(group: $1).adding(nuances[$0])) }
+            let members = Dictionary(grouping: repeated, by: \.key)
+            for (row, key) in repeated {
+                guard let group = members[key], group.count > 1 else { continue }
                 let reason = identical.sizes[split][Int(identical.groupOfRow[split][row])] > 1 ? raw : normalised
-                rows.append(FlaggedRow(split: split, row: row, reason: reason, group: .init(group, scope: split)))
+                rows.append(
+                    FlaggedRow(split: split, row: row, reason: reason, group: .init(Int32(group[0].row), scope: split)))
             }
         }
         return rows.keepingFirstOfEachGroup()

@@ -36,6 +36,7 @@ struct OrderLeakage: Check {
         let (labels, reason) = try together({ try LabelBins(data) }, { try data.reasonRowsAreVotes() })
         guard let labels else { return .missingInput(.label) }
         if let reason { return .skipped(reason) }
+        guard !data.outline.account.rowsAreFiles else { return .skipped("the rows are files, listed by their folders") }
         let trends = try data.splits.indices.filter(data.hasLabels).mapTogether { try trend($0, labels, data) }
         let found = trends.filter { $0.isSorted || $0.isInBlocks }
         let worst = found.max { ($0.test?.effect ?? 0) < ($1.test?.effect ?? 0) }

@@ -78,7 +78,10 @@ struct TargetLeakage: Check {
 
     /// The columns that may leak the label.
     private func predictors(of label: String, _ data: PartitionedData) -> [String] {
-        let excluded = Set(([data.roles.split, data.roles.id] + data.roles.otherIDs).compactMap { $0?.column })
+        // The paths in class folders contain the label by design, and no model sees them.
+        let listing = data.outline.account.rowsAreFiles ? data.roles.audio : nil
+        let excluded = Set(
+            ([data.roles.split, data.roles.id, listing] + data.roles.otherIDs).compactMap { $0?.column })
         let names = data.splits[data.trainingSplit].columnNames
         // A path stands for a picture that cannot be read.
         let parts =

@@ -8,11 +8,39 @@ struct PictureStatistics: InMemoryCheck {
     let id = "stats.pictures"
     let title = "Image quality"
     let advice = "Replace the missing, unreadable and blank images, or drop their rows."
+    /// Only a version has a gate that leaves out advisory checks, and its images cannot all be missing.
     let isAdvisory = true
 
     func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
+        let outcome = decodedPictures(data)
+        let empty = splitsWithoutPictures(data)
+        guard !empty.isEmpty else { return outcome }
+        var measurement = Measurement(verdict: .fail, summary: "", values: .object([]))
+        if case .measured(let decoded) = outcome { measurement = decoded }
+        let problem = "no image of \(empty.map { data.splits[$0].name }.joined(separator: " or ")) exists"
+        measurement.verdict = .fail
+        measurement.summary = problem + (measurement.summary.isEmpty ? "" : "; " + measurement.summary)
+        measurement.advice = "Get the images, or correct their paths, which start at the folder of the table."
+        measurement.findings += empty.map { data.finding(.fail, .whole, in: [$0], kind: "all_absent") }
+        return .measured(measurement)
+    }
+
+    /// The splits that name image files of which none exists. Addresses are never fetched, so they do not count.
+    private func splitsWithoutPictures(_ data: MeasuredData) -> [Int] {
+        data.splits.indices.filter { index in
+            data.outline.pictureParts.contains { part in
+                guard part.splitsWithoutContent.contains(index),
+                    let column = PictureColumn(part, of: data.splits[index])
+                else { return false }
+                let first = (0..<data.splits[index].rowCount).lazy.flatMap(column.sources).first
+                return if case .file(let path) = first { MediaPath.isPicture(path) } else { false }
+            }
+        }
+    }
+
+    private func decodedPictures(_ data: MeasuredData) -> CheckOutcome {
         guard let pictures = data.pictures else { return .skipped(data.reasonForNoSimilarPictures) }
         let byProblem = Dictionary(grouping: pictures.uses.joined(), by: pictures.problem)
         let found: [Affected] = PictureProblem.allCases.compactMap { kind in byProblem[kind].map { (kind, $0) } }

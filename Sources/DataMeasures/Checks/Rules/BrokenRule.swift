@@ -10,6 +10,8 @@ struct BrokenRule {
         let location: [ReportValue.Member]
         /// The cells of the rules' columns, as the file has them.
         let cells: [String: String]
+        /// The columns in which the file stores that cell as a string.
+        let strings: Set<String>
     }
 
     private static let maxQuotedLength = 40
@@ -30,8 +32,10 @@ struct BrokenRule {
             let cells = names.compactMap { name in
                 (split.originals[name] ?? RuledColumns.column(name, in: split))?.text(0).map { (name, Excerpt.of($0)) }
             }
+            let strings = names.filter { split.original($0)?.storedTypes.first == .string }
             return Example(
-                location: part.example(split: table, row: row), cells: Dictionary(uniqueKeysWithValues: cells))
+                location: part.example(split: table, row: row), cells: Dictionary(uniqueKeysWithValues: cells),
+                strings: strings)
         }
         return all.compactMap(\.untested) + broken.map { $0.symptom(examples) }
     }
@@ -73,9 +77,11 @@ struct BrokenRule {
         let counts = splits.map { result.counts[$0].rows }
         let first = value(shown[0])
         let quoted = "'" + (first.count > Self.maxQuotedLength ? first.prefix(Self.maxQuotedLength) + "…" : first) + "'"
+        let isString = RuleCheck(rule) == .type && examples[shown[0]]!.strings.contains(rule.columns[0])
         let isByShare = RuleCheck(rule) == .missing
         return Symptom(
-            kind: reason.kind, verdict: verdict, summary: summary(example: quoted), advice: advice,
+            kind: reason.kind, verdict: verdict,
+            summary: summary(example: quoted + (isString ? ", which is stored as a string" : "")), advice: advice,
             columns: rule.columns,
             values: .init(["line": .integer(rule.line), "rows": .integer(counts.reduce(0, +))]),
             examples: shown.map { row in

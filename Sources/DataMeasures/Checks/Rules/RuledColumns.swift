@@ -15,20 +15,25 @@ struct RuledColumns: Sendable {
         var kinds: KindCounts?
         /// The cells such as `007`.
         var codes = 0
+        /// By split, how often each notation occurs in a column that the reader has rewritten.
+        var notations: [String: [String: Int]] = [:]
 
         mutating func merge(_ other: Evidence) {
             presence.merge(other.presence)
             kinds.merge(other.kinds)
             codes += other.codes
+            notations.merge(other.notations)
         }
     }
 
     let names: Set<String>
     private let rules: [Rule]
+    private let declared: [String: DeclaredColumn]
     private let evidence: [String: Evidence]
 
     init(_ data: PartitionedData) throws {
         rules = data.settings.rules
+        declared = rules.declaredColumns
         let names = Set(rules.flatMap(\.columns))
         self.names = names
         evidence = try data.parts.reduce("rules.columns") { part in
@@ -48,10 +53,11 @@ struct RuledColumns: Sendable {
         let isText = found.codes > 0 || texts > values
         let column = Self.column(name, in: split) ?? Column(nulls: split.rowCount, name: name)
         let isFloat = rules.contains { $0.columns.first == name && $0.condition == .type(.float) }
-        return (
-            Cells(column, original: split.originals[name], as: rules.reading(of: name) ?? (isText ? .text : .values)),
-            isFloat || found.kinds![.real] > 0
-        )
+        var cells = Cells(
+            column, original: split.originals[name], as: rules.reading(of: name) ?? (isText ? .text : .values))
+        cells.keep(declared[name]?.values ?? [])
+        cells.usualNotation = found.notations[split.name]?.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
+        return (cells, isFloat || found.kinds![.real] > 0)
     }
 
     /// A name with dots can be a field of a column of objects.
@@ -67,6 +73,12 @@ struct RuledColumns: Sendable {
             let kinds = KindCounts(Cells(sample, as: .values))
             found.kinds.merge(kinds)
             found.codes += kinds[.text] - KindCounts(Cells(sample, as: .numbers))[.text]
+        }
+        for (split, rows) in zip(splits, rows) {
+            guard let original = split.originals[name], let column = split.table[name] else { continue }
+            for case let notation? in Cells(column.rows(rows), original: original.rows(rows), as: .numbers).notations {
+                found.notations[split.name, default: [:]][notation, default: 0] += 1
+            }
         }
         return found
     }

@@ -8,9 +8,16 @@ enum CleanFormat: String {
     case csv, tsv, jsonl, json, conll, parquet
 
     /// The format of all input files; nil if they have several, or one that cannot be written.
-    init?(of input: Dataset) {
-        let paths = input.splits.flatMap { $0.files.isEmpty ? [$0.path ?? ""] : $0.files.map(\.path) }
-        let formats = Set(paths.map(Self.format(ofFile:)))
+    ///
+    /// - Parameter byContent: Whether files such as `a.csv.gz` and `a.txt` count as the delimited text that they hold.
+    init?(of input: Dataset, byContent: Bool) {
+        let files = input.splits.flatMap { split -> [(path: String, dialect: DelimitedDialect?)] in
+            split.files.isEmpty ? [(split.path ?? "", nil)] : split.files.map { ($0.path, $0.records?.dialect) }
+        }
+        let formats = Set(
+            files.map { path, dialect -> CleanFormat? in
+                Self.format(ofFile: path) ?? (byContent ? dialect.map { $0.separator == 0x09 ? .tsv : .csv } : nil)
+            })
         guard formats.count == 1 || formats == [.csv, .tsv], let format = formats.count == 1 ? formats.first! : .csv
         else {
             return nil
@@ -23,6 +30,15 @@ enum CleanFormat: String {
         if CoNLLFile.isCoNLL(path) { return .conll }
         if fileExtension == "tab" { return .tsv }
         return CleanFormat(rawValue: fileExtension) ?? ((try? TableFormat(path: path)) == .jsonl ? .jsonl : nil)
+    }
+
+    var title: String {
+        switch self {
+        case .csv, .tsv, .json: rawValue.uppercased()
+        case .jsonl: "JSON Lines"
+        case .conll: "CoNLL"
+        case .parquet: "Parquet"
+        }
     }
 
     var isDelimited: Bool { self == .csv || self == .tsv }

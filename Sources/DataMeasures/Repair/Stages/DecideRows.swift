@@ -24,6 +24,8 @@ extension Cleaning {
     struct Outcomes {
         fileprivate let rows: [Row]
         fileprivate let verdicts: KeyTable<Verdict>
+        /// The first row for each `copyKey`. Empty if no rows differ in their nuances.
+        fileprivate let firstCopies: KeyTable<RowAddress>
         fileprivate let rules: CleanRules
 
         /// Visits the rows in order.
@@ -32,7 +34,8 @@ extension Cleaning {
         }
 
         private func outcome(of row: Row, _ group: Verdict) -> Outcome {
-            let (from, to, kept) = (row.address.table, Int(group.split), group.kept)
+            let (from, to) = (row.address.table, Int(group.split))
+            let kept = rules.hasNuances && group.kept.table == from ? firstCopies[row.copyKey]! : group.kept
             if rules.isPreserved[from] { return Outcome(to: from) }
             if let flag = rules.flag(of: row.address) { return Outcome(cause: .flagged(flag)) }
             if rules.isPreserved[kept.table] { return Outcome(cause: .duplicate, kept: kept) }
@@ -61,7 +64,19 @@ extension Cleaning {
                 Verdict(kept: group.kept, relative: relatives[key], split: Int32(splits[key]!))
             }
         }
-        return rows.zip(verdicts.lookUp("clean.verdicts", keys: rows.map { $0.map(\.group) }))
-            .map { Outcomes(rows: $0, verdicts: $1, rules: rules) }
+        return rows.zip(verdicts.lookUp("clean.verdicts", keys: rows.map { $0.map(\.group) }), firstCopies(among: rows))
+            .map { Outcomes(rows: $0, verdicts: $1, firstCopies: $2, rules: rules) }
+    }
+
+    private func firstCopies(among rows: Partitioned<[Row]>) -> Partitioned<KeyTable<RowAddress>> {
+        guard rules.hasNuances else { return rows.map { _ in KeyTable() } }
+        func keepFirst(_ first: inout RowAddress, _ other: RowAddress) { first = min(first, other) }
+        let firsts = rows.map { rows -> KeyTable<RowAddress> in
+            var firsts = KeyTable<RowAddress>(capacity: rows.count)
+            for row in rows { firsts.add(row.address, for: row.copyKey, merge: keepFirst) }
+            return firsts
+        }
+        return firsts.shuffledByKey("clean.copies", merge: keepFirst)
+            .lookUp("clean.first_copies", keys: rows.map { $0.map(\.copyKey) })
     }
 }

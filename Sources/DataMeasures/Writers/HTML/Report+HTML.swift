@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -7,6 +8,7 @@ extension Report {
         let findings = alarms.map { $0.html(repeats: repeats(of: $0), repair: repair(of: $0)) }
         let body: HTML = """
             \(header)
+            \(readingSection)
             \(findings)
             \(comparisonSection)
             \(acceptanceSection)
@@ -51,6 +53,23 @@ extension Report {
         }
     }
 
+    private var readingSection: HTML? {
+        func list(isComplete: Bool) -> HTML {
+            let items = reading.lines(isComplete: isComplete).map { line -> HTML in
+                "<dt>\(line.heading)</dt><dd>\(line.text)</dd>"
+            }
+            return "<dl>\(items)</dl>"
+        }
+        guard !reading.account.sources.isEmpty else { return nil }
+        return """
+            <section class="reading">
+            <h2>What was read</h2>
+            \(list(isComplete: false))
+            <details><summary>Every file</summary>\(list(isComplete: true))</details>
+            </section>
+            """
+    }
+
     private var splitsSection: HTML {
         let splits = inputs.map { input -> HTML in
             let size = Wording.count(input.rows)
@@ -61,7 +80,7 @@ extension Report {
             <h2>What was compared</h2>
             \(shape.map { shape -> HTML in "<p>The examples are \(shape).</p>" })
             <div class="splits">\(splits)</div>
-            <ul class="notes">\(Self.listItems(notes.filter { !MissingInputNotes.isDetail($0) }))</ul>
+            <ul class="notes">\(Self.listItems(remarks.filter { !MissingInputNotes.isDetail($0) }))</ul>
             </section>
             """
     }

@@ -19,9 +19,12 @@ extension Report {
         }
         if let shape { text.add("the examples are \(shape)", indent: 8, hanging: 2) }
         let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
-        for note in notes where isComplete || !MissingInputNotes.isDetail(note) {
+        for note in remarks where isComplete || !MissingInputNotes.isDetail(note) {
             text.add(note, indent: 8, hanging: 2)
         }
+        let account = reading.lines(isComplete: listsAllChecks)
+        if !account.isEmpty { text.addBlank() }
+        for line in account { text.add(line.text, under: line.heading) }
         text.addBlank()
         let passed = checks.filter { $0.verdict == .pass }
         let shown = alarms + (isComplete ? passed : [])
@@ -56,7 +59,7 @@ extension Report {
         }
         addAcceptances(to: &text, listsAll: listsAllChecks)
         text.addBlank()
-        text.add("Column roles: \(roles)", hanging: 2)
+        if account.isEmpty || listsAllChecks { text.add("Column roles: \(roles)", hanging: 2) }
         text.add("\(Wording.decimal(seconds, 2)) s")
         return text.lines.joined(separator: "\n") + "\n"
     }

@@ -24,6 +24,13 @@ struct ReportLines {
         }
     }
 
+    /// Adds wrapped text beside a short heading.
+    mutating func add(_ text: String, under heading: String) {
+        let start = lines.count
+        add(text, indent: Self.verdictWidth + 2)
+        lines[start] = heading + lines[start].dropFirst(heading.count)
+    }
+
     /// Adds a row of three aligned columns: verdict, name and wrapped text.
     mutating func add(_ text: String, after verdict: Verdict, name: String = "", nameWidth: Int = 0) {
         let start = lines.count

@@ -7,7 +7,7 @@ extension Dataset {
     /// - Parameter mayDivide: whether a single table may hold votes or several splits.
     init(
         assembling splits: [Split], reference: Split?, roles: ColumnRoles, options: ReadingOptions, mayDivide: Bool,
-        leftOut: [String] = [], notes: [String] = [], threads: Int
+        account: ReadingAccount = ReadingAccount(), notes: [String] = [], threads: Int
     ) throws(DatasetError) {
         for split in splits.dropFirst() {
             try Split.checkClasses((split.table, split.displayPath), like: (splits[0].table, splits[0].displayPath))
@@ -25,7 +25,9 @@ extension Dataset {
             tables = try assembly.tables.parts.whole!
             self.init(
                 splits: reference == nil ? tables : tables.dropLast(), votes: assembly.votes, roles: assembly.roles,
-                reference: reference == nil ? nil : tables.last, leftOut: leftOut, notes: notes + assembly.notes)
+                reference: reference == nil ? nil : tables.last, leftOut: account.leftOutPaths,
+                notes: notes + assembly.notes)
+            self.account = account.completed(by: assembly.account, splits: self.splits.map(\.name))
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError

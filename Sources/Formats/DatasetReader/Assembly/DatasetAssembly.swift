@@ -13,6 +13,7 @@ struct DatasetAssembly {
     /// In a distributed job, the votes have no rows.
     private(set) var votes: Dataset.Votes?
     private(set) var notes: [String]
+    private(set) var account: ReadingAccount
     /// Nil on one machine.
     private(set) var facts: WholeColumnFacts?
     private let options: ReadingOptions
@@ -28,6 +29,7 @@ struct DatasetAssembly {
         self.threads = threads
         self.mayDivide = mayDivide && raw.splits.count == 1
         notes = raw.readingNotes
+        account = ReadingAccount(of: raw.splits)
         try removeEmptyRows()
         tables.apply(.alignNames)
         try tables.checkSharedColumns()
@@ -65,6 +67,9 @@ struct DatasetAssembly {
         let hasSplits = try tables.shapes.count > 1 || roles.split != nil || SplitColumn.find(in: tables) != nil
         notes += rows.notes(on: tables.shapes, areLeftOut: hasSplits)
         guard hasSplits else { return }
+        for (split, empty) in zip(tables.splits, rows.ordinals) {
+            account.leaveOut(emptyRows: empty.elements, of: split.name)
+        }
         tables.apply(.removeEmptyRows(rows))
         if let rest = try tables.parts.whole { replace(rest) }
     }
@@ -103,11 +108,11 @@ struct DatasetAssembly {
 
     private mutating func normaliseValues() throws {
         if let whole = try tables.parts.whole {
-            let values = NormalisedValues(whole.map(\.table), threads: threads)
+            let values = NormalisedValues(whole.map(\.table), declared: options.declaredColumns, threads: threads)
             replace(zip(whole, values.columns).map { $0.replacing($1) })
             notes += values.notes
         } else {
-            let conversions = try ValueConversions(tables, askAhead: askAhead)
+            let conversions = try ValueConversions(tables, declared: options.declaredColumns, askAhead: askAhead)
             if !conversions.isEmpty { tables.apply(.convertValues(conversions)) }
             notes += conversions.notes
         }

@@ -6,7 +6,7 @@ package import TableIO
 /// Left in, they would form a split of their own, match one another, and make identifiers look repeated.
 struct EmptyRows: Codable {
     /// The ordinals of each table's empty rows, in ascending order.
-    private let ordinals: [Packed<Int>]
+    let ordinals: [Packed<Int>]
 
     var counts: [Int] { ordinals.map(\.elements.count) }
 

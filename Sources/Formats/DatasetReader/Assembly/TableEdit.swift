@@ -17,6 +17,13 @@ enum TableEdit: Codable {
     case resolveRecordingPaths(column: String)
     case mergeSpellings(LabelSpellings, column: String)
 
+    var mayRewriteCells: Bool {
+        switch self {
+        case .convertValues, .withholdLabels, .sortTags, .resolveRecordingPaths, .mergeSpellings: true
+        case .removeEmptyRows, .alignNames, .addExportColumns, .addNestedFields, .divide, .addParts, .joinParts: false
+        }
+    }
+
     /// - Parameter tables: The splits, followed by the reference if there is one.
     func applied(to tables: [Dataset.Split], hasReference: Bool, threads: Int) -> [Dataset.Split] {
         func editingSplits(_ edit: (Dataset.Split) -> Dataset.Split) -> [Dataset.Split] {

@@ -36,7 +36,7 @@ enum AlignedColumns {
 
 extension Column {
     package func renamed(_ name: String) -> Column {
-        Column(name: name, storage: storage, validity: validity).markedNested(isNested)
+        Column(name: name, storage: storage, validity: validity).markedNested(isNested).stored(as: storedTypes)
     }
 }
 

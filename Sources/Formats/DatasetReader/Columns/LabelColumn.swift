@@ -10,7 +10,9 @@ enum LabelColumn {
         if !tables.isNumeric(name) { _ = tables.labelValues(name) }
         let samples = tables.summaries("spaced_values", of: name) { SampledValues([$0], .evenlySpaced(1000)) }
         let areNumbers = mayBeContinuous ? tables.areNumbers(name) : nil
-        if mayBeContinuous, try tables.forms(name).get().isTagList { return true }
+        if mayBeContinuous, case let forms = try tables.forms(name).get(), forms.isTagList, !forms.hasObjects {
+            return true
+        }
         // The sample usually spares counting the values of the whole column.
         let varied = try samples.get().enumerated().filter { _, sample in
             (sample.distinct + (sample.values < sample.rows ? 1 : 0)) * 4 > sample.rows

@@ -164,7 +164,7 @@ final class RoleDetection {
         roles.schema = found.schema
         roles.schema.metadata = metadata
         if found.label != roles.label?.column, !roles.disabled.contains(.label) {
-            roles.label = found.label.map { ColumnRoles.Role($0, .byName) }
+            roles.label = found.label.map { ColumnRoles.Role($0, found.labelChoice) }
         }
         let sources = found.schema.parts.map(\.source)
         unassigned.removeAll { $0 == found.label || sources.contains($0) }

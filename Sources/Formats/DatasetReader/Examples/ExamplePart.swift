@@ -38,6 +38,8 @@ package struct ExamplePart: Codable, Equatable, Sendable {
     package var tiesRows = false
     /// For pictures: whether any could be read.
     package var hasContent = false
+    /// For pictures: the splits that name some, none of which could be read.
+    package var splitsWithoutContent: [Int] = []
 
     init(_ source: String, _ role: Role, _ reading: Reading = .cell) {
         (self.source, self.role, self.reading) = (source, role, reading)

@@ -8,13 +8,23 @@ extension ExampleSchema {
         var bytes = 0
         /// The rows with a picture that could not be read.
         var unread = 0
+        /// The splits with a picture that could be read, and those with one that could not.
+        var splitsWithContent: Set<Int> = []
+        var splitsWithUnread: Set<Int> = []
 
         init(_ columns: [PartColumn], isPicture: Bool) {
-            for text in columns.map({ $0.column.asText() }) {
+            for part in columns {
+                let text = part.column.asText()
                 bytes += text.byteCount
                 for row in 0..<text.count where !text.range(row).isEmpty {
                     rows += 1
-                    if isPicture, text.cell(row).starts(with: PictureDigest.unreadPrefix) { unread += 1 }
+                    guard isPicture else { continue }
+                    if text.cell(row).starts(with: PictureDigest.unreadPrefix) {
+                        unread += 1
+                        splitsWithUnread.insert(part.table)
+                    } else {
+                        splitsWithContent.insert(part.table)
+                    }
                 }
             }
         }
@@ -23,6 +33,8 @@ extension ExampleSchema {
             rows += other.rows
             bytes += other.bytes
             unread += other.unread
+            splitsWithContent.formUnion(other.splitsWithContent)
+            splitsWithUnread.formUnion(other.splitsWithUnread)
         }
     }
 
@@ -79,8 +91,10 @@ extension ExampleSchema {
 
         var unread = 0
         for (index, part) in input.enumerated() where part.role == .picture {
-            unread += sizes[part.column]!.unread
-            input[index].hasContent = sizes[part.column]!.unread < sizes[part.column]!.rows
+            let size = sizes[part.column]!
+            unread += size.unread
+            input[index].hasContent = size.unread < size.rows
+            input[index].splitsWithoutContent = size.splitsWithUnread.subtracting(size.splitsWithContent).sorted()
         }
         guard unread > 0 else { return nil }
         return "the images of \(unread) row\(unread == 1 ? "" : "s") are not files that can be read here, so they "

@@ -27,12 +27,17 @@ package enum AudioManifest {
         }
     }
 
+    /// Whether the first line of a table has the name of a column of recordings.
+    static func namesRecordings(_ path: String) -> Bool {
+        (csvHeader(path, separators: ",;\t") + jsonKeys(path)).contains(where: isPathColumn)
+    }
+
     private static func isPathColumn(_ column: String) -> Bool {
         RoleNames.audio.contains(ColumnName.snakeCased(column))
     }
 
-    private static func csvHeader(_ path: String) -> [String] {
-        firstLine(path).split(separator: ",").map {
+    private static func csvHeader(_ path: String, separators: String = ",") -> [String] {
+        firstLine(path).split(whereSeparator: separators.contains).map {
             $0.trimmingCharacters(in: CharacterSet(charactersIn: "\" \u{FEFF}"))
         }
     }
@@ -60,11 +65,12 @@ package enum AudioManifest {
     /// `wavs/ID.wav`.
     ///
     /// - Returns: nil if the file is not in this format.
-    package static func ljSpeech(_ path: String) throws(DatasetError) -> Table? {
+    package static func ljSpeech(_ path: String, encoding: String?) throws(DatasetError) -> Table? {
         guard isLJSpeech(path) else { return nil }
-        let lines = TextFile.lines(of: try TextFile.text(path))
+        let lines = TextFile.lines(ofAnyPlatform: try TextFile.intact(path, encoding: encoding))
         guard lines.first?.contains("|") == true else { return nil }
         var columns = [UTF8Column(), UTF8Column(), UTF8Column(), UTF8Column()]
+        let folder = String(path.dropLast("metadata.csv".count))
         var hasNormalised = false
         for (index, line) in lines.enumerated() where !line.isEmpty {
             let fields = line.split(separator: "|", omittingEmptySubsequences: false)
@@ -78,7 +84,8 @@ package enum AudioManifest {
             columns[0].append(fields[0].utf8)
             columns[1].append(fields[1].utf8)
             columns[2].append((fields.count == 3 ? fields[2] : fields[1]).utf8)
-            columns[3].append("wavs/\(fields[0]).wav".utf8)
+            let names = ["wav", "flac"].map { "wavs/\(fields[0]).\($0)" }
+            columns[3].append((names.first { FilePattern.exists(folder + $0) } ?? names[0]).utf8)
         }
         let names = ["id", "text", "normalised_text", "audio"]
         let kept = names.indices.filter { $0 != 2 || hasNormalised }

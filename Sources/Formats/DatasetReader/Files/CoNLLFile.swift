@@ -5,10 +5,6 @@ package import TableIO
 /// Reads CoNLL files: a token with its tags on each line, and an empty line after each sentence.
 package enum CoNLLFile {
     static let fileExtensions: Set = ["conll", "conllu", "conllup", "iob", "iob2", "bio"]
-    /// Files with these extensions are examined.
-    private static let plainExtensions: Set = [
-        "", "txt", "tsv", "dat", "data", "train", "dev", "test", "testa", "testb",
-    ]
     private static let examinedBytes = 1 << 15
     private static let tagPrefixes = ["B-", "I-", "E-", "S-", "L-", "U-", "M-"]
     /// Noun and verb phrases, by which a field of chunks is told from one of entities.
@@ -24,8 +20,8 @@ package enum CoNLLFile {
 
     /// Reads a file as CoNLL, whatever its name.
     package static func read(_ path: String, encoding: String?) throws(DatasetError) -> Table {
-        let (text, notes) = try TextFile.read(path, encoding: encoding)
-        let sentences = sentences(in: text)
+        let file = try TextFile.read(path, encoding: encoding)
+        let (sentences, lines) = parse(file.text)
         guard !sentences.isEmpty else { throw DatasetError.noRows(in: path) }
         let columns = fields(of: sentences).map { name, index in
             let cells = sentences.map { lines in
@@ -33,19 +29,21 @@ package enum CoNLLFile {
             }
             return Column(name: name, storage: .utf8(UTF8Column(cells))).markedNested(true)
         }
-        return Table(
-            columns: columns, notes: notes + [TableNote(.format, "the file was read as CoNLL, one row per sentence")])
+        let note = TableNote(.format, "the file was read as CoNLL, one row per sentence")
+        var table = Table(columns: columns, notes: file.notes + [note], lines: lines)
+        table.syntax = .conll
+        table.encoding = file.encoding
+        return table
     }
 
     package static func isCoNLL(_ path: String) -> Bool {
         if hasExtension(path) { return true }
-        let parts = nameParts(path)
         var status = stat()
-        guard plainExtensions.contains(parts.count > 1 ? parts.last! : ""), stat(path, &status) == 0,
+        guard TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv", stat(path, &status) == 0,
             status.st_mode & S_IFMT == S_IFREG,
             let start = try? TableReader.readStart(path, length: examinedBytes, encoding: nil)
         else { return false }
-        let sentences = sentences(in: start)
+        let sentences = parse(start).sentences
         let lines = Array(sentences.joined())
         guard sentences.count > 1, lines.count > sentences.count else { return false }
         // Sentences of one length are the blocks of a table.
@@ -62,7 +60,7 @@ package enum CoNLLFile {
 
     /// Whether the start of a file has a token and a tag such as `B-PER` or `O` on each line.
     package static func hasEntityTags(_ start: String) -> Bool {
-        let sentences = sentences(in: start)
+        let sentences = parse(start).sentences
         let lines = Array(sentences.joined())
         guard lines.count > sentences.count, let field = tagFields(in: lines).last else { return false }
         let tags = lines.compactMap { $0.dropFirst(field).first }
@@ -74,21 +72,35 @@ package enum CoNLLFile {
         (path.split(separator: "/").last ?? "").lowercased().split(separator: ".").map(String.init)
     }
 
-    /// The fields of each line of each sentence.
-    private static func sentences(in text: String) -> [[[Substring]]] {
+    /// The fields of each line of each sentence. The comments above a sentence are the first lines of its row.
+    private static func parse(_ text: String) -> (sentences: [[[Substring]]], lines: RowLines) {
         var sentences: [[[Substring]]] = [[]]
-        for line in TextFile.lines(ofAnyPlatform: text) {
+        var located = RowLines()
+        // The first line that belongs to no earlier sentence and is not blank.
+        var start: Int?
+        var all = TextFile.lines(ofAnyPlatform: text)
+        if all.last?.isEmpty == true { all.removeLast() }
+        for (number, line) in zip(1..., all) {
+            let isBlank = line.allSatisfy(\.isWhitespace)
+            if start == nil {
+                if isBlank { located.skip(SkippedLines(.blank, line: number)) } else { start = number }
+            }
             let line = line.hasPrefix("-DOCSTART-") ? "" : line
             let fields = line.split(separator: line.utf8.contains(0x09) ? "\t" : " ")
             let isComment = line.hasPrefix("#") && sentences.last!.isEmpty && !(fields.count > 1 && isTag(fields.last!))
             if fields.isEmpty || line.allSatisfy(\.isWhitespace) {
-                if !sentences.last!.isEmpty { sentences.append([]) }
+                guard !sentences.last!.isEmpty else { continue }
+                sentences.append([])
+                start = isBlank ? nil : number
+                if isBlank { located.skip(SkippedLines(.blank, line: number)) }
             } else if !isComment, !(fields.count == 10 && Int(fields[0]) == nil) {
                 // CoNLL-U also lists contractions and elided words, under numbers such as 3-4 and 5.1.
+                if sentences.last!.isEmpty { located.append(row: sentences.count - 1, line: start ?? number) }
                 sentences[sentences.count - 1].append(fields)
             }
         }
-        return sentences.filter { !$0.isEmpty }
+        if let start, sentences.last!.isEmpty { located.skip(SkippedLines(.comment, start..<all.count + 1)) }
+        return (sentences.filter { !$0.isEmpty }, located)
     }
 
     /// The name and the index of each field that is read.

@@ -35,7 +35,7 @@ package struct DataFile: Sendable {
                 let shard = try WebDatasetReader.read(path, digest: Self.sha256)
                 table = shard.table
                 recordings = shard.recordings.map { range in range.map { .section(of: path, $0) } }
-            } else if let manifest = try AudioManifest.ljSpeech(path) {
+            } else if let manifest = try AudioManifest.ljSpeech(path, encoding: options.tables.encoding) {
                 table = manifest
             } else if let sentences = try CoNLLFile.table(path, options: options.tables) {
                 table = sentences

@@ -15,8 +15,8 @@ package struct DataLayout {
     }
 
     package var splits: [Split]
-    /// Files that look like data but belong to no split or have an unsupported format.
-    package var leftOut: [String] = []
+    /// The files that were not chosen, and the doubts about those that were.
+    var account = ReadingAccount()
     /// Sentences for the report, without a final period.
     package var notes: [String] = []
 
@@ -37,7 +37,10 @@ package struct DataLayout {
             return DataLayout(splits: [Split(name: unnamed, files: try files(path), origin: path)])
         }
         let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
-        let layout = try inFolder(folder, configuration: configuration)
+        var layout = try inFolder(folder, configuration: configuration)
+        if !layout.account.unread.isEmpty {
+            layout.account.readBytes = layout.splits.flatMap(\.files).compactMap(FilePattern.size).reduce(0, +)
+        }
         guard !layout.splits.isEmpty else {
             throw DatasetError("empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
         }
@@ -54,13 +57,20 @@ package struct DataLayout {
 
     /// Expands the files, patterns and folders of one split, removing duplicates.
     package static func files(_ paths: [String]) throws(DatasetError) -> [String] {
+        try listing(paths, as: unnamed).splits[0].files
+    }
+
+    /// One split that the user has listed. In a folder, the choice of files is still a guess.
+    static func listing(_ paths: [String], as name: String) throws(DatasetError) -> DataLayout {
         var found: [String] = []
+        var account = ReadingAccount()
         for path in paths {
             guard FilePattern.isFolder(path) else {
                 found += try files(path)
                 continue
             }
-            let splits = try find(path, configuration: nil).splits
+            let layout = try find(path, configuration: nil)
+            let splits = layout.splits
             guard splits.count == 1 else {
                 throw DatasetError(
                     "several_splits", path,
@@ -69,8 +79,11 @@ package struct DataLayout {
                 )
             }
             found += splits[0].files
+            account.unread += layout.account.unread
         }
-        return sources(found)
+        account.readBytes = found.compactMap(FilePattern.size).reduce(0, +)
+        return DataLayout(
+            splits: [Split(name: name, files: sources(found), origin: paths.joined(separator: ", "))], account: account)
     }
 
     /// Expands the paths that a README.md lists for a split, relative to `folder`. A subfolder includes all of its
@@ -105,6 +118,7 @@ package struct DataLayout {
     package static func byNames(_ folder: String, configuration: String? = nil) throws(DatasetError) -> DataLayout {
         let contents = try FolderContents(folder)
         var (files, notes) = (contents.data, [String]())
+        var unread = contents.unread
         let folds = Folds.names(in: files)
         var splits = SplitName.ofEach(files)
         for file in files where contents.isCleaned && !file.contains("/") {
@@ -120,7 +134,8 @@ package struct DataLayout {
         }
         if areAlternatives {
             let chosen = configuration ?? folds[0]
-            files.removeAll { Folds.name(in: $0) ?? chosen != chosen }
+            for file in files where Folds.name(in: file) ?? chosen != chosen { unread[file] = .otherConfiguration }
+            files.removeAll { unread[$0] != nil }
             notes = [note(chosen: chosen, of: folds, noun: "fold")]
         }
         var filesBySplit: [String: [String]] = [:]
@@ -133,8 +148,11 @@ package struct DataLayout {
             }
         }
         if filesBySplit.isEmpty {
-            (filesBySplit, others) = ([unnamed: contents.data], [])
-            notes += [note(joining: contents.data)].compactMap { $0 }
+            filesBySplit = [unnamed: contents.data]
+        } else {
+            let reasons = FolderContents.reasons(
+                forUnread: others, besides: filesBySplit.values.flatMap(\.self), in: folder)
+            unread.merge(reasons) { $1 }
         }
         for (name, files) in filesBySplit {
             guard let sets = ParallelFiles.sets(among: files) else { continue }
@@ -143,22 +161,28 @@ package struct DataLayout {
         }
         let names = filesBySplit.keys.sorted(by: SplitName.precedes)
         for name in names { try checkShards(filesBySplit[name]!, folder) }
+        let account = ReadingAccount(
+            unread: UnreadFiles.list(unread, in: folder),
+            doubts: names.compactMap { doubt(joining: filesBySplit[$0]!, as: $0) })
         return DataLayout(
             splits: names.map { name in
                 let files = filesBySplit[name]!.map { folder + "/" + $0 }
                 return Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
-            }, leftOut: (others + contents.leftOut).sorted().map { folder + "/" + $0 }, notes: notes)
+            }, account: account, notes: notes + account.doubts)
     }
 
-    /// Says that a few tables with different names became one split, in case they are splits by other names.
-    private static func note(joining files: [String]) -> String? {
-        let names = Set(files.map { $0.filter { !$0.isNumber } })
-        guard (2...5).contains(files.count), names.count == files.count,
-            files.allSatisfy({ DataFile.Format(path: $0) != nil })
+    /// Says that tables became one split although they are neither shards nor in one folder that names the split.
+    private static func doubt(joining files: [String], as split: String) -> String? {
+        guard !ClassFolders.isMedia(files[0]), !files.allSatisfy(ClassFolders.mayBeText),
+            !ParallelFiles.areParallel(files), LabelFile.pair(in: files) == nil, !FileVariants.areShards(files)
         else { return nil }
-        return
-            "no file is named for a split, so \(files.joined(separator: ", ")) were joined; if they are splits, name "
-            + "them with \(option: .train) and \(option: .test)"
+        let parents = files.map { $0.split(separator: "/").prefix { SplitName.of(String($0)) == nil }.count + 1 }
+        guard Set(zip(files, parents).map { $0.split(separator: "/").prefix($1) }).count > 1 else { return nil }
+        let names = files.prefix(5).joined(separator: ", ") + (files.count > 5 ? " and \(files.count - 5) more" : "")
+        let options = "\(option: .train) and \(option: .test)"
+        return split == unnamed
+            ? "no file is named for a split, so \(names) were joined; if they are splits, name them with \(options)"
+            : "\(names) were joined as \(split); if they are alternatives, choose with \(options)"
     }
 
     /// Says which of several configurations or folds were not read.
@@ -170,10 +194,42 @@ package struct DataLayout {
     }
 
     private static func inFolder(_ folder: String, configuration: String?) throws(DatasetError) -> DataLayout {
-        if configuration == nil, let export = try ExportFolder.layout(of: folder) { return export }
-        if let saved = try SavedToDisk.splits(in: folder) { return DataLayout(splits: saved) }
-        if let card = try HubCard(folder: folder) { return try card.layout(configuration: configuration) }
+        if configuration == nil, let export = try ExportFolder.layout(of: folder) {
+            return export.listingOtherFiles(in: folder, as: .notData)
+        }
+        if let saved = try SavedToDisk.splits(in: folder) {
+            return DataLayout(splits: saved).listingOtherFiles(in: folder, as: .otherConfiguration)
+        }
+        if let card = try HubCard(folder: folder) {
+            return try card.layout(configuration: configuration).listingOtherFiles(in: folder, as: .otherConfiguration)
+        }
         return try byNames(folder, configuration: configuration)
+    }
+
+    /// Whether a folder has a manifest or a card that says which files are its data.
+    static func isDeclared(in folder: String) throws(DatasetError) -> Bool {
+        if try ExportFolder.layout(of: folder) != nil { return true }
+        if try SavedToDisk.splits(in: folder) != nil { return true }
+        return try HubCard(folder: folder) != nil
+    }
+
+    /// Accounts for the files that a manifest or a card does not name.
+    ///
+    /// - Parameter reason: For those that look like data.
+    private func listingOtherFiles(in folder: String, as reason: UnreadFiles.Reason) -> DataLayout {
+        var layout = self
+        guard let all = try? FolderListing(folder).files else {
+            layout.notes.append("the other files in \(folder) could not be listed")
+            return layout
+        }
+        func components(_ path: String) -> [Substring] { path.split(separator: "/").filter { $0 != "." } }
+        let accounted = Set((splits.flatMap(\.files) + account.leftOutPaths).map(components))
+        let others = all.filter { !accounted.contains(components(folder + "/" + $0)) }
+        let reasons = FolderContents.reasons(forUnread: others, besides: [], in: folder)
+        layout.account.unread =
+            account.unread.filter(\.reason.isData)
+            + UnreadFiles.list(reasons.mapValues { $0.mayHoldExamples ? reason : $0 }, in: folder)
+        return layout
     }
 
     /// The data files that match a pattern, or all matches if none looks like data.

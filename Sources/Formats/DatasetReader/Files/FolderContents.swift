@@ -9,24 +9,17 @@ internal import TableIO
 package struct FolderContents {
     /// The files to read, as sorted relative paths. All tables have the same format.
     package private(set) var data: [String] = []
-    /// Other files that look like data.
-    package private(set) var leftOut: [String] = []
+    /// Every other file, and why it is not read.
+    private(set) var unread: [String: UnreadFiles.Reason] = [:]
 
     /// Whether cleaning wrote the folder, in which case each file is one split.
     private(set) var isCleaned = false
 
-    /// Extensions of files that may be data even if they are not read.
-    private static let dataExtensions: Set<String> = [
-        "gz", "tgz", "bz2", "xz", "zst", "lz4", "zip", "7z", "xlsx", "xls", "orc", "avro", "h5", "hdf5", "npy", "npz",
-        "pkl", "sqlite", "db",
+    /// A Common Voice release has these lists beside its splits.
+    private static let commonVoiceLists: Set<Substring> = [
+        "validated.tsv", "invalidated.tsv", "other.tsv", "reported.tsv", "clip_durations.tsv",
+        "validated_sentences.tsv", "unvalidated_sentences.tsv",
     ]
-    private static let metadataFiles: Set<String> = [
-        "config.json", "dataset_info.json", "dataset_infos.json", "dataset_dict.json", "state.json", "manifest.json",
-        "package.json",
-    ]
-
-    /// Of the same table in several formats, the one that keeps most of its types is read.
-    private static let preferredFormats: [DataFile.Format] = [.parquet, .arrow, .jsonl, .csv, .tsv].map { .table($0) }
 
     package init(_ folder: String) throws(DatasetError) {
         let all = try FolderListing(folder).files
@@ -36,38 +29,76 @@ package struct FolderContents {
             manifests.append(file)
         }
         let listed = Set(manifests)
-        var tables: [String] = []
-        for file in all where !listed.contains(file) {
-            if Self.isTable(file), !Self.isCovered(file, by: manifests), !Self.isChangeLog(file) {
-                tables.append(file)
-            } else if Self.looksLikeData(file) {
-                leftOut.append(file)
-            }
+        var tables = all.filter { file in
+            !listed.contains(file) && Self.isTable(file) && !Self.isCovered(file, by: manifests)
+                && !Self.isChangeLog(file)
         }
-        let allPlain = all.filter(Self.isPlainTable)
-        let plain = Set(allPlain).subtracting(Self.unlabeledCopies(in: allPlain)).sorted()
-        if manifests.isEmpty, Set(plain.compactMap(SplitName.of)).count > 1,
-            tables.allSatisfy({ SplitName.of($0) == nil })
+        var plain = Self.plainTables(among: all)
+        var known = FileVariants.among(tables).merging(FileVariants.among(plain)) { $1 }
+        tables.removeAll { known[$0] != nil }
+        plain.removeAll { known[$0] != nil }
+        if manifests.isEmpty, Set(SplitName.ofEach(plain).values).count > 1,
+            SplitName.ofEach(tables).isEmpty
         {
-            (leftOut, tables) = (leftOut + tables, [])
+            tables = []
         }
-        let duplicates = Set(Self.copies(in: tables) + Self.unlabeledCopies(in: tables))
-        leftOut = (leftOut + duplicates).sorted()
-        tables.removeAll(where: duplicates.contains)
+        // Workbooks beside other tables mostly describe them.
+        let isWorkbook = { (file: String) in DataFile.Format(path: file) == .table(.excel) }
+        if !tables.allSatisfy(isWorkbook) { tables.removeAll(where: isWorkbook) }
+        let ofSplits = tables.filter { SplitName.of($0) != nil }
+        if !ofSplits.isEmpty, Set(tables.map(DataFile.Format.init)).count > 1 { tables = ofSplits }
         try Self.checkFormats(tables, folder)
         let sources = manifests + tables
         data = (sources + (sources.isEmpty ? recordings : Self.unlisted(recordings, in: sources))).sorted()
         if data.isEmpty { data = Self.looseFiles(all, plain: plain) }
-        leftOut = Set(leftOut + (recordings.isEmpty ? allPlain : [])).subtracting(data).sorted()
+        if data.isEmpty { data = Self.unnamedTables(among: all, in: folder) }
+        // A manifest of all recordings leaves no examples to other tables.
+        if manifests.contains(where: { SplitName.of($0) == nil }) {
+            for file in all where Self.isTable(file) && SplitName.of(file) == nil { known[file] = .auxiliary }
+        }
+        unread = Self.reasons(forUnread: all, besides: data, in: folder)
+        for (file, reason) in known where unread[file] != nil { unread[file] = reason }
         isCleaned = all.contains("changes.csv") && Self.hasHeaderOfChangeLog(folder + "/changes.csv")
-        guard !data.isEmpty else {
-            let advice: Message = leftOut.isEmpty ? "" : "; unpack or name \(leftOut.prefix(4).joined(separator: ", "))"
+        guard data.isEmpty else { return }
+        let candidates = unread.filter(\.value.isData).keys.sorted()
+        guard candidates.isEmpty else {
+            let names = candidates.prefix(4).joined(separator: ", ") + (candidates.count > 4 ? ", …" : "")
             throw DatasetError(
                 "empty", folder,
-                "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
-                    + "splits, nor recordings or images"
-                    + "\(advice)")
+                "it is unclear how to read its files (\(names)); unpack or convert them, or name those to measure "
+                    + "with \(option: .train) and \(option: .test)")
         }
+        throw DatasetError(
+            "empty", folder,
+            "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
+                + "splits, nor recordings or images")
+    }
+
+    /// Why each of `files` that is not among `read` is left out. All paths are relative to `folder`.
+    static func reasons(
+        forUnread files: [String], besides read: [String], in folder: String
+    ) -> [String: UnreadFiles.Reason] {
+        func name(_ file: String) -> Substring { file.split(separator: "/").last ?? "" }
+        let unread = Set(files).subtracting(read)
+        // An archive is often kept beside the folder that it was unpacked into.
+        lazy var bases = Set(read.map(FileVariants.base) + read.map(ClassFolders.folder))
+        lazy var mediaNames = Set(files.filter(MediaPath.isMedia).map { name(FileVariants.base(of: $0)) })
+        func reason(_ file: String) -> UnreadFiles.Reason {
+            let role = FileRole(file, in: folder)
+            guard !MediaPath.isMedia(file) else { return role == .media ? .media : .notData }
+            let base = FileVariants.base(of: file)
+            if SplitName.of(String(name(file))) == nil, mediaNames.contains(name(base)) { return .annotation }
+            guard role != .other else { return .notData }
+            if role == .auxiliary || commonVoiceLists.contains(name(file)) && read.contains(where: isCommonVoice) {
+                return .auxiliary
+            }
+            let isReadable = DataFile.Format(path: file) != nil || TableFormat.isPlainText(file)
+            let isArchive = Archive.fileExtension(of: file) != nil
+            if bases.contains(base), isArchive || !FilePattern.isFolder(folder + "/" + base) { return .otherFormat }
+            return isReadable && !isArchive && SplitName.of(file) == nil ? .noSplit : .unsupported
+        }
+        func isCommonVoice(_ file: String) -> Bool { AudioManifest.namesRecordings(folder + "/" + file) }
+        return Dictionary(uniqueKeysWithValues: unread.map { ($0, reason($0)) })
     }
 
     /// A `.json` file could be anything, so it counts only if its path names a split or a fold.
@@ -76,16 +107,31 @@ package struct FolderContents {
             && (!file.lowercased().hasSuffix(".json") || SplitName.of(file) != nil || Folds.name(in: file) != nil)
     }
 
-    /// Whether a file has no extension of a table, but is named like a split or a fold of one.
-    private static func isPlainTable(_ file: String) -> Bool {
-        let name = (file.split(separator: "/").last ?? "").lowercased()
-        let parts = name.split(separator: ".").map(String.init).filter { $0 != "gz" }
-        guard !name.hasPrefix("readme"), !name.hasPrefix("licen") else { return false }
-        if ParallelFiles.column(of: file) != nil || CoNLLFile.fileExtensions.contains(parts.last ?? "") {
-            return SplitName.of(file) != nil || parts.count > 1
+    /// The files that have no extension of a table, but are named like a split or a fold of one.
+    private static func plainTables(among all: [String]) -> [String] {
+        let others = all.filter { !MediaPath.isMedia($0) && DataFile.Format(path: $0) == nil }
+        let parallel = ParallelFiles.candidates(among: others)
+        let bySuffix = SplitName.bySuffix(others.filter(TableFormat.isPlainText))
+        return others.filter { file in
+            let name = String(file.split(separator: "/").last ?? "")
+            let fileExtension = TableFormat.extension(of: name)
+            guard !["readme", "licen"].contains(where: name.lowercased().hasPrefix) else { return false }
+            if parallel.contains(file) || CoNLLFile.fileExtensions.contains(fileExtension) {
+                return SplitName.of(file) != nil || !fileExtension.isEmpty
+            }
+            if bySuffix[file] != nil { return true }
+            guard !fileExtension.isEmpty else { return SplitWords.exactly(name) != nil }
+            return TableFormat.isPlainText(name) && (SplitWords.first(in: name) != nil || Folds.name(in: name) != nil)
         }
-        let isPlain = parts.count > 1 && ["txt", "text", "dat", "data"].contains(parts.last!)
-        return isPlain && (SplitWords.first(in: name) != nil || Folds.name(in: name) != nil)
+    }
+
+    /// What is read if nothing else is data: all JSON files, or else text files if no two are in one split.
+    private static func unnamedTables(among all: [String], in folder: String) -> [String] {
+        let candidates = all.filter { FileRole($0, in: folder) == .data }
+        let documents = candidates.filter { DataFile.Format(path: $0) != nil }
+        guard documents.isEmpty else { return documents }
+        let texts = candidates.filter { TableFormat.isPlainText($0) && Archive.fileExtension(of: $0) == nil }
+        return Set(texts.map(SplitName.of)).count == texts.count ? texts : []
     }
 
     /// The texts in class folders, or else the pictures or the plain tables.
@@ -104,13 +150,6 @@ package struct FolderContents {
             == true
     }
 
-    private static func looksLikeData(_ file: String) -> Bool {
-        let name = (file.split(separator: "/").last ?? "").lowercased()
-        let fileExtension = name.split(separator: ".").last.map(String.init) ?? ""
-        return !metadataFiles.contains(name)
-            && (DataFile.Format(path: file) != nil || dataExtensions.contains(fileExtension))
-    }
-
     /// Whether a manifest supersedes the table, by covering its split or the whole dataset.
     private static func isCovered(_ table: String, by manifests: [String]) -> Bool {
         let splits = Set(manifests.map { SplitName.of($0) })
@@ -127,35 +166,6 @@ package struct FolderContents {
                 return sourceSplit == split || sourceSplit == nil && recording.hasPrefix(folder)
             }
         }.map(\.key)
-    }
-
-    private static func stem(_ file: String) -> String { file.lastIndex(of: ".").map { String(file[..<$0]) } ?? file }
-
-    /// Files such as `test.csv` beside `test_with_labels.csv`, and `test_unlabeled.csv` beside `test.csv`.
-    private static func unlabeledCopies(in files: [String]) -> [String] {
-        func starts(of file: String, before marks: [String]) -> [String] {
-            marks.compactMap { file.firstRange(of: $0) }.map { String(file[..<$0.lowerBound]) }
-        }
-        let stems = Set(files.map(stem))
-        let extended = Set(files.flatMap { starts(of: $0, before: ["_with_", "_w_"]) })
-        return files.filter { file in
-            SplitName.of(file) != nil
-                && (extended.contains(stem(file))
-                    || starts(of: file, before: ["_masked", "_unlabel", "_no_label", "_without_", "_blind"])
-                        .contains(where: stems.contains))
-        }
-    }
-
-    /// Likely duplicates: compressed copies of other files, copies in another format, and workbooks next to other tables.
-    private static func copies(in tables: [String]) -> [String] {
-        let names = Set(tables)
-        let isWorkbook = { (file: String) in DataFile.Format(path: file) == .table(.excel) }
-        let hasOtherTables = tables.contains { !isWorkbook($0) }
-        func rank(_ file: String) -> Int { DataFile.Format(path: file).flatMap(preferredFormats.firstIndex) ?? .max }
-        let bestRanks = Dictionary(tables.map { (stem($0), rank($0)) }, uniquingKeysWith: min)
-        return tables.filter { file in
-            names.contains(stem(file)) || hasOtherTables && isWorkbook(file) || rank(file) > bestRanks[stem(file)]!
-        }
     }
 
     private static func checkFormats(_ tables: [String], _ folder: String) throws(DatasetError) {

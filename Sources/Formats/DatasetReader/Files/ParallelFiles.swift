@@ -9,7 +9,7 @@ enum ParallelFiles {
         "y": "label", "words": "tokens", "tokens": "tokens", "in": "tokens", "tags": "tags", "out": "tags",
         "src": "source", "source": "source", "tgt": "target", "trg": "target", "target": "target",
     ]
-    /// Any other extension of two letters is taken for a language, since there are too many to list.
+    /// Any other extension of two or three letters is taken for a language, since there are too many to list.
     private static let programExtensions: Set = [
         "py", "sh", "md", "js", "ts", "rs", "rb", "go", "cc", "so", "db", "pb", "xz",
     ]
@@ -22,13 +22,31 @@ enum ParallelFiles {
             return nil
         }
         let isCode =
-            word.count == 2 && !programExtensions.contains(word)
+            (word.count == 2 && !programExtensions.contains(word)
+                || word.count == 3 && !FileRole.hasKnownExtension(path))
             && ["", ".gz"].contains { path.hasSuffix(".\(word)\($0)") }
         return columns[word] ?? (PartNames.languages.contains(word) || isCode ? word : nil)
     }
 
+    /// The files that may be columns. An extension such as `.pl` is a language only beside another language.
+    static func candidates(among paths: [String]) -> Set<String> {
+        let named = paths.filter { column(of: $0) != nil }
+        let sets = Dictionary(grouping: named, by: FileVariants.base).values.map { $0.map(TableFormat.extension(of:)) }
+        // Most extensions of three letters are formats, so one of the languages must have two.
+        let languages = Set(sets.filter { $0.count > 1 && $0.contains { $0.count == 2 } }.joined())
+        return Set(
+            named.filter { path in
+                let fileExtension = TableFormat.extension(of: path)
+                return TableFormat.isPlainText(path) || columns[fileExtension] != nil
+                    || languages.contains(fileExtension)
+                    || fileExtension.count > 2 && PartNames.languages.contains(fileExtension)
+            })
+    }
+
+    /// A test split may have only its source language.
     static func areParallel(_ paths: [String]) -> Bool {
-        paths.count > 1 && Set(paths.compactMap(column)).count == paths.count
+        let isOneLanguage = paths.count == 1 && PartNames.languages.contains(TableFormat.extension(of: paths[0]))
+        return (paths.count > 1 || isOneLanguage) && Set(paths.compactMap(column)).count == paths.count
     }
 
     /// The files by their name before the first period, if they are several sets such as `test2016.*` and `test2017.*`.

@@ -50,6 +50,7 @@ package struct RecordingPaths {
         guard case .utf8(let names) = column.storage else { return nil }
         // One rule per manifest folder. A stored nil means that the folder's paths stay as they are.
         var rules: [String: Rule?] = [:]
+        var searches: [String: RecordingPaths] = [:]
         var paths = UTF8Column()
         var hasChanged = false
         for row in 0..<names.count {
@@ -60,7 +61,14 @@ package struct RecordingPaths {
                 paths.append(name.utf8)
                 continue
             }
-            paths.append(rule.path(name).utf8)
+            var path = rule.path(name)
+            // A manifest that was merged from several machines needs more than one rule.
+            if !FilePattern.exists(folder + path),
+                let found = searches[folder, default: RecordingPaths(near: folder)].path(of: name)
+            {
+                path = found == name ? name : String(found.dropFirst(folder.count))
+            }
+            paths.append(path.utf8)
             hasChanged = true
         }
         return hasChanged ? Column(name: column.name, storage: .utf8(paths), validity: column.validity) : nil

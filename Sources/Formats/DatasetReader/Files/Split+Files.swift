@@ -106,7 +106,10 @@ private struct Shards {
         if file.recordings != nil, recordings == nil { recordings = Array(repeating: nil, count: rowCount) }
         recordings? += file.recordings ?? Array(repeating: nil, count: file.table.rowCount)
         rowCount += file.table.rowCount
-        files.append(Dataset.File(path: file.path, sha256: sha256, rows: file.table.rowCount))
+        files.append(
+            Dataset.File(
+                path: file.path, sha256: sha256, rows: file.table.rowCount,
+                skipped: SkippedSummary.all(of: file.table.lines.skipped), records: FileRecords(file.table)))
         guard paths.count > 1 else { return outlines.append(file.table) }
         outlines.append(Table.joined([file.table], columns: file.table.columns.map { $0.rows([]) }))
         // Files differ in size and in compression, so the higher estimate is the safer one.

@@ -2,12 +2,6 @@ internal import TableIO
 
 /// Infers splits from file and folder names, following the Hugging Face Hub's conventions.
 package enum SplitName {
-    /// What else downloads call their splits. In the CoNLL tasks, `testa` is for development.
-    private static let otherNames: [String: String] = [
-        "trainset": "train", "valset": "val", "validset": "valid", "devset": "dev", "devel": "dev", "testset": "test",
-        "trainingset": "train", "validationset": "validation", "testingset": "test", "testa": "dev", "testb": "test",
-    ]
-
     /// Orders splits as training, validation, test, then all others alphabetically.
     package static func precedes(_ a: String, _ b: String) -> Bool {
         let ranks = [a, b].map { name in
@@ -32,17 +26,26 @@ package enum SplitName {
         let stem = String(file.prefix { $0 != "." })
         let folders = Array(parts.dropLast().reversed())
         if folders.isEmpty || folders == ["data"], let shard = Shard(stem), isFileName(shard.name) { return shard.name }
-        if let name = folders.lazy.compactMap(exactMatch).first ?? exactMatch(stem) { return name }
+        if let name = folders.lazy.compactMap(SplitWords.exactly).first ?? SplitWords.exactly(stem) { return name }
         // Corpora name their parts like `corpus.train.en`.
         return folders.lazy.compactMap(SplitWords.first(in:)).first ?? SplitWords.first(in: stem)
-            ?? file.split { "._-".contains($0) }.lazy.compactMap { exactMatch(String($0)) }.first
+            ?? file.split { "._-".contains($0) }.lazy.compactMap { SplitWords.exactly(String($0)) }.first
     }
 
     /// The split of each of a folder's files that has one.
     ///
     /// A picture or a recording may be named for its content, like `bullet_train.jpg`. Its name therefore counts only
     /// if its folders name no split, and if all such files name one, or most do and they name several.
+    ///
+    /// A folder around all files, such as `test-data`, does not count if what is in it names several splits.
     static func ofEach(_ files: [String]) -> [String: String] {
+        if let slash = files.first?.firstIndex(of: "/"), case let outer = String(files[0][...slash]),
+            files.allSatisfy({ $0.hasPrefix(outer) }), ofFolders(files[0]) != nil,
+            SplitWords.exactly(String(outer.dropLast())) == nil
+        {
+            let inner = ofEach(files.map { String($0.dropFirst(outer.count)) })
+            if Set(inner.values).count > 1 { return Dictionary(uniqueKeysWithValues: inner.map { (outer + $0, $1) }) }
+        }
         var (splits, byName, looseCount) = ([String: String](), [String: String](), 0)
         let classes = ClassFolders.foldersAmongClasses(files)
         for file in files {
@@ -58,7 +61,7 @@ package enum SplitName {
     }
 
     /// Files such as `datatraining.txt` and `datatest.txt`. One alone says nothing, since `latest` ends like a split.
-    private static func bySuffix(_ files: [String]) -> [String: String] {
+    static func bySuffix(_ files: [String]) -> [String: String] {
         let named = files.compactMap { file -> (file: String, start: Substring, split: String)? in
             let stem = file.lowercased().prefix { $0 != "." }.reversed().drop { !$0.isLetter }.reversed()
             let name = String(stem)
@@ -72,11 +75,6 @@ package enum SplitName {
     package static func ofFolders(_ path: String) -> String? {
         // The placeholder file name `-` matches no split.
         path.lastIndex(of: "/").flatMap { of(path[...$0] + "-") }
-    }
-
-    private static func exactMatch(_ name: String) -> String? {
-        let name = name.lowercased()
-        return SplitWords.ordered.contains(name) ? name : otherNames[name]
     }
 
     /// A parsed shard name of the form `NAME-00002-of-00005`.

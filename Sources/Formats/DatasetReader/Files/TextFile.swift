@@ -42,26 +42,28 @@ package enum TextFile {
     }
 
     /// The same text, with notes on a guessed encoding and on bytes that are no characters.
-    static func read(_ path: String, encoding: String?) throws(DatasetError) -> (text: String, notes: [TableNote]) {
-        let (text, notes, damagedLine) = try decode(path, encoding: encoding)
-        guard let damagedLine else { return (text, notes) }
+    static func read(_ path: String, encoding: String?) throws(DatasetError) -> (
+        text: String, notes: [TableNote], encoding: String?
+    ) {
+        let (text, table, damagedLine) = try decode(path, encoding: encoding)
+        guard let damagedLine else { return (text, table.notes, table.encoding) }
         let note: Message = "bytes that are not UTF-8 were replaced by �, the first on line \(damagedLine)"
-        return (text, notes + [TableNote(.encoding, note)])
+        return (text, table.notes + [TableNote(.encoding, note)], table.encoding)
     }
 
     private static func decode(
         _ path: String, encoding: String?
-    ) throws(DatasetError) -> (text: String, notes: [TableNote], damagedLine: Int?) {
+    ) throws(DatasetError) -> (text: String, table: Table, damagedLine: Int?) {
         do {
             let table = try TableReader.readText(path, encoding: encoding)
             let text = table.columns[0].text(0) ?? ""
             guard case .utf8(let raw) = table.columns[0].storage, text.utf8.contains(0xEF),
                 !text.utf8.elementsEqual(raw.bytes)
-            else { return (text, table.notes, nil) }
+            else { return (text, table, nil) }
             let line = zip(text.utf8, raw.bytes).lazy.prefix { $0 == $1 }.count { $0.0 == 0x0A } + 1
-            return (text, table.notes, line)
+            return (text, table, line)
         } catch {
-            guard error.code != .empty else { return ("", [], nil) }
+            guard error.code != .empty else { return ("", Table(columns: []), nil) }
             throw DatasetError(error.code.rawValue, error.path, error.reason)
         }
     }

@@ -8,6 +8,7 @@ struct Census: Mergeable {
         let checksum: UInt64
         let sha256: String?
         let runs: [PartFile.Run]
+        let skipped: [SkippedSummary]
     }
 
     /// Where something first appears, such as a column in a part's header.
@@ -55,7 +56,10 @@ struct Census: Mergeable {
 
     init(_ part: PartFile, number: Int, of layout: PartLayout) {
         let (table, place) = (part.table, layout.locate(number))
-        var tally = Tally(parts: [Part(number: number, checksum: part.checksum, sha256: part.sha256, runs: part.runs)])
+        let skipped = SkippedSummary.all(of: table.lines.skipped)
+        var tally = Tally(parts: [
+            Part(number: number, checksum: part.checksum, sha256: part.sha256, runs: part.runs, skipped: skipped)
+        ])
         // Engines write empty parts in any way, so these have no say in the columns.
         if place.file != nil || table.rowCount > 0 {
             for (index, column) in table.columns.enumerated().reversed() {

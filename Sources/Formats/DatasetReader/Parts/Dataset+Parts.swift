@@ -18,6 +18,6 @@ extension Dataset {
         let reference = layout.reference == nil ? nil : tables.removeLast()
         try self.init(
             assembling: tables, reference: reference, roles: roles, options: options, mayDivide: layout.mayDivide,
-            leftOut: layout.leftOut, notes: layout.notes, threads: threads)
+            account: layout.account, notes: layout.notes, threads: threads)
     }
 }

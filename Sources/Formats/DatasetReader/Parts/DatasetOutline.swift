@@ -43,6 +43,9 @@ package struct DatasetOutline: Codable, Sendable {
     package let bookkeeping: Set<String>
     package let leftOut: [String]
     package let notes: [String]
+    package private(set) var account: ReadingAccount
+    /// False if a job knows that all cells are as they were read, which saves the pass that would count the others.
+    package internal(set) var mayHaveRewrittenCells = true
     /// The columns that `NumericTypeUnifier` converts, with their new types. Nil on one machine, which decides that
     /// when it needs a column.
     package private(set) var commonTypes: [String: StorageType]?
@@ -56,6 +59,7 @@ package struct DatasetOutline: Codable, Sendable {
         var changed = DatasetOutline(
             change(Dataset(joining: [], of: self)), rowCounts: tables.map(\.rowCount), facts: nil)
         changed.commonTypes = commonTypes
+        changed.account = account
         return changed
     }
 
@@ -87,6 +91,7 @@ package struct DatasetOutline: Codable, Sendable {
         bookkeeping = dataset.bookkeeping
         leftOut = dataset.leftOut
         notes = dataset.notes
+        account = dataset.account
         types = (splits + [reference].compactMap { $0 }).map { split in
             Dictionary((split.columns + split.derived).map { ($0.name, $0.type) }) { first, _ in first }
         }

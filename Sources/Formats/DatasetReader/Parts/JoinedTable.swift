@@ -48,6 +48,7 @@ struct JoinedTable: Codable {
         } else {
             for (part, path) in zip(parts, split.files) {
                 place(part.runs.map { (part.number, $0) }, in: path, sha256: part.sha256)
+                files[files.count - 1].skipped = part.skipped
             }
         }
         guard rowCount > 0 else { throw DatasetError.noRows(in: path ?? name) }

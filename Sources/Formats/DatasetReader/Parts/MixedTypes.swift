@@ -36,6 +36,6 @@ extension Column {
         if type == .float64, case .int64(let values) = storage {
             return Column(name: name, storage: .float64(values.map(Double.init)), validity: validity)
         }
-        return Column(name: name, storage: .utf8(asText()), validity: validity)
+        return Column(name: name, storage: .utf8(asText()), validity: validity).stored(as: storedTypesAsText)
     }
 }

@@ -24,7 +24,7 @@ package struct PartLayout: Codable, Sendable {
 
     let splits: [Split]
     let reference: Split?
-    private(set) var leftOut: [String] = []
+    private(set) var account = ReadingAccount()
     private(set) var notes: [String] = []
     /// Whether a single split may hold votes or be divided by a column. Files that the user assigns to a split are not.
     private(set) var mayDivide = true
@@ -51,18 +51,23 @@ package struct PartLayout: Codable, Sendable {
         let layout = try DataLayout.find(path, configuration: configuration)
         splits = layout.splits.map { Split(name: $0.name, files: $0.files, origin: $0.origin) }
         self.reference = try Self.reference(references)
-        (leftOut, notes) = (layout.leftOut, layout.notes)
+        notes = layout.notes
+        account = layout.account
+        account.markAsUsed(reference?.files ?? [])
     }
 
     /// One part for each file of the listed splits.
     package init(_ listed: [(split: String, paths: [String])], references: [String]) throws(DatasetError) {
         var splits: [Split] = []
         for (name, paths) in listed {
-            splits.append(Split(name: name, files: try DataLayout.files(paths), origin: paths.joined(separator: ", ")))
+            let layout = try DataLayout.listing(paths, as: name)
+            splits.append(Split(name: name, files: layout.splits[0].files, origin: layout.splits[0].origin))
+            account = account.adding(layout.account)
         }
         self.splits = splits
         mayDivide = false
         self.reference = try Self.reference(references)
+        account.markAsUsed(tables.flatMap(\.files))
     }
 
     private static func reference(_ paths: [String]) throws(DatasetError) -> Split? {

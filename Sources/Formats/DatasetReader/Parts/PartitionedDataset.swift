@@ -28,13 +28,15 @@ package struct PartitionedDataset {
                     tables, roles: roles, options: options, mayDivide: layout.mayDivide, threads: threads))
         }
         for edit in decided.edits { tables.apply(edit, threads: threads) }
-        let shape = Dataset(
+        var shape = Dataset(
             splits: tables.splits, votes: decided.votes?.votes(Table(columns: [])), roles: decided.roles,
-            reference: tables.hasReference ? tables.shapes.last : nil, leftOut: layout.leftOut,
+            reference: tables.hasReference ? tables.shapes.last : nil, leftOut: layout.account.leftOutPaths,
             notes: layout.notes + decided.notes)
-        let outline = DatasetOutline(shape, rowCounts: tables.rowCounts, facts: decided.facts)
+        shape.account = layout.account.completed(by: decided.account, splits: tables.splits.map(\.name))
+        var outline = DatasetOutline(shape, rowCounts: tables.rowCounts, facts: decided.facts)
+        outline.mayHaveRewrittenCells = decided.edits.contains(where: \.mayRewriteCells)
         self.outline = outline
-        parts = tables.parts.map { Dataset(tables: $0, of: outline) }
+        parts = tables.parts.map { [outline] in Dataset(tables: $0, of: outline) }
     }
 
     /// The outcome of the assembly. Later rounds apply it without looking at the summaries behind it.
@@ -43,10 +45,12 @@ package struct PartitionedDataset {
         let roles: ColumnRoles
         let votes: VoteSource?
         let notes: [String]
+        let account: ReadingAccount
         let facts: WholeColumnFacts?
 
         init(_ assembly: DatasetAssembly) {
             (edits, roles, notes, facts) = (assembly.tables.edits, assembly.roles, assembly.notes, assembly.facts)
+            account = assembly.account
             votes = assembly.votes.map { VoteSource(task: $0.task, worker: $0.worker, label: $0.label) }
         }
     }

@@ -7,11 +7,13 @@ struct ColumnConverter: Sendable {
     /// How to read dates whose own column is ambiguous.
     private let isDayFirst: Bool
     private let missing: MissingCells
+    private let declared: [String: DeclaredColumn]
 
     /// - Parameters:
     ///   - columns: all text columns.
     ///   - separators: the field separator of each table that comes from delimited files.
-    init(_ columns: [InferredColumn], separators: [UInt8?]) {
+    init(_ columns: [InferredColumn], separators: [UInt8?], declared: [String: DeclaredColumn]) {
+        self.declared = declared
         decimalSeparators = DecimalSeparators.likely(columns, fieldSeparators: separators)
         isDayFirst = columns.contains { column in
             if case .dates(let dates) = column.type { dates.orders.contains(.dayMonthYear) } else { false }
@@ -26,6 +28,11 @@ struct ColumnConverter: Sendable {
         _ column: InferredColumn, _ rewrite: (Conversion.Rewriting) throws -> RewrittenEvidence
     ) rethrows -> Decision {
         let evidence = column.evidence
+        if let declared = declared[evidence.name], !evidence.anyIsNumeric,
+            declared.isText || declared.values.contains(where: MissingMarkers.contains)
+        {
+            return (keptAsText(evidence), [])
+        }
         switch column.type {
         case .unchanged where evidence.sample.hasMixedBooleans:
             return (.booleans, ["spells true and false in several ways, which were read alike"])
@@ -60,6 +67,7 @@ struct ColumnConverter: Sendable {
     }
 
     private func keptAsText(_ evidence: ValueEvidence) -> Conversion {
+        let missing = missing.without(declared[evidence.name]?.values ?? [])
         let isMarked = evidence.lengths.map { missing.mayMark($0.value) }
         return isMarked.contains(true) ? .missing(missing, isMarked: isMarked) : .unchanged
     }

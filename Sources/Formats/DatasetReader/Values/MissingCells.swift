@@ -19,6 +19,10 @@ struct MissingCells: Codable {
         self.emptyIsMissing = emptyIsMissing
     }
 
+    func without(_ values: Set<String>) -> MissingCells {
+        MissingCells(words: words.subtracting(values.map { Array($0.utf8) }), emptyIsMissing: emptyIsMissing)
+    }
+
     /// Whether `marked` applies to a table's column and could change it.
     func mayMark(_ lengths: @autoclosure () -> CellLengths) -> Bool {
         // If the column contains `+`, then `-` is a value too.

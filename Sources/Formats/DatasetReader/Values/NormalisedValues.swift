@@ -13,14 +13,14 @@ struct NormalisedValues {
     /// Notes for the report.
     let notes: [String]
 
-    init(_ tables: [Table], threads: Int) {
+    init(_ tables: [Table], declared: [String: DeclaredColumn] = [:], threads: Int) {
         let names = ValueConversions.textColumns(of: tables)
         let values = names.map { name in
             ColumnValues(
                 tables.indices.map { table in tables[table][name].map { PartColumn(whole: $0, table: table) } })
         }
         let inferred = parallelMap(names.count, threads: threads) { InferredColumn(values[$0].evidence) }
-        let converter = ColumnConverter(inferred, separators: tables.map(\.separator))
+        let converter = ColumnConverter(inferred, separators: tables.map(\.separator), declared: declared)
         let read = parallelMap(names.count, threads: threads) { index in
             let decision = converter.decide(inferred[index], values[index].evidence(after:))
             return (columns: values[index].converted(by: decision.conversion), notes: decision.notes)
@@ -37,7 +37,7 @@ struct ValueConversions: Codable {
     let notes: [String]
 
     /// - Parameter askAhead: Asks for other summaries to be computed in the first pass over the data.
-    init(_ tables: PartitionedTables, askAhead: () -> Void) throws {
+    init(_ tables: PartitionedTables, declared: [String: DeclaredColumn], askAhead: () -> Void) throws {
         let names = Self.textColumns(of: tables.shapes.map(\.table))
         func summary<Summary: Mergeable>(
             _ fact: String, of name: String, _ summarise: @escaping (ColumnValues) -> Summary
@@ -54,7 +54,7 @@ struct ValueConversions: Codable {
         let inferred = try zip(names, sampled).mapTogether { name, evidence in
             InferredColumn(evidence.isSufficient ? evidence : try summary("all_values", of: name, \.evidence))
         }
-        let converter = ColumnConverter(inferred, separators: tables.shapes.map(\.table.separator))
+        let converter = ColumnConverter(inferred, separators: tables.shapes.map(\.table.separator), declared: declared)
         let decisions = try zip(names, inferred).mapTogether { name, column in
             try converter.decide(column) { rewriting in
                 try summary("rewritten_values", of: name) { $0.evidence(after: rewriting) }

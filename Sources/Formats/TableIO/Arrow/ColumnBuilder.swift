@@ -14,6 +14,7 @@ struct ColumnBuilder {
     private(set) var hasReplacedText = false
     private let kind: Kind
     private let isNested: Bool
+    private let isString: Bool
     /// Each kind has its own arrays, so that they grow in place.
     private var bytes: [UInt8] = []
     private var offsets: [Int] = []
@@ -27,6 +28,7 @@ struct ColumnBuilder {
     init(_ column: quorum_column, expectedRows: Int = 0) {
         name = String(cString: column.name)
         isNested = column.is_nested
+        isString = column.is_string
         self.expectedRows = max(0, expectedRows)
         switch column.type {
         case quorum_column_int64:
@@ -86,6 +88,7 @@ struct ColumnBuilder {
             case .bool: .bool(flags)
             }
         return Column(name: name, storage: storage, validity: validity).markedNested(isNested)
+            .stored(as: isString || isNested ? Array(repeating: isNested ? .nested : .string, count: rows) : [])
     }
 
     private func cells<Cell>(of column: quorum_column, as type: Cell.Type, _ count: Int) -> UnsafeBufferPointer<Cell> {

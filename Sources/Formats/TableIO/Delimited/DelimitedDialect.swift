@@ -1,6 +1,6 @@
 /// The separator and quoting rules of a delimited file.
-struct DelimitedDialect: Equatable {
-    enum Quoting {
+package struct DelimitedDialect: Equatable, Sendable {
+    package enum Quoting: Sendable {
         /// RFC 4180: quoted cells may contain separators and line breaks, and an embedded quote is doubled.
         case doubled
         /// An embedded quote is `\"`, as written by MySQL and R.
@@ -12,15 +12,15 @@ struct DelimitedDialect: Equatable {
     }
 
     /// The separator of a single-column file. This byte never occurs in UTF-8.
-    static let noSeparator: UInt8 = 0xFF
+    package static let noSeparator: UInt8 = 0xFF
 
-    var separator: UInt8
+    package var separator: UInt8
     /// A double quote, or an apostrophe in Weka's files.
-    var quote = UInt8.quote
-    var quoting = Quoting.doubled
+    package var quote = UInt8.quote
+    package var quoting = Quoting.doubled
     /// Whether to skip spaces after a separator.
-    var isPadded = false
+    package var isPadded = false
 
     /// Whether to skip spaces at the start of a line.
-    var isIndented: Bool { separator == .space || separator == MultibyteSeparator.dialect.separator }
+    package var isIndented: Bool { separator == .space || separator == MultibyteSeparator.dialect.separator }
 }

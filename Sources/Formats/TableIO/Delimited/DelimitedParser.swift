@@ -19,7 +19,8 @@ struct DelimitedParser {
     /// Set if the separator is longer than one byte.
     private var multibyteSeparator: MultibyteSeparator?
     private var notes: [TableNote] = []
-    private var separator: UInt8?
+    /// The lines before the first row.
+    private var preamble: [SkippedLines] = []
 
     /// - Parameters:
     ///   - options: their format determines which separator to expect.
@@ -61,17 +62,21 @@ struct DelimitedParser {
             try tokenizer?.consume(text)
         }
         notes += try tokenizer?.finish() ?? []
-        return takeRows(held: 0)
+        var table = takeRows(held: 0, skipped: preamble + (tokenizer?.table.skipped ?? []))
+        let preambleLength = preamble.last?.lines.last ?? 0
+        table.syntax = tokenizer.map { .delimited($0.dialect, lineCount: max($0.table.lastLine, preambleLength)) }
+        return table
     }
 
     /// Returns the complete rows read since the last call. The last few are held back in case they are totals or
     /// footnotes.
     mutating func takeRows() -> Table { takeRows(held: TableFooter.rowCount) }
 
-    private mutating func takeRows(held: Int) -> Table {
-        guard let (columns, lines) = tokenizer?.takeRows(held: held) else { return Table(columns: []) }
-        var table = Table(columns: columns, notes: notes, lines: lines)
-        table.separator = separator
+    private mutating func takeRows(held: Int, skipped: [SkippedLines] = []) -> Table {
+        guard var batch = tokenizer?.takeRows(held: held) else { return Table(columns: []) }
+        batch.lines.skipped = skipped
+        var table = Table(columns: batch.columns, notes: notes, lines: batch.lines)
+        table.separator = tokenizer?.dialect.separator
         return table
     }
 
@@ -102,7 +107,6 @@ struct DelimitedParser {
         // With so few lines, the sample may not contain one complete row.
         if mayGrow, sample.end(ofLines: 4) == nil { return }
         let dialect = dialect ?? findDialect(sample, &start, &comments)
-        separator = dialect.separator
         let first = sample.rows(dialect, from: start)
         if first.cells.count < 2, !sample.isComplete {
             if mayGrow { return }
@@ -118,6 +122,15 @@ struct DelimitedParser {
         notes += layout.notes
         // In a single-column table, blank lines below the header are rows.
         let dataStart = layout.firstRow > 0 ? first.ends[layout.firstRow - 1] : first.starts[0]
+        preamble = []
+        preamble.add(SkippedLines(.comment, 1..<start.line))
+        var line = start.line
+        for (row, reason) in layout.preamble.enumerated() {
+            preamble.add(SkippedLines(.blank, line..<first.starts[row].line))
+            line = first.ends[row].line
+            preamble.add(SkippedLines(reason, first.starts[row].line..<line))
+        }
+        preamble.add(SkippedLines(.blank, line..<dataStart.line))
         var tokenizer = DelimitedTokenizer(
             path: path, dialect, layout, line: dataStart.line, offset: dataStart.offset, options: options)
         try tokenizer.consume(UnsafeBufferPointer(rebasing: sample.bytes[dataStart.offset...]))
@@ -154,6 +167,9 @@ struct DelimitedParser {
         }
         if known == nil, dialect.separator != expected, dialect.separator != DelimitedDialect.noSeparator {
             notes.append(.separator(Self.name(dialect.separator), expected: Self.name(expected)))
+        }
+        if known == nil, let rival = sample.dropFirst(start.offset).rival(of: dialect.separator) {
+            notes.append(.rivalSeparator(Self.name(rival), to: Self.name(dialect.separator)))
         }
         return dialect
     }

@@ -45,10 +45,23 @@ struct DelimitedSample {
             if fallback == nil, scan.rows.first ?? 0 > 1, !scan.isProse { fallback = separator }
             guard scan.regularity > .none, scan.regularity > .partial || !scan.isProse else { continue }
             // Commas between digits or before spaces may belong to the cells.
-            let rank = scan.regularity.rawValue + (scan.isUnambiguous ? 10 : 0)
+            let fit = scan.regularity.rawValue + (scan.isUnambiguous ? 10 : 0)
+            // A spreadsheet that opened the file with the wrong separator pads its lines with that one.
+            let rank = 2 * fit + (header.split(separator: separator).count > 1 ? 1 : 0)
             if rank > best?.rank ?? 0 { best = (separator, rank) }
         }
         return best?.separator ?? fallback ?? (start.isSpaceSeparated ? .space : DelimitedDialect.noSeparator)
+    }
+
+    /// Another common separator that also divides every line into the same number of cells.
+    func rival(of separator: UInt8) -> UInt8? {
+        let start = prefix(1 << 17)
+        let header = start.bytes.prefix { !$0.endsLine }
+        return [UInt8.comma, .semicolon, .tab, .pipe].first { other in
+            guard other != separator, header.contains(other) else { return false }
+            let scan = start.scan(DelimitedDialect(separator: other, quoting: .lenient))
+            return scan.rows.count > 10 && scan.regularity == .full && scan.isUnambiguous && !scan.isProse
+        }
     }
 
     /// Scans with normal, literal and padded quoting, and returns the result with the most regular rows.

@@ -16,7 +16,7 @@ struct DelimitedTokenizer {
     }
 
     private(set) var table: RowBuilder
-    private let dialect: DelimitedDialect
+    let dialect: DelimitedDialect
     private let scanner: CellScanner
     private var state = State.cellStart
     private var skipsLineFeed = false
@@ -151,7 +151,7 @@ struct DelimitedTokenizer {
         try table.endCell(isNull: !isQuoted, at: end, isASCII: seen & CellScanner.highBits == 0, line: rowLine)
         state = .cellStart
         if byte == dialect.separator { return }
-        try table.endRow(isQuoted: isQuoted, line: rowLine)
+        try table.endRow(isQuoted: isQuoted, line: rowLine, lastLine: line)
         line += 1
         rowLine = line
         skipsLineFeed = byte == .carriageReturn

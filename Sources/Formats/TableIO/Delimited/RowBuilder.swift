@@ -11,6 +11,10 @@ struct RowBuilder {
     private var takenRows = 0
     /// The source lines of the pending rows.
     private var lines = RowLines()
+    /// The lines below the header that are not rows.
+    private(set) var skipped: [SkippedLines] = []
+    /// The last line that has been read.
+    private(set) var lastLine = 0
     /// The number of finished cells in the current row.
     private(set) var cell = 0
     /// Whether the current row has a non-blank cell beyond the last column.
@@ -74,7 +78,14 @@ struct RowBuilder {
 
     // MARK: - Rows
 
-    mutating func endRow(isQuoted: Bool, line: Int) throws(TableError) {
+    mutating func endRow(isQuoted: Bool, line: Int, lastLine: Int) throws(TableError) {
+        self.lastLine = lastLine
+        if cell == layout.headerCells.count, repeatsHeader() {
+            for column in 0..<cell { columns[column].removeLast() }
+            skipped.add(SkippedLines(.repeatedHeader, line..<lastLine + 1))
+            cell = 0
+            return
+        }
         if cell != columns.count || cell == 1 || footnotes != nil {
             guard try isRow(isQuoted: isQuoted, line) else {
                 (cell, hasExtraCell) = (0, false)
@@ -89,10 +100,18 @@ struct RowBuilder {
         isAfterBlank = false
     }
 
+    /// Files that are concatenated keep their headers, and their byte order marks.
+    private mutating func repeatsHeader() -> Bool {
+        for column in 1..<cell where !columns[column].lastEquals(layout.headerCells[column]) { return false }
+        let first = layout.headerCells[0]
+        return columns[0].lastEquals(first) || columns[0].lastEquals(TextSniffer.byteOrderMark + first)
+    }
+
     /// Whether the current cells form a data row. Blank lines and footnotes are removed from the columns.
     private mutating func isRow(isQuoted: Bool, _ line: Int) throws(TableError) -> Bool {
         if cell == 1, columns.count > 1, !isQuoted, columns[0].lastIsBlank {
             columns[0].removeLast()
+            skipped.add(SkippedLines(.blank, line: line))
             isAfterBlank = true
             return false
         }
@@ -105,6 +124,7 @@ struct RowBuilder {
             if isFootnote {
                 for column in 0..<min(cell, columns.count) { columns[column].removeLast() }
                 footnotes = (footnotes?.error ?? raggedRow(rows, cells: cell, line), (footnotes?.count ?? 0) + 1)
+                skipped.add(SkippedLines(.footnote, line..<lastLine + 1))
                 return false
             }
             if hasExtraCell { throw footnotes?.error ?? raggedRow(rows, cells: cell, line) }
@@ -163,7 +183,8 @@ struct RowBuilder {
         let footer = TableFooter((0..<last).reversed().map { row in columns.map { $0.text(-1 - row) } })
         let noteCount = allowsRaggedRows ? 0 : footer.noteCount
         shortRows.removeLast(noteCount, of: rows)
-        removeLast(noteCount)
+        skipped.add(SkippedLines(.blank, lastLine + 1 - blankLines..<lastLine + 1))
+        removeLast(noteCount, as: .footnote)
         if let row = shortRows.uneven(in: rows) { throw raggedRow(row.row, cells: row.cells, row.line) }
         var notes: [TableNote] = []
         if shortRows.count > 0 {
@@ -171,19 +192,27 @@ struct RowBuilder {
                 .shortRows(shortRows.count, firstLine: shortRows.first.line, hasHeader: layout.hasHeader))
         }
         if longRows > 0 { notes.append(.longRows(longRows)) }
+        let headers = skipped.filter { $0.reason == .repeatedHeader }.flatMap(\.lines)
+        if let first = headers.first { notes.append(.repeatedHeaders(headers.count, firstLine: first)) }
         let footnoteCount = noteCount + (footnotes?.count ?? 0)
         if footnoteCount > 0 { notes.append(.textBelow(footnoteCount)) }
         if footer.hasTotals {
-            removeLast(footer.emptyCount)
+            removeLast(footer.emptyCount, as: .emptyRow)
             notes.append(.totals(line: lines.line(of: rows - takenRows - 1) ?? 0))
-            removeLast(1)
+            removeLast(1, as: .totals)
         }
         return notes
     }
 
-    private mutating func removeLast(_ count: Int) {
-        for index in columns.indices { for _ in 0..<count { columns[index].removeLast() } }
-        rows -= count
+    private mutating func removeLast(_ count: Int, as reason: SkippedLines.Reason) {
+        for _ in 0..<count {
+            for index in columns.indices { columns[index].removeLast() }
+            rows -= 1
+            guard let start = lines.line(of: rows - takenRows) else { continue }
+            let next = skipped.lastIndex { $0.lines.lowerBound < start }.map { $0 + 1 } ?? 0
+            let end = next < skipped.count ? skipped[next].lines.lowerBound : lastLine + 1
+            skipped.insert(SkippedLines(reason, start..<end), at: next)
+        }
     }
 
     /// - Parameter row: zero-based; nil for the current row.

@@ -30,6 +30,12 @@ struct TextColumnBuilder {
 
     var lastIsNull: Bool { validity.last == false }
 
+    /// Whether the last cell has these bytes. It is mutating to avoid copying the builder out of its array.
+    mutating func lastEquals(_ other: [UInt8]) -> Bool {
+        let start = offsets[offsets.count - 2]
+        return bytes.count - start == other.count && bytes[start...].elementsEqual(other)
+    }
+
     /// A cell counted from the end: -1 is the last one.
     func text(_ index: Int) -> String {
         let end = offsets.count + index

@@ -69,7 +69,10 @@ final class WorksheetSource: TableSource {
             guard let line = table.lines.line(of: row), let number = csv.rows.line(of: line - 1) else { break }
             lines.append(row: row, line: number)
         }
-        return Table(columns: table.columns, notes: notes + table.notes, lines: lines)
+        lines.skipped = table.lines.skipped.map { $0.renumbered { csv.rows.line(of: $0 - 1) ?? $0 } }
+        var sheet = Table(columns: table.columns, notes: notes + table.notes, lines: lines)
+        sheet.syntax = .worksheet
+        return sheet
     }
 
     private static func notes(on sheetParser: WorksheetParser) -> [TableNote] {

@@ -54,6 +54,13 @@ extension ChatTurn {
         }
     }
 
+    /// The text of a message that names no speaker; nil for any other value.
+    package static func text(ofUnattributed value: NestedCell) -> [UInt8]? {
+        let message = Members(value)
+        guard !message.all.contains(where: { roleKeys.contains($0.key) }) else { return nil }
+        return (try? message.string(contentKeys)).map { Array($0.utf8) }
+    }
+
     fileprivate init(plain cursor: inout JSONCursor) throws(JSONError) {
         var notPlain: JSONError { JSONError("expected a chat message") }
         guard cursor.peek == UInt8(ascii: "{") else { throw notPlain }

@@ -16,6 +16,8 @@ struct JSONColumnBuilder {
     private var bytes: [UInt8] = []
     private var offsets = [0]
     private var validity: [Bool] = []
+    /// Empty unless the kind is text.
+    private var storedTypes: [Column.StoredType] = []
     private var hasNull = false
     private var isNested = false
     /// Whether doubles were converted to text, in which case integers among them now read `1.0`.
@@ -49,12 +51,12 @@ struct JSONColumnBuilder {
             widen(.utf8)
             try cursor.readString(into: &bytes)
             sourceOffsets?.appendCell(readBy: cursor, from: start)
-            finishText()
+            finishText(.string)
         case UInt8(ascii: "{"), UInt8(ascii: "["):
             widen(.utf8)
             isNested = true
             try cursor.readCompact(into: &bytes)
-            finishText()
+            finishText(.nested)
         case UInt8(ascii: "t"), UInt8(ascii: "f"), UInt8(ascii: "n"):
             if let value = try cursor.readLiteral() { append(value) } else { appendNull() }
         default:
@@ -78,7 +80,7 @@ struct JSONColumnBuilder {
             }
         var column = Column(name: name, storage: storage, validity: hasNull ? validity : []).markedNested(isNested)
         column.sourceOffsets = sourceOffsets
-        return column
+        return column.stored(as: storedTypes)
     }
 }
 
@@ -92,7 +94,9 @@ extension JSONColumnBuilder {
         case .bool: bools.append(false)
         case .int64: integers.append(0)
         case .float64: reals.append(0)
-        case .utf8: offsets.append(bytes.count)
+        case .utf8:
+            offsets.append(bytes.count)
+            storedTypes.append(.unspecified)
         }
     }
 
@@ -123,16 +127,17 @@ extension JSONColumnBuilder {
     private mutating func append(text: UnsafeBufferPointer<UInt8>) {
         widen(.utf8)
         bytes.append(contentsOf: text)
-        finishText()
+        finishText(.numberOrBoolean)
     }
 
     private mutating func appendAsText(_ value: String) {
         widen(.utf8)
         bytes.append(contentsOf: value.utf8)
-        finishText()
+        finishText(.numberOrBoolean)
     }
 
-    private mutating func finishText() {
+    private mutating func finishText(_ type: Column.StoredType) {
+        storedTypes.append(type)
         offsets.append(bytes.count)
         validity.append(true)
     }
@@ -154,6 +159,7 @@ extension JSONColumnBuilder {
 
     private mutating func convertToText() {
         if kind == .float64 { hasDoublesAsText = true }
+        storedTypes = Array(repeating: .numberOrBoolean, count: count)
         offsets.reserveCapacity(count + 1)
         for row in 0..<count {
             if validity[row] {

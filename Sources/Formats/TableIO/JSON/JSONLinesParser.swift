@@ -34,7 +34,7 @@ struct JSONLinesParser {
             if bytes.starts(with: TextSniffer.byteOrderMark) { cursor.position = TextSniffer.byteOrderMark.count }
         }
         cursor.skipWhitespace()
-        if cursor.isAtEnd { return }
+        if cursor.isAtEnd { return records.skipBlankLine(line) }
         let row = rows + 1
         do {
             try records.readObject(&cursor, line: line)

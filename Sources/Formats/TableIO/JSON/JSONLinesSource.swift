@@ -35,6 +35,12 @@ final class JSONLinesSource: TableSource {
     }
 
     func readAll() throws(TableError) -> Table {
+        var table = try readAllLines()
+        table.syntax = .jsonLines
+        return table
+    }
+
+    private func readAllLines() throws(TableError) -> Table {
         if let file, options.locatedColumns.isEmpty, options.encoding == nil,
             let table = try ParallelJSONLinesReader.read(file.path, threads: threads)
         {

@@ -66,6 +66,8 @@ struct JSONRowBuilder {
         endRow(line: line)
     }
 
+    mutating func skipBlankLine(_ line: Int) { lines.skip(SkippedLines(.blank, line: line)) }
+
     /// Returns the rows read since the last call, with a column for each key they use.
     mutating func takeRows() -> Table {
         let table = Table(columns: columns.map { $0.finish() }, lines: lines)

@@ -70,6 +70,7 @@ struct HeaderEvidence {
         guard kind == .text || kind == .number else { return }
         if Self.commonNames.contains(cell.lowercased()) { headerScore += 1 }
         let others = below.lazy.map { grid.cell($0, column) }.filter { !$0.isEmpty }
+        if Self.isName(cell, overProse: Array(others)) { headerScore += 1 }
         if let typical = Self.commonPattern(others) {
             if CellKind.pattern(cell) == typical { dataScore += 1 } else if kind == .text { headerScore += 1 }
         } else if others.contains(cell)
@@ -90,6 +91,13 @@ struct HeaderEvidence {
     private static func commonPattern(_ cells: some Collection<String>) -> [UInt8]? {
         guard let first = cells.lazy.compactMap(CellKind.pattern).first, cells.count > 1 else { return nil }
         return cells.count { CellKind.pattern($0) == first } * 10 >= cells.count * 9 ? first : nil
+    }
+
+    /// Whether a cell is one word in lower case, such as `comments`, above many texts of which none is like that.
+    private static func isName(_ cell: String, overProse others: [String]) -> Bool {
+        func isIdentifier(_ text: String) -> Bool { text.allSatisfy { $0.isASCII && $0.isLowercase || $0 == "_" } }
+        return isIdentifier(cell) && others.count >= 20 && !others.contains(where: isIdentifier)
+            && others.count { $0.utf8.count { $0 == .space } >= 2 } * 4 >= others.count * 3
     }
 
     private static func isSentence(_ cell: String) -> Bool {

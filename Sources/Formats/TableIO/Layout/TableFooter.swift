@@ -13,7 +13,11 @@ struct TableFooter {
         noteCount = Self.noteCount(rows)
         emptyCount = rows.dropLast(noteCount).reversed().prefix { $0.allSatisfy(\.isEmpty) }.count
         let data = rows.dropLast(noteCount + emptyCount)
-        hasTotals = data.count > 1 && Self.isTotal(data[data.count - 1], after: data[data.count - 2])
+        hasTotals =
+            data.count > 1 && Self.isTotal(data[data.count - 1], after: data[data.count - 2])
+            && data[0].indices.contains { column in
+                Self.mayBeSum(data[data.count - 1][column], of: data.dropLast().map { $0[column] })
+            }
     }
 
     // MARK: - Notes
@@ -48,6 +52,21 @@ struct TableFooter {
         "total", "totals", "grand total", "sum", "overall total", "gesamt", "summe", "insgesamt", "totale", "totaal",
         "total général", "suma", "итого", "合計", "总计", "合计",
     ]
+
+    /// Only the last rows are at hand, so a total is ruled out only if it is less than they add up to.
+    private static func mayBeSum(_ total: String, of cells: [String]) -> Bool {
+        guard CellKind(total) == .number else { return false }
+        let numbers = cells.filter { CellKind($0) == .number }
+        // A point may separate decimals or thousands.
+        return [".", ""].contains { point in
+            let terms = numbers.compactMap { Double($0.replacing(".", with: point)) }
+            guard let sum = Double(total.replacing(".", with: point)), terms.count == numbers.count,
+                terms.allSatisfy({ $0 >= 0 })
+            else { return true }
+            // Subtotals count every row a second time, and the terms may be rounded.
+            return sum >= 0.45 * terms.reduce(0, +)
+        }
+    }
 
     /// Whether the last row is labeled as a total and otherwise has only numbers.
     private static func isTotal(_ last: [String], after row: [String]) -> Bool {

@@ -9,6 +9,10 @@ struct TableLayout {
     let firstRow: Int
     let hasHeader: Bool
     let notes: [TableNote]
+    /// What each row before `firstRow` is.
+    let preamble: [SkippedLines.Reason]
+    /// The cells of the header, if a later row with the same cells can only be another header. Otherwise empty.
+    let headerCells: [[UInt8]]
 
     /// - Parameters:
     ///   - cells: the first non-blank rows, at least one.
@@ -20,7 +24,10 @@ struct TableLayout {
         let hasPreamble = hasHeader != true && Self.isScikitLearnPreamble(grid, start)
         self.hasHeader = !hasPreamble && (hasHeader ?? HeaderEvidence(grid, row: start).isHeader)
         var notes: [TableNote] = start + skippedLines > 0 ? [.rowsAbove(start + skippedLines)] : []
+        let above: [SkippedLines.Reason] = (0..<start).map { Self.isComment(grid, $0) ? .comment : .title }
         guard self.hasHeader else {
+            preamble = above + (hasPreamble ? [.title] : [])
+            headerCells = []
             if hasPreamble { notes.append(.counts) } else if hasHeader == nil { notes.append(.noHeader) }
             names = ColumnNames(Array(repeating: "", count: grid.width)).names
             namedCount = names.count
@@ -37,6 +44,9 @@ struct TableLayout {
         let subheaderCount = rows.count > 1 || isSurvey ? 0 : SubheaderRows(grid, from: start + 1).count
         if subheaderCount > 0 { notes.append(.subheaderRows(subheaderCount)) }
         firstRow = start + rows.count + subheaderCount
+        preamble = above + repeatElement(.header, count: rows.count) + repeatElement(.subheader, count: subheaderCount)
+        let hasWords = cells[start].contains { $0.count(where: \.isLetter) > 1 }
+        headerCells = rows.count == 1 && cells[start].count > 1 && hasWords ? cells[start].map { Array($0.utf8) } : []
         // A cell that starts with a space is the remainder of a text with an unquoted comma.
         let hasUnquotedCommas = cells[firstRow...].allSatisfy { $0.contains { $0.hasPrefix(" ") } }
         if !hasUnquotedCommas, Self.lacksRowNames(grid, header.count, from: firstRow) {
@@ -103,9 +113,11 @@ struct TableLayout {
             && (0..<grid.width).allSatisfy { grid.isNumeric($0, from: row + 1) }
     }
 
-    /// Whether every data row has one more cell than the header, and not just because of a trailing separator.
+    /// Whether every data row has one more cell than the header, and not just because of a trailing separator. Row
+    /// names are unique, so if the first cells repeat, the extra cell is somewhere else.
     private static func lacksRowNames(_ grid: CellGrid, _ names: Int, from first: Int) -> Bool {
         first < grid.rows.count && grid.rows[first...].allSatisfy { $0.count == names + 1 }
             && !grid.isEmpty(names, from: first)
+            && Set(grid.rows[first...].map { $0[0] }).count == grid.rows.count - first
     }
 }

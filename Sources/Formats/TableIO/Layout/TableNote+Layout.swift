@@ -22,6 +22,17 @@ extension TableNote {
         )
     }
 
+    static func rivalSeparator(_ rival: Message, to chosen: Message) -> TableNote {
+        TableNote(
+            .ambiguous,
+            "cells were separated at \(chosen), but \(rival) give rows of equal length too; name the separator with "
+                + "\(option: .separator)")
+    }
+
+    static func repeatedHeaders(_ count: Int, firstLine: Int) -> TableNote {
+        TableNote(.skippedLines, "\(rows(count)) left out for repeating the header, starting on line \(firstLine)")
+    }
+
     static func rowsAbove(_ count: Int) -> TableNote {
         TableNote(
             .skippedLines, "\(rows(count)) left out above the table; if the first row is data, use \(option: .noHeader)"

@@ -39,12 +39,17 @@ package struct Cells: Sendable {
     let column: Column
     /// The text that the file has, if it stores the column as text.
     let written: UTF8Column?
+    /// The type of each of those texts in the file. Empty if its format has no types.
+    let storedTypes: [Column.StoredType]
+    /// How most of the column's numbers or dates are written, if the reader has rewritten any.
+    package var usualNotation: String?
 
     /// - Parameter original: The column as it is in the file, if that differs.
     package init(_ column: Column, original: Column? = nil, as reading: Reading) {
         self.column = column
         let source = [original, column].lazy.compactMap(\.self).first(where: \.isUTF8)
         written = source?.asText()
+        storedTypes = source?.storedTypes ?? []
         var kinds = [Kind](repeating: .null, count: column.count)
         var words = [UInt64](repeating: 0, count: column.count)
         func read(_ cell: (Int) -> (Kind, UInt64)) {
@@ -71,6 +76,24 @@ package struct Cells: Sendable {
     }
 
     var count: Int { kinds.count }
+
+    /// Reads these texts as values, even if they usually mark a missing one.
+    package mutating func keep(_ values: Set<String>) {
+        guard let written, values.contains(where: MissingMarkers.contains) else { return }
+        for row in kinds.indices where kinds[row] == .marker || kinds[row] == .placeholder {
+            if values.contains(written.string(row)) { kinds[row] = .text }
+        }
+    }
+
+    /// How each number or date is written in the file; nil for other cells. Empty if the file does not store text.
+    package var notations: [String?] {
+        written?.withCells { cells in
+            kinds.indices.map { row -> String? in
+                if kinds[row].isNumber { return Notation.ofNumber(cells[row]) }
+                return kinds[row].isTime ? Notation.ofDate(cells[row]) : nil
+            }
+        } ?? []
+    }
 
     /// The value of a number, boolean or time.
     @inline(__always)

@@ -35,6 +35,7 @@ final class RowExpression {
         }
         guard !columns.isEmpty else { throw RuleError(problem: "it names no column; write one such as \"b >= a\"") }
         _ = try RowExpression(sql, columns: columns)
+        if let problem = MisleadingSQL.problem(in: sql) { throw RuleError(problem: problem) }
         return columns
     }
 

@@ -1,3 +1,5 @@
+package import DatasetReader
+
 /// Something that a team has declared about its data.
 package struct Rule: Codable, Equatable, Sendable {
     package enum Condition: Codable, Equatable, Sendable {
@@ -64,6 +66,20 @@ package struct Bounds: Codable, Equatable, Sendable {
 }
 
 extension [Rule] {
+    /// What the reader must know about the columns, so that it does not guess otherwise.
+    package var declaredColumns: [String: DeclaredColumn] {
+        var columns: [String: DeclaredColumn] = [:]
+        for rule in self {
+            switch rule.condition {
+            case .type(.string), .type(.text): columns[rule.columns[0], default: DeclaredColumn()].isText = true
+            case .values(let values) where reading(of: rule.columns[0]) != .numbers:
+                columns[rule.columns[0], default: DeclaredColumn()].values = Set(values)
+            default: break
+            }
+        }
+        return columns
+    }
+
     /// How the rules say that a column's cells are to be read, if they do.
     package func reading(of column: String) -> Cells.Reading? {
         let conditions = filter { $0.columns.first == column }.map(\.condition)

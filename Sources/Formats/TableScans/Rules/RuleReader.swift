@@ -12,6 +12,13 @@ package struct RuleReader {
         "w": 604_800, "week": 604_800,
     ]
 
+    /// What pandas, Python and SQL call the types.
+    private static let typeAliases: [String: CellType] = [
+        "int": .integer, "int32": .integer, "int64": .integer, "bigint": .integer, "number": .float, "numeric": .float,
+        "double": .float, "decimal": .float, "float32": .float, "float64": .float, "str": .string, "varchar": .string,
+        "bool": .boolean, "datetime": .timestamp, "categorical": .category,
+    ]
+
     private var stated: [Rule] = []
     private var declaredColumns: Set<String> = []
 
@@ -54,7 +61,8 @@ package struct RuleReader {
         declaredColumns.insert(name)
         let required = try mapping["required"]?.boolean()
         if required != false { add(.required(strict: required == true), mapping.field) }
-        let type: CellType? = try mapping["type"]?.choice("type")
+        _ = try mapping["description"]?.text()
+        let type: CellType? = try mapping["type"].map { try Self.typeAliases[$0.text()] ?? $0.choice("type") }
         if let type { add(.type(type), mapping["type"]!) }
         if let bounds = try Self.bounds(in: mapping, Self.numberOrTime) {
             let fitting: [CellType?] = bounds.areTimes ? [nil, .date, .timestamp] : [nil, .integer, .float, .category]
@@ -69,7 +77,7 @@ package struct RuleReader {
         if let field = mapping["pattern"] { add(.pattern(try Self.pattern(field)), field) }
         if let field = mapping["length"] { add(.length(.character, try Self.counts(field)), field) }
         if let field = mapping["words"] { add(.length(.word, try Self.counts(field)), field) }
-        if let field = mapping["missing"] { add(.missing(try field.number(in: 0...1)), field) }
+        if let field = mapping["missing"] { add(.missing(try Self.share(field)), field) }
         let perSplit = try mapping["per_split"]?.boolean()
         if let field = mapping["unique"], try field.boolean() {
             add(.unique(perSplit: perSplit == true), field)
@@ -88,6 +96,7 @@ package struct RuleReader {
     package mutating func readRule(_ field: YAMLField) throws {
         let mapping = try YAMLMapping(field)
         let (name, onlyWarns) = (try mapping["name"]?.text(), try Self.onlyWarns(mapping))
+        _ = try mapping["description"]?.text()
         let found = try mapping.oneOf(["sql", "unique"])
         let perSplit = found?.key == "sql" ? nil : try mapping["per_split"]?.boolean()
         try mapping.rejectUnknownKeys()
@@ -116,7 +125,19 @@ package struct RuleReader {
     }
 
     private static func onlyWarns(_ mapping: YAMLMapping) throws -> Bool {
-        try mapping["severity"]?.choice("severity") == Severity.warn
+        guard let field = mapping["severity"] else { return false }
+        let aliases: [String: Severity] = ["error": .fail, "warning": .warn]
+        let severity: Severity = try aliases[field.text()] ?? field.choice("severity")
+        return severity == .warn
+    }
+
+    /// Reads `0.05` or `5%`.
+    private static func share(_ field: YAMLField) throws -> Double {
+        guard let text = field.node.text, text.hasSuffix("%"),
+            let percent = Double(text.dropLast().filter { $0 != " " }),
+            (0...100).contains(percent)
+        else { return try field.number(in: 0...1) }
+        return percent / 100
     }
 
     private static func bounds(in mapping: YAMLMapping, _ limit: (YAMLField, _ isMax: Bool) throws -> Bounds.Limit)

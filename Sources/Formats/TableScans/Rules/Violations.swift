@@ -45,8 +45,13 @@ extension Cells {
 
     /// `3.0` is an integer, since that is how pandas writes integers next to missing values.
     fileprivate func rows(notOf type: CellType) -> [Int] {
-        rows { row in
-            switch (type, kinds[row]) {
+        let notations = usualNotation == nil || type == .category ? [] : notations
+        return rows { row in
+            if !notations.isEmpty, let notation = notations[row], notation != usualNotation { return true }
+            if !storedTypes.isEmpty, kinds[row] != .null, kinds[row] != .marker, !type.admits(storedTypes[row]) {
+                return true
+            }
+            return switch (type, kinds[row]) {
             case (_, .null), (_, .marker), (.category, _), (.string, .text), (.text, .text): false
             case (.integer, .integer), (.float, .integer), (.float, .real), (.boolean, .boolean): false
             case (.date, .date), (.timestamp, .date), (.timestamp, .timestamp): false
@@ -90,6 +95,19 @@ extension Cells {
                 guard !kinds[row].isMissing || kinds[row] == .marker && texts[row].isEmpty else { return false }
                 return !range.contains(Double(unit.count(in: texts[row])))
             }
+        }
+    }
+}
+
+extension CellType {
+    /// JSON has no dates, so strings can be.
+    fileprivate func admits(_ stored: Column.StoredType) -> Bool {
+        switch (self, stored) {
+        case (.category, _), (_, .unspecified): true
+        case (.integer, _), (.float, _), (.boolean, _): stored == .numberOrBoolean
+        // `text` is also the type of chats and other nested inputs.
+        case (.text, _): stored != .numberOrBoolean
+        case (.string, _), (.date, _), (.timestamp, _): stored == .string
         }
     }
 }

@@ -39,6 +39,8 @@ typedef struct {
     bool has_replaced_text;
     /// Whether the texts are lists or structs, written as JSON.
     bool is_nested;
+    /// Whether the file stores the texts as strings, unlike dates and decimals.
+    bool is_string;
 } quorum_column;
 
 // MARK: - Reading

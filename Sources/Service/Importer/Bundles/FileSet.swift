@@ -62,6 +62,17 @@ final class FileSet {
         paths = [members[0]: path]
     }
 
+    /// The listed files of the operator's own folder. Archives among them stay packed.
+    init(folder: String, files: [String], _ settings: ImportSettings) {
+        name = URL(filePath: folder).absoluteURL.standardizedFileURL.lastPathComponent
+        origin = folder
+        scratchParent = settings.scratchFolder
+        isSingleFile = false
+        reachesOutside = true
+        members = files.filter { !Archive.isClutter($0) && Self.isFile(folder + "/" + $0) }
+        paths = Dictionary(uniqueKeysWithValues: members.map { ($0, folder + "/" + $0) })
+    }
+
     /// The folder around all members, which archives often have. It ends in a slash, or is empty.
     private(set) lazy var commonFolder = MemberPath.commonFolder(of: members)
 

@@ -47,6 +47,8 @@ struct Corpus {
     var account: ImportAccount
     /// The members that are no part of the corpus, and may be data of their own.
     let otherMembers: [String]
+    /// The members that describe the clips.
+    let manifests: Set<String>
 
     /// Returns nil if the set lists no clips.
     ///
@@ -80,6 +82,7 @@ struct Corpus {
             reader.account.leaveOut(files: others.sorted(), "neither a list of clips nor a recording")
         }
         (self.layout, self.clips, account) = (layout, clips, reader.account)
+        manifests = reader.usedMembers
         otherMembers = hasManifests ? reader.answerMembers : rest.sorted()
     }
 }

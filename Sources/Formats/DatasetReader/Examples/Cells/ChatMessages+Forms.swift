@@ -28,7 +28,7 @@ extension ChatMessages {
         self = chat
     }
 
-    /// Reads a cell of a column of chats. There, a list of plain texts has the turns of the user and the assistant,
+    /// Reads a cell of a column of chats. There, texts without a speaker alternate between the user and the assistant,
     /// and the first of some named speakers is the user.
     package init?(inChatColumn cell: UnsafeRawBufferPointer) {
         if let chat = ChatMessages(anyForm: cell) {
@@ -47,11 +47,11 @@ extension ChatMessages {
             self.init(turns)
             return
         }
-        guard let list = NestedCell(cell), list.isList,
-            list.json.dropFirst().first(where: { $0 > 0x20 }) == UInt8(ascii: "\"")
-        else { return nil }
-        self.init(
-            list.elements.enumerated().map { ChatTurn(role: $0.isMultiple(of: 2) ? "user" : "assistant", text: $1) })
+        guard let list = NestedCell(cell), list.isList else { return nil }
+        let arePlain = list.json.dropFirst().first { $0 > 0x20 } == UInt8(ascii: "\"")
+        let texts = arePlain ? list.elements : list.children.compactMap(ChatTurn.text(ofUnattributed:))
+        guard arePlain || texts.count > 1 && texts.count == list.children.count else { return nil }
+        self.init(texts.enumerated().map { ChatTurn(role: $0.isMultiple(of: 2) ? "user" : "assistant", text: $1) })
     }
 
     /// Reads a list of messages, an object that holds one, or a single message, by any speakers.

@@ -21,6 +21,7 @@ struct CellForms: Mergeable {
     /// The lists in which an element recurs or has a fraction, as in a one-hot vector.
     private var vectors = 0
     private var listsOfSentences = 0
+    private var listsOfObjects = 0
     /// The keys of the first object.
     private var firstKeys = Smallest<Keys>(limit: 1)
 
@@ -59,6 +60,7 @@ struct CellForms: Mergeable {
             firstKeys.insert(Keys(position: position, names: nested.members.map(\.key)))
             return .object
         }
+        if nested.children.first?.isObject == true { listsOfObjects += 1 }
         let areNumbers = elements.allSatisfy { $0.withUnsafeBytes(NumberParser.isNumber) }
         if Set(elements).count < elements.count || areNumbers && first.contains(UInt8(ascii: ".")) { vectors += 1 }
         if elements.contains(where: { $0.count { $0 == 0x20 } >= 3 }) { listsOfSentences += 1 }
@@ -81,6 +83,7 @@ struct CellForms: Mergeable {
         values.merge(other.values)
         vectors += other.vectors
         listsOfSentences += other.listsOfSentences
+        listsOfObjects += other.listsOfObjects
         firstKeys.merge(other.firstKeys)
     }
 
@@ -101,6 +104,9 @@ struct CellForms: Mergeable {
 
     /// Whether most lists have an element of several words.
     var hasSentences: Bool { listsOfSentences * 2 > counts[.list, default: 0] }
+
+    /// Whether most lists hold objects, such as tool calls.
+    var hasObjects: Bool { listsOfObjects * 2 > counts[.list, default: 0] }
 
     var keys: [String] { firstKeys.sorted.first?.names ?? [] }
 

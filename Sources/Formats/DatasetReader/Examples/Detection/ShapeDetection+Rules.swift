@@ -193,13 +193,15 @@ extension ShapeDetection {
         schema.isUnordered = isUnordered
         let rest = unused(by: schema)
         let score = named(PartNames.scores) { $0.form == .number }.first
-        let label = label?.column ?? score?.name ?? (rest.count == 1 && rest[0].form == .number ? rest[0].name : nil)
+        // A number that differs in most rows is more likely to count them.
+        let classes = rest.count == 1 && rest[0].form == .number && !rest[0].forms.isVaried ? rest[0].name : nil
+        let known = label?.column ?? score?.name
         for (index, part) in schema.input.enumerated() {
             // Without a label, one of the texts is the target, and either may be the input.
             let isPrompt = ["prompt", "instruction"].contains(ColumnName.snakeCased(part.source))
             schema.input[index].isDecisive = part.role == .text && (isPrompt || rest.isEmpty)
         }
-        return Outcome(schema: schema, label: label)
+        return Outcome(schema: schema, label: known ?? classes, labelChoice: known == nil ? .byValues : .byName)
     }
 
     func pictures() -> Outcome? {

@@ -21,6 +21,7 @@ struct ShapeDetection {
     struct Outcome {
         var schema: ExampleSchema
         var label: String?
+        var labelChoice = ColumnRoles.Role.Choice.byName
     }
 
     let candidates: [Candidate]
@@ -72,7 +73,7 @@ struct ShapeDetection {
             .map { targetPart($0, .other) }
         }
         let keepsLabel = label?.choice == .given
-        return Outcome(schema: schema, label: keepsLabel ? label?.column : found.label)
+        return Outcome(schema: schema, label: keepsLabel ? label?.column : found.label, labelChoice: found.labelChoice)
     }
 
     // MARK: - Columns

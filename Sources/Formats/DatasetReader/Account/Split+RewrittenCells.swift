@@ -1,0 +1,26 @@
+internal import TableIO
+
+extension Dataset.Split {
+    /// The number of a column's cells that were read as something other than what the file says, such as `1.234,5` as
+    /// 1234.5, `?` as missing, or `Yes` as `yes`. Parsing a plain number does not count.
+    package func rewrittenCellCount(in name: String) -> Int {
+        guard let original = originals[name], let read = table[name] else { return 0 }
+        guard case .utf8(let written) = original.storage else {
+            let isSameKind = original.isNumeric == read.isNumeric
+            return (0..<rowCount).count { !original.isNull($0) && (read.isNull($0) || !isSameKind) }
+        }
+        let numbers = read.isNumeric ? read.asNumbers() : nil
+        return UTF8Column.withCells([written, numbers == nil ? read.asText() : written]) { cells in
+            (0..<rowCount).count { row in
+                guard !original.isNull(row), !cells[0][row].isEmpty else { return false }
+                guard !read.isNull(row) else { return true }
+                guard let numbers else { return !cells[0][row].hasBytes(of: cells[1][row]) }
+                switch NumberParser.parse(cells[0][row]) {
+                case .integer(let value): return Double(value) != numbers[row]
+                case .real(let value): return value != numbers[row]
+                case .missing, .other: return true
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+/// A file in a dataset's folder that was not read, or many such files in one subfolder.
+package struct UnreadFiles: Codable, Equatable, Sendable {
+    package enum Reason: String, Codable, CaseIterable, Sendable {
+        case noSplit = "no_split"
+        case unsupported, unlisted
+        case otherVersion = "other_version"
+        case otherFormat = "other_format"
+        case unlabeledCopy = "unlabeled_copy"
+        case otherConfiguration = "other_configuration"
+        case auxiliary, annotation, media
+        case otherInput = "other_input"
+        case notData = "not_data"
+
+        /// Whether such files look like data.
+        package var isData: Bool { ![.annotation, .media, .otherInput, .notData].contains(self) }
+
+        /// Whether nothing suggests that the dataset is complete without such files.
+        package var mayHoldExamples: Bool { [.noSplit, .unsupported, .unlisted].contains(self) }
+
+        package var phrase: String {
+            switch self {
+            case .noSplit: "not named for a split"
+            case .unsupported: "not in the format that was read"
+            case .unlisted: "without a transcript or an entry in the corpus"
+            case .otherVersion: "another version of a file that was read"
+            case .otherFormat: "named like what was read, in another format"
+            case .unlabeledCopy: "a copy without labels"
+            case .otherConfiguration: "not in this configuration or fold"
+            case .auxiliary: "auxiliary data"
+            case .annotation: "named after images or recordings"
+            case .media: "images or recordings, opened only if a row names them"
+            case .otherInput: "used as another input"
+            case .notData: "code, documentation or metadata"
+            }
+        }
+    }
+
+    private static let maxListedInFolder = 20
+
+    package let path: String
+    package internal(set) var reason: Reason
+    package let count: Int
+    package let bytes: Int
+
+    /// Lists each file that looks like data. The others are counted by folder where there are many.
+    ///
+    /// - Parameter reasons: By path relative to `folder`.
+    static func list(_ reasons: [String: Reason], in folder: String) -> [UnreadFiles] {
+        let groups = Dictionary(grouping: reasons) { [ClassFolders.folder(of: $0.key), $0.value.rawValue] }
+        return groups.values.flatMap { group -> [UnreadFiles] in
+            let files = group.map { file, reason in
+                let path = folder + "/" + file
+                return UnreadFiles(path: path, reason: reason, count: 1, bytes: FilePattern.size(of: path) ?? 0)
+            }
+            guard files.count > maxListedInFolder, !files[0].reason.isData else { return files }
+            let parent = ClassFolders.folder(of: files[0].path) + "/"
+            let bytes = files.reduce(0) { $0 + $1.bytes }
+            return [UnreadFiles(path: parent, reason: files[0].reason, count: files.count, bytes: bytes)]
+        }.sorted { ($0.path, $0.reason.rawValue) < ($1.path, $1.reason.rawValue) }
+    }
+}

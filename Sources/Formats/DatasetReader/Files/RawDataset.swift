@@ -1,0 +1,66 @@
+internal import TableIO
+
+/// The tables of a dataset as they were read, before they are assembled.
+struct RawDataset {
+    var splits: [Dataset.Split] = []
+    var account = ReadingAccount()
+    var notes: [String] = []
+    /// Those of a speech corpus.
+    var speakers: Set<String> = []
+
+    mutating func append(_ other: RawDataset) {
+        splits += other.splits
+        account = account.adding(other.account)
+        notes += other.notes
+        speakers.formUnion(other.speakers)
+    }
+
+    /// The speakers of a corpus are its groups, however few they are.
+    func completing(_ roles: ColumnRoles) -> ColumnRoles {
+        guard roles.groups.isEmpty, speakers.count > 1, splits.allSatisfy({ $0.table["speaker"] != nil }),
+            !(roles.specifiedColumns + roles.listedColumns).contains("speaker")
+        else { return roles }
+        var roles = roles
+        roles.groups = [ColumnRoles.Role("speaker", .byName)]
+        return roles
+    }
+}
+
+extension RawDataset {
+    init(reading layout: DataLayout, options: ReadingOptions, threads: Int) throws(DatasetError) {
+        self.init(account: layout.account, notes: layout.notes)
+        let haveLabels = ClassFolders.haveLabels(layout.splits.flatMap(\.files))
+        for listed in layout.splits {
+            func read(_ files: [String]) throws(DatasetError) -> Dataset.Split {
+                try Dataset.Split(
+                    name: listed.name, files: files, origin: listed.origin, haveLabels: haveLabels, options: options,
+                    threads: threads)
+            }
+            if let pair = LabelFile.pair(in: listed.files), case let labels = try read([pair.labels]),
+                let joined = try LabelFile.joining(labels, to: read([pair.features]))
+            {
+                splits.append(joined)
+                account = account.adding(ReadingAccount(of: [labels]))
+                notes.append("\(pair.features) and \(pair.labels) were read side by side")
+                continue
+            }
+            let split = try read(listed.files)
+            splits.append(split)
+            // The assembly accounts for the files that are tables.
+            guard split.files.isEmpty else { continue }
+            if ParallelFiles.areParallel(listed.files) {
+                account.sources += listed.files.map { .init(path: $0, splits: [split.name], rows: split.rowCount) }
+                continue
+            }
+            account.rowsAreFiles = true
+            for (folder, files) in Dictionary(grouping: listed.files, by: ClassFolders.folder).sorted(by: {
+                $0.key < $1.key
+            }) {
+                account.sources.append(
+                    .init(
+                        path: (folder.isEmpty ? "." : folder) + "/", fileCount: files.count, splits: [split.name],
+                        rows: files.count))
+            }
+        }
+    }
+}

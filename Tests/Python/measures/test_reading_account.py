@@ -1,0 +1,138 @@
+"""A report says what it has read, and gives no verdict about the rest."""
+
+import json
+from random import Random
+
+import pytest
+
+from support.corpora import write_folder
+from support.layouts import TEST, TRAIN, inputs, put, rows
+from support.mapreduce import Job, assert_same_report
+from support.measure import measure, run
+from support.settings import outcome, settings_file
+from support.shapes import by_id, png, save, sentence
+
+QUICK = ["--checks", "stats.columns"]
+
+
+@pytest.fixture
+def data(tmp_path):
+    put(TRAIN, tmp_path / "data/train.csv")
+    put(TEST, tmp_path / "data/test.csv")
+    return tmp_path / "data"
+
+
+def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
+    checks = ["--checks", "leakage.exact_overlap"]
+    put(rows(100, 30), data / "test.csv")
+    put(rows(200, 50), data / "holdout.csv")
+    assert "holdout.csv" in outcome(data, *checks, "--fail-on", "leakage")[1]["reading.files"]
+    put(rows(28, 30), data / "test.csv")
+    assert "Repair" not in run(data, *checks).stdout
+    assert "--train" in run(data, "--checks", "none", "--write-clean", tmp_path / "out", expect=(2,)).stderr
+    assert not (tmp_path / "out").exists()
+    assert "Repair" in run("--train", data / "train.csv", "--test", data / "test.csv", *checks).stdout
+    assert not outcome(data, *QUICK, "--reference", data / "holdout.csv")[1]
+    accepted = settings_file(tmp_path, {"accept": [{"check": "reading.files", "reason": "For later."}]})
+    run(data, *QUICK, "--settings", accepted, "--write-clean", tmp_path / "out", expect=(0,))
+
+
+@pytest.mark.parametrize("name, count, reason, verdict", [
+    ("extra.csv", 1, "no_split", "pass"), ("extra.json", 30, "no_split", "fail"),
+    ("dev.xml", 30, "unsupported", "fail"),
+    ("train.txt", 30, "other_format", "pass"), ("test.tok.csv", 15, "other_version", "warn"),
+    ("sample_submission.csv", 30, "auxiliary", "pass"), ("evaluate.pl", 90, "not_data", "pass"),
+])
+def test_why_a_file_is_left_out_decides_the_verdict(data, name, count, reason, verdict):
+    put(rows(0, count), data / name)
+    report = measure(data, *QUICK)
+    assert [each["reason"] for each in report["reading"]["left_out"]] == [reason]
+    assert report["verdict"] == verdict
+
+
+def test_a_report_beside_the_data_is_not_unread_data(data):
+    for _ in range(2):
+        run(data, *QUICK, "--json", data / "report.json", "--write-baseline", data / "baseline.json", expect=(0,))
+
+
+@pytest.mark.parametrize("names, verdict", [
+    (["train-1", "train-2"], "pass"), (["train/art", "train/law"], "pass"),
+    (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"),
+])
+def test_joining_files_that_are_not_shards_warns(tmp_path, names, verdict):
+    for name in names:
+        put(TRAIN, tmp_path / f"{name}.csv")
+    assert measure(tmp_path, *QUICK)["verdict"] == verdict
+
+
+def test_a_second_separator_warns_until_one_is_named(tmp_path):
+    write_folder(tmp_path, {"a.csv": "town;kind,size\n" + "".join(f"t{n};oak,s{n}\n" for n in range(20))})
+    assert "--separator" in by_id(measure(tmp_path, *QUICK))["reading.choices"]["summary"]
+    assert measure(tmp_path, *QUICK, "--separator", ";")["verdict"] == "pass"
+
+
+def test_every_form_of_the_report_and_a_distributed_job_have_the_same_account(tmp_path):
+    table = "price,label\n" + "".join(f"{n}.5,{'ab'[n % 2]}\n" for n in range(30))
+    files = {"train.csv": table + "?,a\n,\n" + table, "test.csv": table + "* estimated\n", "<b>.csv": "a\n1\n"}
+    data = write_folder(tmp_path / "data", files)
+    text = run(data, *QUICK, "--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md").stdout
+    for shown in (text, (tmp_path / "r.html").read_text(), (tmp_path / "r.md").read_text()):
+        for said in ("train.csv (61 rows)", "1 repeated header (line 34)", "1 empty row (row 31)",
+                     "1 footnote line (line 32) of test.csv", "not named for a split", "1 cell of", "--label"):
+            assert said in shown
+        assert shown is text or "<b>" not in shown
+    assert_same_report(Job(tmp_path / "job").start(data, *QUICK).finish().report(), measure(data, *QUICK))
+
+
+@pytest.mark.parametrize("names, expected", [
+    (["pairs.json"], {"data": 30}), (["posts.train", "posts.dev"], {"train": 30, "dev": 30}),
+    (["trainset.txt", "testset.txt", "evaluation.pl"], {"train": 30, "test": 30}),
+    (["roomtraining.txt", "roomtest.txt", "plot.png"], {"training": 30, "test": 30}),
+    (["train.es", "train.quy", "test.es"], {"train": 30, "test": 30}),
+])
+def test_ordinary_folders_are_read(tmp_path, names, expected):
+    for name in names:
+        put(TRAIN, tmp_path / name)
+    assert inputs(tmp_path) == expected
+
+
+def test_labels_in_a_file_of_their_own_must_be_for_the_same_rows(data, tmp_path):
+    labels = TRAIN[["x"]].assign(outcome=["a", "b"] * 15)
+    put(labels, data / "train_labels.csv")
+    put(rows(100, 9), data / "test.csv")
+    report = measure(data, *QUICK, "--write-clean", tmp_path / "out")
+    assert report["verdict"] == "pass" and report["settings"]["columns"]["label"]["column"] == "outcome"
+    assert (tmp_path / "out/train.csv").read_text() == TRAIN.merge(labels).to_csv(index=False)
+    put(labels[::-1], data / "train_labels.csv")
+    assert "in the same order" in run(data, expect=(2,)).stderr
+
+
+@pytest.mark.parametrize("header", ["comments\ttoxic\n", ""])
+def test_a_name_that_is_also_a_value_still_makes_a_header(tmp_path, header):
+    chance = Random(1)
+    lines = [f"{sentence(chance)}\t{chance.choice(['toxic', 'fine'])}\n" for _ in range(40)]
+    assert inputs(write_folder(tmp_path, {"a.tsv": header + "".join(lines)})) == {"data": 40}
+
+
+@pytest.mark.parametrize("values, label", [(list(range(59)) + [7], None), ([0, 1] * 30, "n")])
+def test_a_row_number_is_no_label_but_a_flag_is(tmp_path, values, label):
+    chance = Random(1)
+    path = save([{"n": n, "left": sentence(chance), "right": sentence(chance)} for n in values], tmp_path / "a.csv")
+    roles = measure(path, "--checks", "none", "--id", "none")["reading"]["roles"]
+    assert {each["role"]: each["column"] for each in roles}.get("label") == label
+
+
+@pytest.mark.parametrize("last, verdict", [({"text": "Bye now."}, "pass"), ({"number": 3}, "fail")])
+def test_turns_need_no_roles_but_a_text(tmp_path, last, verdict):
+    chance = Random(1)
+    chats = [{"messages": [*({"text": sentence(chance)} for _ in range(3)), last]} for _ in range(30)]
+    (tmp_path / "a.json").write_text(json.dumps(chats))
+    assert measure(tmp_path, "--checks", "integrity.examples")["verdict"] == verdict
+
+
+@pytest.mark.parametrize("existing, verdict", [(0, "fail"), (4, "fail"), (5, "warn")])
+def test_a_split_without_any_of_its_images_fails(tmp_path, existing, verdict):
+    write_folder(tmp_path, {f"{number}.png": png(number) for number in range(existing)})
+    for split, numbers in {"train": range(4), "test": range(4, 6)}.items():
+        save([{"image": f"{number}.png", "label": "ab"[number % 2]} for number in numbers], tmp_path / f"{split}.csv")
+    assert measure(tmp_path, "--checks", "stats.pictures")["verdict"] == verdict
