@@ -13,7 +13,7 @@ struct Quorum: AsyncParsableCommand {
             CommandGroup(
                 name: "Data checking",
                 subcommands: [
-                    MeasureCommand.self, InitCommand.self, SearchCommand.self, EvaluateCommand.self,
+                    MeasureCommand.self, CleanCommand.self, InitCommand.self, SearchCommand.self, EvaluateCommand.self,
                     MapReduceCommand.self,
                 ]),
             CommandGroup(

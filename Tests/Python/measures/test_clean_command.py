@@ -1,0 +1,85 @@
+"""`quorum clean` keeps the user's rows, and says when it converts them."""
+
+import csv
+import gzip
+import json
+import subprocess
+from random import Random
+
+import datasets
+import pyarrow.parquet
+import pytest
+
+from support.corpora import clip, json_lines, write_folder
+from support.measure import measure
+from support.program import quorum_binary
+from support.shapes import sentence
+
+
+def clean(folder, files, *options) -> str:
+    """Cleans the files into `folder/clean`, and returns the warnings."""
+    write_folder(folder / "data", files)
+    command = [quorum_binary(), "clean", "data", *options]
+    return subprocess.run(command, cwd=folder, capture_output=True, text=True, check=True).stderr
+
+
+def changes(folder, *columns) -> list[tuple]:
+    lines = csv.DictReader((folder / "clean/changes.csv").read_text().splitlines())
+    return [tuple(line[column] for column in columns) for line in lines]
+
+
+def chat(number: int, variant: int) -> dict:
+    chance = Random(number)
+    turns = {"system": f"You work for firm {variant}.", "user": sentence(chance), "assistant": sentence(chance)}
+    return {"messages": [{"role": role, "content": text} for role, text in turns.items()]}
+
+
+def program(number: int, variant: int) -> dict:
+    return {"prompt": sentence(Random(number)), "completion": f"if a:\n    f({number})\n{'  ' * variant}g()"}
+
+
+@pytest.mark.parametrize("example", [chat, program])
+def test_a_system_prompt_or_indentation_tells_rows_apart_only_within_a_split(tmp_path, example):
+    train = [example(number, variant) for number in range(12) for variant in (0, 1)]
+    test = [example(0, 2), *(example(number, 0) for number in range(20, 26))]
+    clean(tmp_path, {"train.jsonl": json_lines(*train, train[3]), "test.jsonl": json_lines(*test)})
+    assert changes(tmp_path, "split", "row", "kept_split", "kept_row") == [
+        ("train", "24", "train", "3"), ("test", "0", "train", "0")]
+    checks = ["--checks", "duplicates.exact,leakage.exact_overlap"]
+    duplicates, overlap = measure(tmp_path / "data", *checks)["checks"]
+    assert duplicates["summary"].startswith("1 of 25 rows") and overlap["verdict"] == "fail"
+    assert measure(tmp_path / "clean", *checks)["verdict"] == "pass"
+
+
+def test_a_conversion_is_typed_and_announced(tmp_path):
+    text = "zip;count;share;sold;weight\n" + "".join(f"0{n};{n or 'NA'};{n},5;True;{n} kg\n" for n in range(30))
+    said = clean(tmp_path, {"a.csv.gz": gzip.compress(text.encode())}, "--no-split", "--clean-format", "standard")
+    assert "CSV was converted to Parquet" in said
+    assert pyarrow.parquet.read_table(tmp_path / "clean/data.parquet").to_pylist() == [
+        {"zip": f"0{n}", "count": n or None, "share": n + 0.5, "sold": True, "weight": f"{n} kg"} for n in range(30)]
+    assert len(datasets.load_dataset(str(tmp_path / "clean"), cache_dir=tmp_path / "cache")["data"]) == 30
+
+
+def test_only_the_paths_of_media_change(tmp_path):
+    text = '# takes\r\nfile_name;"text"\r\na.wav;"say a.wav"\r\n"b.wav";bye\r\n'
+    assert not clean(tmp_path, {"list.csv": text, "a.wav": clip(0.1), "b.wav": clip(0.2)}, "--no-split")
+    expected = text.replace("\na.wav", "\n../data/a.wav").replace("b.wav", "../data/b.wav")
+    assert (tmp_path / "clean/data.csv").read_bytes() == expected.encode()
+
+
+def test_the_objects_of_an_array_keep_their_keys_and_numbers(tmp_path):
+    rows = [{"text": "one", "size": 2**70}, {"text": "two", "size": 1.5, "more": {}}, {"text": "three"}]
+    clean(tmp_path, {"a.json": json.dumps(rows, indent=2)}, "--no-split")
+    assert json.loads((tmp_path / "clean/data.json").read_text()) == rows
+
+
+def test_a_row_that_moves_below_other_columns_is_written_anew(tmp_path):
+    train = "text,team\n" + "".join(f"t{n},g{n // 2}\n" for n in range(20))
+    test = "team,text\ng0,moved\n" + "".join(f"h{n},u{n}\n" for n in range(9))
+    assert "written anew" in clean(tmp_path, {"train.csv": train, "test.csv": test}, "--group", "team", "--id", "none")
+    assert (tmp_path / "clean/train.csv").read_text() == train + "moved,g0\n"
+
+
+def test_lines_that_are_not_rows_are_logged(tmp_path):
+    clean(tmp_path, {"a.csv": "kind,count\noak,5\nfir,6\nTotal,11\n"}, "--no-split")
+    assert changes(tmp_path, "change", "reason") == [("dropped", "line 4 was read as a totals row")]

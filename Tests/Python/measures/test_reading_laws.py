@@ -1,0 +1,63 @@
+"""Every line and file is accounted for, and a cleaned copy has exactly the kept records."""
+
+from pathlib import Path
+from random import Random
+
+import datasets
+import pytest
+
+from support.corpora import write_folder
+from support.corpus_layouts import LAYOUTS
+from support.measure import measure
+from support.run_size import quick_or_whole
+from support.written_files import SYNTAXES, random_file
+
+SEEDS = range(quick_or_whole(3, 40))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("syntax", SYNTAXES)
+def test_every_line_is_a_row_or_has_a_reason(tmp_path, syntax, seed):
+    chance = Random(f"{syntax} {seed}")
+    file = random_file(syntax, chance)
+    [source] = measure(file.save(tmp_path, chance), "--checks", "none")["reading"]["read"]
+    assert source["rows"] == len(file.rows)
+    assert {each["reason"]: each["numbers"] for each in source["skipped"]} == file.skipped()
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("syntax", SYNTAXES)
+def test_a_cleaned_file_has_the_bytes_of_the_kept_records(tmp_path, syntax, seed):
+    chance = Random(f"{syntax} {seed}")
+    file, out = random_file(syntax, chance), tmp_path / "out"
+    options = ["--checks", "none", "--no-split", "--clean-format", "input"]
+    measure(file.save(tmp_path, chance), *options, "--write-clean", out)
+    kept = [number for number, row in enumerate(file.rows) if row not in file.rows[:number]]
+    records = [text + file.line_break * (syntax == "conll") for kind, text in file.parts if kind == "row"]
+    opening = [text for kind, text in file.parts if kind in ("comment", "title", "header")]
+    assert (out / file.name).read_bytes() == "".join(opening + [records[n] for n in kept]).encode(file.encoding)
+    assert measure(out, "--checks", "none")["inputs"][0]["rows"] == len(kept)
+    if syntax != "conll":
+        loaded = datasets.load_dataset(str(out), cache_dir=tmp_path / "cache")
+        assert loaded["data"].to_list() == [file.rows[number] for number in kept]
+
+
+TABLE = "text,label\nsome words,a\nother words,b\n"
+FOLDERS = LAYOUTS | {
+    "tables": {"train.csv": TABLE, "test/1.csv": TABLE, "test/2.csv": TABLE},
+    "plain": {"trainset.txt": TABLE, "testset.txt": TABLE},
+    "parallel": {f"{split}.{language}": "a b\nc d\n" for split in ("train", "test") for language in ("en", "pl")},
+    "folds": {f"fold{fold}/{split}.csv": TABLE for fold in (1, 2) for split in ("train", "test")},
+    "classes": {f"{label}/{number}.txt": f"text {number}" for label in ("yes", "no") for number in range(4)},
+    "card": {"README.md": "---\nconfigs:\n- config_name: a\n  data_files: a.csv\n---\n", "a.csv": TABLE, "b.csv": ""},
+}
+STRAYS = ["LICENSE", "score.pl", "docs/figure.png", "vectors.npy", "old.zip", "notes.md", "labels.xml", "run.sh"]
+
+
+@pytest.mark.parametrize("layout", FOLDERS)
+def test_every_file_is_read_or_has_a_reason(tmp_path, layout):
+    files = FOLDERS[layout] | dict.fromkeys(Random(layout).sample(STRAYS, 4), "x")
+    report = measure(write_folder(tmp_path / "data", files), "--checks", "none")
+    entries = report["reading"]["read"] + report["reading"]["left_out"]
+    assert sum(entry["files"] for entry in entries) == len(files)
+    assert len({entry["path"] for entry in entries if Path(entry["path"]).exists()}) == len(entries)
