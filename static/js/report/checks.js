@@ -1,6 +1,6 @@
 // What the pages say about each check. A check has three messages: `finding.ID.name`, `.meaning` and `.advice`.
 // `make generate` copies the English name and advice from the check itself.
-// The checks of rules and changes share the last two with their family.
+// The checks of rules, changes and reading share the last two with their family.
 
 import { hasMessage, t } from "../i18n/messages.js";
 
@@ -10,7 +10,8 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
  *   findings?: Finding[], missing?: string | null}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
- * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string}} Report
+ * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
+ *   reading?: import("./reading.js").Reading}} Report
  *
  * @typedef {object} Example
  * @property {string} split

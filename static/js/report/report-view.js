@@ -16,6 +16,7 @@ import {
 } from "./checks.js";
 import { evidence } from "./evidence.js";
 import { exampleList } from "./examples.js";
+import { readingSection } from "./reading.js";
 
 /**
  * @typedef {import("./checks.js").Report} Report
@@ -85,6 +86,7 @@ export function reportBody(report, findings, subject) {
   const passed = report.checks.filter((check) => check.verdict === "pass" && !listed.includes(check));
   const clean = passed.filter((check) => !minor.includes(check)).map(({ id }) => describeCheck(id, "name"));
   return [
+    ...readingSection(report.reading),
     ...listed.map(line),
     ...accepted(report),
     ...fold("pass", passed.length, [
@@ -149,8 +151,8 @@ function finding(check, rows, report, subject) {
   const { main, more } = subject.actions(check, rows);
   const explanation = stack(
     element("p", {}, describeCheck(check.id, "meaning")),
-    // Only its own summary can say what a rule or a change is about.
-    /^(rules|changes)\./.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
+    // Only its own summary can say what a rule, a change or a doubt is about.
+    /^(rules|changes|reading)\./.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
     repeats.length > 0 &&
       element(
