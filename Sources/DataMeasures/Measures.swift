@@ -148,11 +148,11 @@ public enum Measures {
         Set(checks(chosenBy: settings).map(\.id))
     }
 
-    /// The chosen checks, after those that doubt how the data was read. A run without checks gives no verdict at all.
+    /// The chosen checks, then those that doubt how the data was read. A run without checks gives no verdict at all.
     static func checks(for data: PartitionedData) -> [any Check] {
         guard data.settings.checks != [] else { return [] }
         let doubting: [any Check] = ReadingCheck.allCases.filter { !$0.symptoms(data).isEmpty }
-        return doubting + checks(chosenBy: data.settings)
+        return checks(chosenBy: data.settings) + doubting
     }
 
     static func checks(chosenBy settings: MeasureSettings) -> [any Check] {

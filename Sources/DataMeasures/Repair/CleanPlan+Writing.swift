@@ -34,6 +34,10 @@ extension CleanPlan {
         } else if own == nil, inInputFormat || input.splits.contains(where: TypedColumns.lacksTypes) {
             notes = ["the input's format cannot be written, so this is Parquet"]
         }
+        let movesRows = rows.indices.contains { output in rows[output].contains { $0.split != output } }
+        if let column = input.roles.split?.column, movesRows {
+            notes.insert("the rows that were moved keep their old value of '\(column)'; go by the files instead")
+        }
         if let name = splits.first(where: { !SplitName.isFileName($0) }) {
             throw DatasetError("bad_split", folder, "split '\(name)' is not a valid file name; rename it")
         }
@@ -81,7 +85,7 @@ extension CleanPlan {
         }
         if keepsTextFormat {
             notes.insert(
-                "the records could not be copied as they are, so the columns that were read are written anew as UTF-8")
+                "the records could not be copied as they are, so what was read is written anew as a flat UTF-8 table")
         }
         if format == .parquet { whole = TypedColumns.applied(to: whole) }
         if keepsSemicolons {

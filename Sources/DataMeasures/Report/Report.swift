@@ -55,9 +55,11 @@ public struct Report: Equatable, Sendable {
 
     var hasChanged: Bool { comparison?.changes.contains { $0.verdict > .pass } ?? false }
 
-    /// The checks, most severe first. Ties keep their report order.
+    /// The checks, most severe first. Among ties, doubts about the reading lead, and the rest keep their order.
     var checksBySeverity: [CheckResult] {
-        checks.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
+        let isReading = { (check: CheckResult) in ReadingCheck.ids.contains(check.id) }
+        let ordered = checks.filter(isReading) + checks.filter { !isReading($0) }
+        return ordered.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
             .map(\.element)
     }
 

@@ -50,9 +50,12 @@ extension ReadingReport {
         guard !guessed.isEmpty else { return "" }
         var seen: Set<OptionName> = []
         let options = guessed.map(\.option).filter { seen.insert($0).inserted }.map { "\(option: $0)" }
-        let groups = [(ColumnRoles.Role.Choice.byName, "by name"), (.byValues, "by values")].compactMap {
-            choice, phrase -> String? in
-            let names = guessed.filter { $0.choice == choice }.map { "\($0.option.rawValue) '\($0.column)'" }
+        let reasons = guessed.map { role in
+            let isFolder = account.rowsAreFiles && role.option == .label && role.column == "label"
+            return isFolder ? "by folder" : role.choice == .byName ? "by name" : "by values"
+        }
+        let groups = ["by name", "by values", "by folder"].compactMap { phrase -> String? in
+            let names = zip(guessed, reasons).filter { $1 == phrase }.map { "\($0.0.option.rawValue) '\($0.0.column)'" }
             return names.isEmpty ? nil : "\(names.joined(separator: ", ")) \(phrase)"
         }
         return (groups + ["if that is wrong, use \(options.joined(separator: ", "))"]).joined(separator: "; ")

@@ -83,3 +83,17 @@ def test_a_row_that_moves_below_other_columns_is_written_anew(tmp_path):
 def test_lines_that_are_not_rows_are_logged(tmp_path):
     clean(tmp_path, {"a.csv": "kind,count\noak,5\nfir,6\nTotal,11\n"}, "--no-split")
     assert changes(tmp_path, "change", "reason") == [("dropped", "line 4 was read as a totals row")]
+
+
+@pytest.mark.parametrize("separator", ["::", " ||| "])
+def test_load_dataset_is_told_a_long_separator(tmp_path, separator):
+    rows = [{"text": sentence(Random(n)), "label": "ab"[n % 2]} for n in range(30)]
+    lines = [separator.join(cells) + "\n" for cells in [rows[0], *(row.values() for row in rows)]]
+    clean(tmp_path, {"train.csv": "".join(lines)}, "--no-split")
+    loaded = datasets.load_dataset(str(tmp_path / "clean"), cache_dir=str(tmp_path / "cache"))
+    assert loaded["train"].to_list() == rows
+
+
+def test_a_split_column_that_moving_outdates_is_named(tmp_path):
+    lines = [f"{sentence(Random(n))},{n % 39},{'train' if n < 30 else 'test'}\n" for n in range(40)]
+    assert "old value of 'split'" in clean(tmp_path, {"a.csv": "text,user,split\n" + "".join(lines)}, "--group", "user")

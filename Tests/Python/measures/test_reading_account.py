@@ -39,7 +39,9 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
 
 @pytest.mark.parametrize("name, count, reason, verdict", [
     ("extra.csv", 1, "no_split", "pass"), ("extra.json", 30, "no_split", "fail"),
-    ("dev.xml", 30, "unsupported", "fail"),
+    ("dev.xml", 30, "unsupported", "fail"), ("dev.pkl", 1, "unsupported", "warn"),
+    ("train.tsv", 30, "other_format", "pass"), ("train.tsv", 60, "larger", "fail"),
+    ("train_unlabeled.csv", 60, "larger", "fail"), ("submissions.csv", 30, "no_split", "fail"),
     ("train.txt", 30, "other_format", "pass"), ("test.tok.csv", 15, "other_version", "warn"),
     ("sample_submission.csv", 30, "auxiliary", "pass"), ("evaluate.pl", 90, "not_data", "pass"),
 ])
@@ -47,7 +49,23 @@ def test_why_a_file_is_left_out_decides_the_verdict(data, name, count, reason, v
     put(rows(0, count), data / name)
     report = measure(data, *QUICK)
     assert [each["reason"] for each in report["reading"]["left_out"]] == [reason]
-    assert report["verdict"] == verdict
+    assert report["verdict"] == verdict and report["checks"][0]["id"] == "stats.columns"
+
+
+@pytest.mark.parametrize("start, count", [
+    ("#love this\tpos\n# 1 fan here\tpos\n", 32), ("# made by\tme\n# in\tMay\ntext\tlabel\n", 30),
+    ("# made by me\n# in May\n", 30),
+])
+def test_rows_that_start_with_a_hashtag_are_no_comments(tmp_path, start, count):
+    lines = "".join(f"{sentence(Random(n))}\t{['pos', 'neg'][n % 2]}\n" for n in range(30))
+    assert inputs(write_folder(tmp_path, {"posts.tsv": start + lines})) == {"data": count}
+
+
+def test_row_names_do_not_hide_copies(tmp_path):
+    for split in ("train", "test"):
+        lines = "".join(f"{split} {n},{n * n}.5,{'ab'[n % 2]}\n" for n in range(30))
+        write_folder(tmp_path, {f"{split}.csv": "size,label\n" + lines})
+    assert measure(tmp_path, "--checks", "leakage.exact_overlap")["verdict"] == "fail"
 
 
 def test_a_report_beside_the_data_is_not_unread_data(data):
@@ -57,9 +75,9 @@ def test_a_report_beside_the_data_is_not_unread_data(data):
 
 @pytest.mark.parametrize("names, verdict", [
     (["train-1", "train-2"], "pass"), (["train/art", "train/law"], "pass"),
-    (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"),
+    (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"), (["train", "training_hours"], "warn"),
 ])
-def test_joining_files_that_are_not_shards_warns(tmp_path, names, verdict):
+def test_files_of_one_split_that_are_not_shards_warn(tmp_path, names, verdict):
     for name in names:
         put(TRAIN, tmp_path / f"{name}.csv")
     assert measure(tmp_path, *QUICK)["verdict"] == verdict

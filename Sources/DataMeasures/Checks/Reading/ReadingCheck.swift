@@ -65,6 +65,15 @@ enum ReadingCheck: String, CaseIterable, Check {
             let choice = "to measure them instead, name them with \(option: .train) and \(option: .test)"
             doubts.append(("versions", "other versions of the files were left out: \(Self.names(versions)); \(choice)"))
         }
+        // A test set is often less than a tenth of the data.
+        let ofSplits = account.unread.filter { file in
+            let name = String(file.path.split(separator: "/").last ?? "")
+            return file.reason == .larger || file.reason == .unsupported && SplitName.of(name) != nil
+        }
+        if !ofSplits.isEmpty, !account.rowsAreFiles, unreadData(outline).isEmpty {
+            let choice = "convert them if necessary, and name them with \(option: .train) and \(option: .test)"
+            doubts.append(("splits", "files that may hold a split were left out: \(Self.names(ofSplits)); \(choice)"))
+        }
         let media = account.unread.filter { $0.reason == .media }
         let usesMedia = outline.hasRecordings || !outline.pictureParts.isEmpty
         if case let count = media.reduce(0, { $0 + $1.count }), count >= Self.minMediaFiles, !usesMedia {

@@ -33,7 +33,11 @@ struct CleanCard {
         guard let first = files.first else { return }
         if first.encoding != "utf-8" { options.append("encoding: " + YAMLNode.inline(first.encoding)) }
         guard let dialect = first.dialect else { return }
-        if dialect.separator != (format == .tsv ? 0x09 : UInt8(ascii: ",")) {
+        if let long = dialect.longSeparator {
+            // pandas takes several characters for a regular expression.
+            let pattern = long == .spaces ? " {2,}" : long.rawValue.replacing("|", with: "[|]")
+            options += ["sep: '\(pattern)'", "engine: python"]
+        } else if dialect.separator != (format == .tsv ? 0x09 : UInt8(ascii: ",")) {
             // The cells of a single column may hold any usual separator.
             let byte = dialect.separator == DelimitedDialect.noSeparator ? 0x1F : dialect.separator
             options.append("sep: " + (byte == 0x20 ? #"'\s+'"# : YAMLNode.inline(String(Unicode.Scalar(byte)))))

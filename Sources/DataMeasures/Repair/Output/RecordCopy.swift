@@ -61,7 +61,7 @@ final class RecordCopy {
         guard let a, let b else { return a == nil && b == nil }
         return a.encoding == b.encoding && a.hasHeader == b.hasHeader && a.preambleLength == b.preambleLength
             && a.dialect?.separator == b.dialect?.separator && a.dialect?.quote == b.dialect?.quote
-            && a.dialect?.isPadded == b.dialect?.isPadded
+            && a.dialect?.isPadded == b.dialect?.isPadded && a.dialect?.longSeparator == b.dialect?.longSeparator
     }
 
     /// JSON objects name their own columns.

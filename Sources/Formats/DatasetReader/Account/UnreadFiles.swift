@@ -2,7 +2,7 @@
 package struct UnreadFiles: Codable, Equatable, Sendable {
     package enum Reason: String, Codable, CaseIterable, Sendable {
         case noSplit = "no_split"
-        case unsupported, unlisted
+        case unsupported, unlisted, larger
         case otherVersion = "other_version"
         case otherFormat = "other_format"
         case unlabeledCopy = "unlabeled_copy"
@@ -15,13 +15,14 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
         package var isData: Bool { ![.annotation, .media, .otherInput, .notData].contains(self) }
 
         /// Whether nothing suggests that the dataset is complete without such files.
-        package var mayHoldExamples: Bool { [.noSplit, .unsupported, .unlisted].contains(self) }
+        package var mayHoldExamples: Bool { [.noSplit, .unsupported, .unlisted, .larger].contains(self) }
 
         package var phrase: String {
             switch self {
             case .noSplit: "not named for a split"
             case .unsupported: "not in the format that was read"
             case .unlisted: "without a transcript or an entry in the corpus"
+            case .larger: "named like what was read, but larger"
             case .otherVersion: "another version of a file that was read"
             case .otherFormat: "named like what was read, in another format"
             case .unlabeledCopy: "a copy without labels"

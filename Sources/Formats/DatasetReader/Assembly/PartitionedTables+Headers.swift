@@ -31,11 +31,13 @@ extension PartitionedTables {
             func columns(_ split: Dataset.Split) -> String {
                 split.columnNames.prefix(8).joined(separator: ", ") + (split.columnNames.count > 8 ? ", …" : "")
             }
+            let lacksHeader = [first, other].contains { $0.columnNames.first == "column_1" }
             let exceptions = shared.isEmpty ? "" : " but " + shared.map { "'\($0)'" }.joined(separator: " and ")
             throw DatasetError(
                 "no_shared_column", other.displayPath,
                 "it shares no column\(exceptions) with \(first.displayPath), so nothing can be compared: "
-                    + "\(columns(other)) here, \(columns(first)) there; give both the same header")
+                    + "\(columns(other)) here, \(columns(first)) there; give both the same header"
+                    + (lacksHeader ? ", or use \(option: .noHeader) if neither has one" : ""))
         }
     }
 }

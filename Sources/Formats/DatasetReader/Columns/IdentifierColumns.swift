@@ -23,6 +23,9 @@ enum IdentifierColumns {
     /// Whether a column's values look like IDs in every split, regardless of its name.
     static func identifies(_ name: String, in tables: PartitionedTables) throws -> Bool {
         let position = position(of: name, in: tables.splits[0].table)
+        if position == .index, tables.splits[0].table.notes.contains(.rowNames) {
+            return try isNearlyUnique(name, in: tables)
+        }
         guard position == .index || tables.rowCount >= minRows,
             tables.types(of: name).allSatisfy({ $0 == .int64 || $0 == .utf8 })
         else { return false }

@@ -4,7 +4,7 @@ package import TableIO
 
 /// Reads CoNLL files: a token with its tags on each line, and an empty line after each sentence.
 package enum CoNLLFile {
-    static let fileExtensions: Set = ["conll", "conllu", "conllup", "iob", "iob2", "bio"]
+    static let fileExtensions: Set = ["conll", "conll03", "conll2003", "conllu", "conllup", "iob", "iob2", "bio"]
     private static let examinedBytes = 1 << 15
     private static let tagPrefixes = ["B-", "I-", "E-", "S-", "L-", "U-", "M-"]
     /// Noun and verb phrases, by which a field of chunks is told from one of entities.

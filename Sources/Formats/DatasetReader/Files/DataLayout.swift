@@ -161,14 +161,30 @@ package struct DataLayout {
         }
         let names = filesBySplit.keys.sorted(by: SplitName.precedes)
         for name in names { try checkShards(filesBySplit[name]!, folder) }
+        let read = Dictionary(
+            grouping: filesBySplit.values.joined().filter { !ClassFolders.isMedia($0) }, by: FileVariants.base)
+        for (file, reason) in unread where reason == .otherFormat || reason == .unlabeledCopy {
+            let originals = read[FileVariants.base(of: file)] ?? SplitName.of(file).flatMap { filesBySplit[$0] }
+            if let originals, FileVariants.exceeds(folder + "/" + file, originals.map { folder + "/" + $0 }) {
+                unread[file] = .larger
+            }
+        }
         let account = ReadingAccount(
             unread: UnreadFiles.list(unread, in: folder),
-            doubts: names.compactMap { doubt(joining: filesBySplit[$0]!, as: $0) })
+            doubts: names.compactMap { doubt(joining: filesBySplit[$0]!, as: $0) } + doubts(aboutSynonyms: names))
         return DataLayout(
             splits: names.map { name in
                 let files = filesBySplit[name]!.map { folder + "/" + $0 }
                 return Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
             }, account: account, notes: notes + account.doubts)
+    }
+
+    /// Two words for one split, such as `val` and `valid`, suggest a copy, or a file such as `training_hours.csv`.
+    private static func doubts(aboutSynonyms splits: [String]) -> [String] {
+        QuorumCore.Split.allCases.map { $0.names.filter(splits.contains) }.filter { $0.count > 1 }.map { names in
+            "\(names.joined(separator: " and ")) were read as separate splits; if that is wrong, name the files with "
+                + "\(option: .train), \(option: .validation) and \(option: .test)"
+        }
     }
 
     /// Says that tables became one split although they are neither shards nor in one folder that names the split.

@@ -10,7 +10,8 @@ enum FileRole {
     case other
 
     private static let otherExtensions: Set<String> = [
-        "bat", "bib", "c", "cc", "cff", "cfg", "ckpt", "conf", "cpp", "css", "doc", "docx", "go", "h", "htm", "html",
+        "bat", "bib", "c", "cache", "cc", "cff", "cfg", "ckpt", "conf", "cpp", "css", "doc", "docx", "go", "h", "htm",
+        "html",
         "ico", "ini", "ipynb", "jar", "java", "jl", "joblib", "js", "lock", "log", "lua", "m", "md", "md5", "model",
         "names", "onnx", "pbix", "pdf", "perl", "pl", "ppt", "pptx", "pth", "py", "pyc", "r", "rb", "rmd", "rs", "rst",
         "safetensors", "scala", "sh", "sha256", "so", "tex", "toml", "ts", "ttf", "vocab", "yaml", "yml",
@@ -43,7 +44,8 @@ enum FileRole {
         } else if Self.metadataFiles.contains(name) || name.hasSuffix(".json") && Self.isQuorumOutput(path) {
             self = .other
         } else if DataFile.Format(path: file) != nil {
-            self = name == "changes.csv" || name.contains("submission") ? .auxiliary : .data
+            let isSubmission = name.contains("submission") && !name.contains("submissions")
+            self = name == "changes.csv" || isSubmission ? .auxiliary : .data
         } else if Self.containerExtensions.contains(String(name.split(separator: ".").last ?? "")) {
             self = .data
         } else if Self.otherExtensions.contains(TableFormat.extension(of: name)) || Self.isDocument(name) {

@@ -1,9 +1,13 @@
 internal import TableIO
 
-/// Tells from their names which files hold the same examples as others.
+/// Tells, mostly from their names, which files hold the same examples as others.
 enum FileVariants {
     /// Of the same table in several formats, the one that keeps most of its types is read.
     private static let preferredFormats: [DataFile.Format] = [.parquet, .arrow, .jsonl, .csv, .tsv].map { .table($0) }
+
+    private static let maxCountedBytes = 16 << 20
+    /// How much larger a table can be as JSON than as Parquet.
+    private static let maxExpansion = 50
 
     /// The files that repeat another of `files`, and how.
     static func among(_ files: [String]) -> [String: UnreadFiles.Reason] {
@@ -12,6 +16,24 @@ enum FileVariants {
         for file in unlabeledCopies(in: files) { reasons[file] = .unlabeledCopy }
         for file in copies(in: files) { reasons[file] = .otherFormat }
         return reasons
+    }
+
+    /// Whether a file holds too much to be a copy of `originals`, which may then be only a sample of it.
+    ///
+    /// Small tables are compared by their rows, and everything else by its size.
+    static func exceeds(_ copy: String, _ originals: [String]) -> Bool {
+        let sizes = [[copy], originals].map { $0.compactMap(FilePattern.size).reduce(0, +) }
+        func rowCount(_ paths: [String]) -> Int? {
+            let counts = paths.compactMap { path -> Int? in
+                guard case .table = DataFile.Format(path: path) else { return nil }
+                return try? TableReader.read(path).rowCount
+            }
+            return counts.count == paths.count ? counts.reduce(0, +) : nil
+        }
+        guard sizes.max()! <= maxCountedBytes, let rows = rowCount([copy]), let expected = rowCount(originals) else {
+            return sizes[0] > maxExpansion * sizes[1]
+        }
+        return rows > expected + 1 + expected / 10
     }
 
     /// The path without the extensions of its format and its compression.

@@ -26,14 +26,20 @@ enum LabelFile {
         }
         let added = columns.filter { features.table[$0.name] == nil }
         guard !added.isEmpty else { return nil }
-        func agrees(_ column: Column) -> Bool {
-            guard let other = features.table[column.name] else { return true }
-            return (0..<column.count).allSatisfy { column.text($0) == other.text($0) }
-        }
-        guard labels.rowCount == features.rowCount, columns.allSatisfy(agrees) else {
-            throw DatasetError(
+        func mismatch(_ detail: String) -> DatasetError {
+            DatasetError(
                 "ragged", labels.displayPath,
-                "its rows are not those of \(features.displayPath) in the same order; join the two tables into one")
+                "its rows are not those of \(features.displayPath) in the same order: \(detail); join the two tables "
+                    + "into one, and name it with \(option: .train)")
+        }
+        guard labels.rowCount == features.rowCount else {
+            throw mismatch("it has \(labels.rowCount), not \(features.rowCount)")
+        }
+        for column in columns {
+            guard let other = features.table[column.name],
+                let row = (0..<column.count).first(where: { column.text($0) != other.text($0) })
+            else { continue }
+            throw mismatch("'\(column.name)' differs in row \(row)")
         }
         var joined = features
         joined.table = features.table.replacing(features.table.columns + added)

@@ -15,7 +15,8 @@ package struct RecordingPaths {
         func path(_ name: String) -> String {
             let name = isWindows ? String(name.map { $0 == "\\" ? "/" : $0 }) : name
             guard dropped > 0 else { return folder + name }
-            return folder + name.split(separator: "/").dropFirst(dropped).joined(separator: "/")
+            let rest = name.split(separator: "/").dropFirst(dropped)
+            return rest.isEmpty ? name : folder + rest.joined(separator: "/")
         }
     }
 

@@ -11,10 +11,19 @@ package struct DelimitedDialect: Equatable, Sendable {
         case literal
     }
 
+    package enum LongSeparator: String, CaseIterable, Sendable {
+        case colons = "::"
+        case pipes = " ||| "
+        /// Or more of them.
+        case spaces = "  "
+    }
+
     /// The separator of a single-column file. This byte never occurs in UTF-8.
     package static let noSeparator: UInt8 = 0xFF
 
     package var separator: UInt8
+    /// What the file has instead of `separator`, if that is several bytes.
+    package var longSeparator: LongSeparator?
     /// A double quote, or an apostrophe in Weka's files.
     package var quote = UInt8.quote
     package var quoting = Quoting.doubled

@@ -147,7 +147,9 @@ struct DelimitedParser {
         let expected: UInt8 = options.format == .tsv ? .tab : .comma
         if let multibyteSeparator {
             notes.append(.separator(multibyteSeparator.name, expected: Self.name(expected)))
-            return MultibyteSeparator.dialect
+            var dialect = MultibyteSeparator.dialect
+            dialect.longSeparator = multibyteSeparator.spelling
+            return dialect
         }
         let others = [UInt8.comma, .semicolon, .tab, .pipe, UInt8(ascii: "~"), UInt8(ascii: "^")].filter {
             $0 != expected
@@ -162,6 +164,9 @@ struct DelimitedParser {
             // In a single column of text, leading `#` lines may be hashtags, not comments.
             comments = 0
             dialect = sample.dropFirst(start.offset).dialect(separators: separators, isKnown: known != nil)
+        } else if comments > 0, Self.startsEvenly(sample.rows(dialect, from: start).cells, count: comments + 2) {
+            // Lines as wide as the table may be rows, which `TableLayout` decides.
+            comments = 0
         } else {
             start = table
         }
@@ -172,6 +177,10 @@ struct DelimitedParser {
             notes.append(.rivalSeparator(Self.name(rival), to: Self.name(dialect.separator)))
         }
         return dialect
+    }
+
+    private static func startsEvenly(_ rows: [[String]], count: Int) -> Bool {
+        rows.count >= count && rows.prefix(count).allSatisfy { $0.count == rows[0].count }
     }
 
     private static func name(_ separator: UInt8) -> Message {

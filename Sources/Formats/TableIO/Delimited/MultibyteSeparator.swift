@@ -8,17 +8,19 @@ struct MultibyteSeparator {
     /// The dialect of rewritten text. The ASCII unit separator does not occur in normal text.
     static let dialect = DelimitedDialect(separator: .unitSeparator, quoting: .literal, isPadded: true)
 
-    private static let candidates = ["::", " ||| ", "  "]
     private static let sampleLength = 1 << 14
 
     let name: Message
+    let spelling: DelimitedDialect.LongSeparator
     private let bytes: [UInt8]
     /// Whether a space here follows a separator or starts a line.
     private var isPadding = true
     /// A possible partial separator, held back from the end of the previous chunk.
     private var rest: [UInt8] = []
 
-    private init(_ text: String) {
+    private init(_ spelling: DelimitedDialect.LongSeparator) {
+        let text = spelling.rawValue
+        self.spelling = spelling
         name = text == "  " ? "two spaces or more" : "'\(text.filter { $0 != " " })'"
         bytes = Array(text.utf8)
     }
@@ -30,14 +32,14 @@ struct MultibyteSeparator {
         let start = sample.prefix(Self.sampleLength)
         guard ![UInt8.comma, .semicolon, .tab].contains(where: start.isSeparated) else { return nil }
         let hasPipes = start.isSeparated(by: .pipe)
-        for text in Self.candidates where !hasPipes || text.contains("|") {
-            var separator = MultibyteSeparator(text)
+        for spelling in DelimitedDialect.LongSeparator.allCases where !hasPipes || spelling == .pipes {
+            var separator = MultibyteSeparator(spelling)
             let rows = separator.rewrite(start.bytes).withUnsafeBufferPointer {
                 DelimitedSample(bytes: $0, isComplete: start.isComplete).rows(
                     Self.dialect, from: .init(offset: 0, line: 1))
             }
             if separator.makesTable(of: rows.cells) {
-                self.init(text)
+                self.init(spelling)
                 return
             }
         }

@@ -80,17 +80,16 @@ struct TableLayout {
             ? next : row
     }
 
-    /// A `#` line is a comment unless it is the header: as wide as the table and followed by data.
+    /// A `#` line is a comment if it is narrower or wider than the table, or above its header. Otherwise it is the
+    /// header, or a row that starts with a hashtag.
     private static func isComment(_ grid: CellGrid, _ row: Int) -> Bool {
         // UCI files start comments with `|`.
         if grid.rows[row][0].hasPrefix("|") { return grid.rows[row].count == 1 }
         guard grid.rows[row][0].hasPrefix("#") else { return false }
         guard grid.rows[row].count == grid.width else { return true }
-        return grid.rows[row + 1][0].hasPrefix("#")
-            || {
-                let next = HeaderEvidence(grid, row: row + 1)
-                return next.headerScore > next.dataScore
-            }()
+        guard let plain = grid.rows[row...].firstIndex(where: { !$0[0].hasPrefix("#") }) else { return false }
+        let next = HeaderEvidence(grid, row: plain)
+        return next.headerScore > next.dataScore || plain - 1 > row && HeaderEvidence(grid, row: plain - 1).isHeader
     }
 
     /// Whether a row is empty, or has only a title or a key-value pair at the start of a wider table.

@@ -11,7 +11,7 @@ extension TableNote {
         "the first line holds counts and class names, not column names; it was left out, and the columns "
             + "are numbered")
 
-    static let rowNames = TableNote(
+    package static let rowNames = TableNote(
         .format, "each row has one cell more than the header, so the first column was read as row names")
 
     static func separator(_ name: Message, expected: Message) -> TableNote {
