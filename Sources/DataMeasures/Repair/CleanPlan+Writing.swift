@@ -80,6 +80,11 @@ extension CleanPlan {
             for (name, content) in zip(splits, copies) {
                 try Data(content).write(to: URL(filePath: "\(folder)/\(name).\(format.rawValue)"))
             }
+            if CleanFormat(of: input, byContent: false) == nil,
+                input.splits[0].files[0].records?.dialect?.separator == DelimitedDialect.noSeparator
+            {
+                notes.insert("the files are named .csv, but each line is one cell, as it was; read them as text")
+            }
             card.describe(input.splits.compactMap { $0.files[0].records })
             return card
         }

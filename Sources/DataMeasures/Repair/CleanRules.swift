@@ -82,8 +82,13 @@ struct CleanRules {
     private static func requireAllData(_ data: PartitionedData) throws(DatasetError) {
         let check = ReadingCheck.files
         let result = [check.result(of: check.outcome(data))].accepting(data.settings.declared?.acceptances ?? [])[0]
+        guard result.verdict == .fail else { return }
+        if let omission = data.outline.account.omissions.first {
+            throw DatasetError(
+                "unread_data", omission.path, "a cleaned copy would lack some of it: \(omission.message)")
+        }
         let unread = data.outline.account.unread.filter(\.reason.mayHoldExamples)
-        guard result.verdict == .fail, let largest = unread.max(by: { $0.bytes < $1.bytes }) else { return }
+        guard let largest = unread.max(by: { $0.bytes < $1.bytes }) else { return }
         throw DatasetError(
             "unread_data", largest.path,
             "it was not read, so a cleaned copy would lack it; name the files of each split with \(option: .train), "

@@ -24,22 +24,30 @@ public struct TableNote: Hashable, Sendable {
         case part
         /// The file was read differently than its name or format suggests.
         case format
+    }
+
+    /// Why a verdict on the table may not hold for the file.
+    package enum Doubt: String, Codable, Sendable {
         /// Another way to read the file is about as plausible.
-        case ambiguous
+        case alternative
+        /// The file seems to have more examples than were read.
+        case omission
     }
 
     public let code: Code
     /// A sentence without a final period. It mentions the option that overrides the assumption, if there is one.
     public var message: String { reason.text }
     package let reason: Message
+    package let doubt: Doubt?
 
     @_disfavoredOverload
     public init(_ code: Code, _ message: some StringProtocol) {
         self.init(code, Message(verbatim: String(message)))
     }
 
-    package init(_ code: Code, _ reason: Message) {
+    package init(_ code: Code, _ reason: Message, doubt: Doubt? = nil) {
         self.code = code
         self.reason = reason
+        self.doubt = doubt
     }
 }

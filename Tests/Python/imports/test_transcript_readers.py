@@ -6,10 +6,11 @@ import subprocess
 import pytest
 
 from support import transcripts as talk
-from support.corpora import Project, clip, encoded, write_folder, zipped
+from support.corpora import Project, clip, encoded, write_folder
 from support.cuts import bursts, current_tasks
 from support.predict import import_file
 from support.program import quorum_binary
+from support.workbooks import workbook
 
 SAID = [(0.5, 3, "Well, hello."), (4, 6.5, "Good bye.")]
 
@@ -27,18 +28,6 @@ def segments(project: Project, name: str, content: str | bytes) -> list[tuple]:
     return [(float(start), float(end), text, speaker) for start, end, speaker, text in rows]
 
 
-def workbook() -> bytes:
-    rows = "".join(
-        "<row>" + "".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>' for cell in row) + "</row>"
-        for row in [["Interview"], ["Start", "End", "Transcript"], *SAID])
-    return zipped({
-        "[Content_Types].xml": "<Types/>",
-        "xl/workbook.xml": '<workbook><sheets><sheet name="Talk" sheetId="1" r:id="a"/></sheets></workbook>',
-        "xl/_rels/workbook.xml.rels":
-            '<Relationships><Relationship Id="a" Type="/worksheet" Target="worksheets/sheet1.xml"/></Relationships>',
-        "xl/worksheets/sheet1.xml": f"<worksheet><sheetData>{rows}</sheetData></worksheet>"})
-
-
 def beside_speech(name: str, *texts: str) -> str:
     other = [(start, end, text) for (start, end, _), text in zip(SAID, texts, strict=True)]
     return talk.textgrid({name: other, "Ann": SAID})
@@ -52,7 +41,7 @@ SAME_SPEECH = {
     "unquoted.csv": "start,end,text\n0.5,3,Well, hello.\n4,6.5,Good bye.\n",
     "headless.csv": '0.5,3.0,"Well, hello."\n4.0,6.5,Good bye.\n',
     "praat.tsv": "tmin\ttier\ttext\ttmax\n0.5\tAnn\tWell, hello.\t3\n0.5\tphones\tw\t0.6\n4\tAnn\tGood bye.\t6.5\n",
-    "sheet.xlsx": workbook(),
+    "sheet.xlsx": workbook(Talk=[["Interview"], ["Start", "End", "Transcript"], *SAID]),
     "rows.jsonl": "".join(json.dumps({"start": a, "end": b, "text": text}) + "\n" for a, b, text in SAID),
     "ms.json": json.dumps([{"start": talk.ms(a), "end": talk.ms(b), "text": text} for a, b, text in SAID]),
     "spaces.ctm": "take 2 1 0.5 1.0 Well,\ntake 2 1 1.5 1.5 hello.\ntake 2 1 4.0 1.0 Good\ntake 2 1 5.0 1.5 bye.\n",

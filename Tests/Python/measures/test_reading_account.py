@@ -11,6 +11,7 @@ from support.mapreduce import Job, assert_same_report
 from support.measure import measure, run
 from support.settings import outcome, settings_file
 from support.shapes import by_id, png, save, sentence
+from support.workbooks import workbook
 
 QUICK = ["--checks", "stats.columns"]
 
@@ -59,6 +60,24 @@ def test_why_a_file_is_left_out_decides_the_verdict(data, name, count, reason, v
 def test_rows_that_start_with_a_hashtag_are_no_comments(tmp_path, start, count):
     lines = "".join(f"{sentence(Random(n))}\t{['pos', 'neg'][n % 2]}\n" for n in range(30))
     assert inputs(write_folder(tmp_path, {"posts.tsv": start + lines})) == {"data": count}
+
+
+@pytest.mark.parametrize("name, width, verdict", [
+    ("Feb", 3, "fail"), ("test", 2, "fail"), ("Codes", 2, "warn"), ("Notes", 1, "pass"),
+])
+def test_an_unread_sheet_counts_if_it_may_hold_examples(tmp_path, name, width, verdict):
+    table = [["size", "weight", "label"], *([n * n, n % 7, "ab"[n % 2]] for n in range(30))]
+    path = tmp_path / "a.xlsx"
+    path.write_bytes(workbook(Jan=table, **{name: [row[:width] for row in table]}))
+    report = measure(path, *QUICK)
+    assert report["verdict"] == verdict and measure(path, *QUICK, "--sheet", "Jan")["verdict"] == "pass"
+    assert_same_report(Job(tmp_path / "job").start(path, *QUICK).finish().report(), report)
+    run(path, "--checks", "none", "--write-clean", tmp_path / "out", expect=(2 if verdict == "fail" else 0,))
+
+
+def test_entity_tags_are_recognised_under_an_unknown_extension(tmp_path):
+    (tmp_path / "news.annotated").write_text("Oslo\tB-LOC\nsleeps\tO\n\n" * 5)
+    assert inputs(tmp_path / "news.annotated") == {"data": 5}
 
 
 def test_row_names_do_not_hide_copies(tmp_path):

@@ -34,7 +34,7 @@ enum ReadingCheck: String, CaseIterable, Check {
 
     func symptoms(_ data: some MeasurementContext) -> [Symptom] {
         switch self {
-        case .files: unreadData(data.outline)
+        case .files: unreadData(data.outline) + unreadParts(data.outline.account)
         case .choices: doubts(data.outline)
         case .lines: data.settings.declared == nil ? [] : Self.linesLeftOut(data.outline.account)
         }
@@ -55,6 +55,14 @@ enum ReadingCheck: String, CaseIterable, Check {
                 values: .init(["bytes": .integer(bytes), "read_bytes": .integer(account.readBytes)]),
                 findings: [Finding(verdict: .fail, size: .init(Double(unread.count), unit: "files"))])
         ]
+    }
+
+    private func unreadParts(_ account: ReadingAccount) -> [Symptom] {
+        account.omissions.map { omission in
+            Symptom(
+                kind: "parts", verdict: .fail, summary: "\(omission.path): \(omission.message)",
+                advice: "The other results cover only what was read. Choose one part, or save each as a file.")
+        }
     }
 
     private func doubts(_ outline: DatasetOutline) -> [Symptom] {

@@ -14,12 +14,20 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
         package var skipped: [SkippedSummary] = []
     }
 
+    package struct Omission: Codable, Equatable, Sendable {
+        package let path: String
+        /// It names the option that settles it.
+        package let message: String
+    }
+
     package internal(set) var sources: [Source] = []
     package internal(set) var unread: [UnreadFiles] = []
     /// The size of the files that were read. It is only known if a folder was searched.
     package internal(set) var readBytes = 0
     /// The choices that could as well have gone another way. Each names the options that settle it.
     package internal(set) var doubts: [String] = []
+    /// The parts of read files, such as sheets, that seem to hold further examples.
+    package internal(set) var omissions: [Omission] = []
     /// Whether each row is a file, so that the order and the names of the rows come from listing folders.
     package internal(set) var rowsAreFiles = false
 
@@ -37,7 +45,8 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     func adding(_ other: ReadingAccount) -> ReadingAccount {
         ReadingAccount(
             sources: sources + other.sources, unread: unread + other.unread, readBytes: readBytes + other.readBytes,
-            doubts: doubts + other.doubts, rowsAreFiles: rowsAreFiles || other.rowsAreFiles)
+            doubts: doubts + other.doubts, omissions: omissions + other.omissions,
+            rowsAreFiles: rowsAreFiles || other.rowsAreFiles)
     }
 
     /// Adds what assembling the tables has found.
@@ -61,7 +70,11 @@ extension ReadingAccount {
             sources += split.files.map {
                 Source(path: $0.path, splits: [split.name], rows: $0.rows, skipped: $0.skipped ?? [])
             }
-            doubts += split.table.notes.filter { $0.code == .ambiguous }.map { "\(split.displayPath): \($0.message)" }
+            let notes = split.table.notes
+            omissions += notes.filter { $0.doubt == .omission }.map {
+                Omission(path: split.displayPath, message: $0.message)
+            }
+            doubts += notes.filter { $0.doubt == .alternative }.map { "\(split.displayPath): \($0.message)" }
         }
     }
 

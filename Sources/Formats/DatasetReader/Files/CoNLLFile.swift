@@ -39,10 +39,13 @@ package enum CoNLLFile {
     package static func isCoNLL(_ path: String) -> Bool {
         if hasExtension(path) { return true }
         var status = stat()
-        guard TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv", stat(path, &status) == 0,
+        let isUnknown = (try? TableFormat(path: path)) == nil && !FileRole.hasKnownExtension(path)
+        guard isUnknown || TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv",
+            stat(path, &status) == 0,
             status.st_mode & S_IFMT == S_IFREG,
             let start = try? TableReader.readStart(path, length: examinedBytes, encoding: nil)
         else { return false }
+        if isUnknown { return hasEntityTags(start) }
         let sentences = parse(start).sentences
         let lines = Array(sentences.joined())
         guard sentences.count > 1, lines.count > sentences.count else { return false }

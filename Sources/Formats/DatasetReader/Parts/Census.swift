@@ -24,6 +24,7 @@ struct Census: Mergeable {
     struct Note: Hashable, Codable {
         let code: String
         let message: String
+        let doubt: TableNote.Doubt?
     }
 
     /// One split, or the reference.
@@ -70,7 +71,8 @@ struct Census: Mergeable {
                 tally.headers[tally.columns.keys.sorted()] = Rank(part: number)
             }
             for (index, note) in table.notes.enumerated().reversed() {
-                tally.notes[Note(code: note.code.rawValue, message: note.message)] = Rank(part: number, index: index)
+                tally.notes[Note(code: note.code.rawValue, message: note.message, doubt: note.doubt)] = Rank(
+                    part: number, index: index)
             }
             tally.separators = [table.separator]
             tally.hasRecordings = part.recordings != nil

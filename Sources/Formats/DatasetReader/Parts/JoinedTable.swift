@@ -127,7 +127,9 @@ struct JoinedTable: Codable {
     }
 
     private func split(_ columns: [Column], origins: RowOrigins, recordings: [Recording?]) -> Dataset.Split {
-        var notes = notes.map { TableNote(TableNote.Code(rawValue: $0.code)!, $0.message) }
+        var notes = notes.map {
+            TableNote(TableNote.Code(rawValue: $0.code)!, Message(verbatim: $0.message), doubt: $0.doubt)
+        }
         if isReordered { notes.append(TableNote(.format, RowOrigins.reorderingNote)) }
         var table = Table(columns: columns, notes: notes)
         table.separator = separator

@@ -101,21 +101,28 @@ final class WorksheetSource: TableSource {
         let visible = sheets.filter { !$0.isHidden }
         let candidates = visible.isEmpty ? sheets : visible
         if candidates.count == 1 { return (candidates[0], []) }
-        var filled: [(sheet: Workbook.Sheet, isTable: Bool)] = []
+        var filled: [(sheet: Workbook.Sheet, extent: WorksheetExtent)] = []
         for sheet in candidates {
             let extent = WorksheetExtent(isPreview: true)
             try workbook.reader(of: sheet, WorksheetParser(extent)).readAll()
-            if extent.rowCount > 0 { filled.append((sheet, extent.isTable)) }
+            if extent.rowCount > 0 { filled.append((sheet, extent)) }
         }
-        guard let chosen = filled.first(where: \.isTable) ?? filled.first else {
+        guard let chosen = filled.first(where: \.extent.isTable) ?? filled.first else {
             throw TableError(.empty, path, "no sheet of the workbook has cells with values")
         }
-        let others = filled.map(\.sheet).filter { $0.part != chosen.sheet.part }
+        let others = filled.filter { $0.sheet.part != chosen.sheet.part }
         guard !others.isEmpty else { return (chosen.sheet, []) }
         let note: Message =
-            "Sheet '\(chosen.sheet.name)' was read; there are also \(names(others)), which you can choose with "
+            "Sheet '\(chosen.sheet.name)' was read; there are also \(names(others.map(\.sheet))), which you can choose with "
             + "\(option: .sheet)"
-        return (chosen.sheet, [TableNote(.part, note)])
+        // A sheet with as many columns probably continues the table, while another may only describe it.
+        let hasMoreExamples = others.contains { sheet, extent in
+            SplitWords.exactly(sheet.name) != nil
+                || extent.isTable && extent.columns.count == chosen.extent.columns.count
+        }
+        let doubt: TableNote.Doubt? =
+            hasMoreExamples ? .omission : others.contains(where: \.extent.isTable) ? .alternative : nil
+        return (chosen.sheet, [TableNote(.part, note, doubt: doubt)])
     }
 
     private static func names(_ sheets: [Workbook.Sheet]) -> String {

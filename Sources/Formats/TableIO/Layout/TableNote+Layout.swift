@@ -24,9 +24,9 @@ extension TableNote {
 
     static func rivalSeparator(_ rival: Message, to chosen: Message) -> TableNote {
         TableNote(
-            .ambiguous,
+            .separator,
             "cells were separated at \(chosen), but \(rival) give rows of equal length too; name the separator with "
-                + "\(option: .separator)")
+                + "\(option: .separator)", doubt: .alternative)
     }
 
     static func repeatedHeaders(_ count: Int, firstLine: Int) -> TableNote {
