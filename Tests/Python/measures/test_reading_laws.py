@@ -1,15 +1,23 @@
 """Every line and file is accounted for, and a cleaned copy has exactly the kept records."""
 
+import json
+import re
+from datetime import date
 from pathlib import Path
 from random import Random
 
 import datasets
+import pyarrow
+import pyarrow.csv
+import pyarrow.feather
+import pyarrow.parquet
 import pytest
 
-from support.corpora import write_folder
+from support.corpora import json_lines, write_folder
 from support.corpus_layouts import LAYOUTS
-from support.measure import measure
+from support.measure import measure, run
 from support.run_size import quick_or_whole
+from support.workbooks import workbook
 from support.written_files import SYNTAXES, random_file
 
 SEEDS = range(quick_or_whole(3, 40))
@@ -40,6 +48,44 @@ def test_a_cleaned_file_has_the_bytes_of_the_kept_records(tmp_path, syntax, seed
     if syntax != "conll":
         loaded = datasets.load_dataset(str(out), cache_dir=tmp_path / "cache")
         assert loaded["data"].to_list() == [file.rows[number] for number in kept]
+
+
+def write_typed(rows: list[dict], path: Path) -> list[dict]:
+    """Writes the rows, and returns them with columns of the further types that the format has."""
+    nested = [row | {"tags": row["remark"].split()[:2], "code": f"{row['amount']:05}"} for row in rows]
+    stored = [row | {"day": date(2024, 5, 1 + row["amount"] % 28)} for row in nested]
+    match path.suffix:
+        case ".parquet" | ".pq" | ".parq":
+            pyarrow.parquet.write_table(pyarrow.Table.from_pylist(stored), path)
+            return stored
+        case ".arrow" | ".ipc" | ".feather":
+            pyarrow.feather.write_feather(pyarrow.Table.from_pylist(stored), path)
+            return stored
+        case ".json" | ".jsonl" | ".ndjson":
+            path.write_text(json.dumps(nested, indent=1) if path.suffix == ".json" else json_lines(*nested))
+            return nested
+        case ".xlsx" | ".xlsm":
+            path.write_bytes(workbook(Data=[rows[0], *(row.values() for row in rows)]))
+        case _:
+            options = pyarrow.csv.WriteOptions(delimiter={".csv": ",", ".tsv": "\t", ".tab": "\t"}[path.suffix])
+            pyarrow.csv.write_csv(pyarrow.Table.from_pylist(rows), path, options)
+    return rows
+
+
+@pytest.mark.parametrize("seed", range(quick_or_whole(1, 10)))
+@pytest.mark.parametrize("clean_format", ["input", "standard"])
+def test_cleaning_keeps_values_and_types_in_every_format_that_the_reader_lists(tmp_path, clean_format, seed):
+    (tmp_path / "a.unknown").write_text("x")
+    extensions = re.findall(r"\.\w+", run(tmp_path / "a.unknown", expect=(2,)).stderr.partition("one of")[2])
+    assert ".xlsx" in extensions
+    for extension in extensions:
+        path, out = tmp_path / f"data{extension}", tmp_path / extension[1:]
+        rows = write_typed(random_file("jsonl", Random(f"{extension} {seed}")).rows, path)
+        report = measure(path, "--checks", "none", "--no-split", "--clean-format", clean_format, "--write-clean", out)
+        assert report["reading"]["read"][0]["rows"] == len(rows)
+        kept = [row for number, row in enumerate(rows) if row not in rows[:number]]
+        loaded = datasets.load_dataset(str(out), cache_dir=tmp_path / "cache")["data"].to_list()
+        assert list(map(repr, loaded)) == list(map(repr, kept)), extension
 
 
 TABLE = "text,label\nsome words,a\nother words,b\n"
