@@ -5,13 +5,14 @@ internal import TableIO
 extension ReadingReport {
     private static let maxListed = 4
 
-    /// The account in a few lines. It is empty unless the data comes from files.
+    /// The account in a few lines. It is empty for a dataset that was not read, such as a frozen version.
     ///
     /// - Parameter isComplete: Whether to name every file, and also what is plainly not data.
     func lines(isComplete: Bool) -> [(heading: String, text: String)] {
         guard !account.sources.isEmpty else { return [] }
         let limit = isComplete ? Int.max : Self.maxListed
-        let folder = commonFolder
+        // The Python package replaces the whole paths of its temporary files with the names of their data frames.
+        let folder = Surface.current == .python ? "" : commonFolder
         func name(_ path: String) -> String { path == folder ? path : String(path.dropFirst(folder.count)) }
         func list(_ items: [String], separator: String = ", ") -> String {
             items.prefix(limit).joined(separator: separator)

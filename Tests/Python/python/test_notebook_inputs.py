@@ -108,3 +108,8 @@ def test_the_page_names_parameters_and_quotes_the_data_unchanged():
 def test_habits_from_other_libraries_get_advice(call, advice):
     with pytest.raises(TypeError, match=advice):
         call()
+
+
+def test_the_account_names_data_frames_and_not_their_temporary_files():
+    reading = quorum_data.measure(TEXTS[:45], TEXTS[45:], checks=EXACT).reading
+    assert reading["summary"][0] == {"heading": "Read", "text": "train: train (45 rows); test: test (15 rows)"}

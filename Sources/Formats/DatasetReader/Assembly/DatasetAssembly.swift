@@ -30,6 +30,10 @@ struct DatasetAssembly {
         self.mayDivide = mayDivide && raw.splits.count == 1
         notes = raw.readingNotes
         account = ReadingAccount(of: raw.splits)
+        // Data frames have no files.
+        for (split, rows) in zip(raw.splits, raw.rowCounts) where split.files.isEmpty && split.path == nil {
+            account.sources.append(.init(path: split.name, splits: [split.name], rows: rows))
+        }
         try removeEmptyRows()
         tables.apply(.alignNames)
         try tables.checkSharedColumns()
