@@ -97,3 +97,9 @@ def test_load_dataset_is_told_a_long_separator(tmp_path, separator):
 def test_a_split_column_that_moving_outdates_is_named(tmp_path):
     lines = [f"{sentence(Random(n))},{n % 39},{'train' if n < 30 else 'test'}\n" for n in range(40)]
     assert "old value of 'split'" in clean(tmp_path, {"a.csv": "text,user,split\n" + "".join(lines)}, "--group", "user")
+
+
+def test_lines_of_text_that_are_renamed_to_csv_get_a_warning(tmp_path):
+    lines = "".join(sentence(Random(n)) + "\n" for n in range(30))
+    assert "read them as text" in clean(tmp_path, {"train.txt": lines}, "--no-split")
+    assert (tmp_path / "clean/train.csv").read_text() == lines

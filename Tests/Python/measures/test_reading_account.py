@@ -173,3 +173,8 @@ def test_a_split_without_any_of_its_images_fails(tmp_path, existing, verdict):
     for split, numbers in {"train": range(4), "test": range(4, 6)}.items():
         save([{"image": f"{number}.png", "label": "ab"[number % 2]} for number in numbers], tmp_path / f"{split}.csv")
     assert measure(tmp_path, "--checks", "stats.pictures")["verdict"] == verdict
+
+
+def test_a_label_from_class_folders_is_said_to_be_one(tmp_path):
+    write_folder(tmp_path, {f"{label}/{n}.txt": sentence(Random(n)) for label in ("yes", "no") for n in range(4)})
+    assert "label 'label' by folder" in run(tmp_path, *QUICK).stdout

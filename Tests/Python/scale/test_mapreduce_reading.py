@@ -60,6 +60,12 @@ def test_typed_columns_get_their_roles_in_two_passes(tmp_path):
     assert steps == ["map", "map", "map"]
 
 
+def test_no_third_pass_is_made_if_no_cell_is_rewritten(tmp_path):
+    files = write_parts(tmp_path, {"train": reviews(150), "test": reviews(60, start=150)}, parts=2)
+    report, steps = both_ways(tmp_path, *files, "--checks", "none")
+    assert report["reading"]["rewritten"] == {} and steps == ["map", "map"]
+
+
 def test_identifiers_are_distinct_across_parts(tmp_path):
     generator = random.Random(1)
     rows = 2400
