@@ -46,6 +46,17 @@ package struct SettingsDraft {
         .joined(separator: "\n")
     }
 
+    /// The lines of the data that will fail under these settings, until a person has looked at them.
+    package var warnings: [String] {
+        input.account.sources.flatMap { source in
+            source.skipped.filter { $0.reason.isGuess && !Self.layoutReasons.contains($0.reason) }.map {
+                "left out \($0.phrase) of \(source.path); \(ReadingCheck.lines.id) fails until that is deleted or accepted"
+            }
+        }
+    }
+
+    private static let layoutReasons: [SkippedLines.Reason] = [.title, .subheader, .totals, .emptyRow]
+
     private static let examples = [
         "# A rule across columns is an SQLite expression over one row, or a key of several columns.",
         "rules:",
@@ -67,7 +78,7 @@ package struct SettingsDraft {
     /// a failed export, so a person must look at it.
     private var acceptedLayout: [String] {
         let skipped = input.account.sources.flatMap(\.skipped)
-        return [SkippedLines.Reason.title, .subheader, .totals, .emptyRow].compactMap { reason in
+        return Self.layoutReasons.compactMap { reason in
             let count = skipped.filter { $0.reason == reason }.reduce(0) { $0 + $1.count }
             guard count > 0 else { return nil }
             return "  - {check: \(ReadingCheck.lines.id), kind: \(reason.rawValue), size: \(count), "

@@ -50,12 +50,14 @@ struct InitCommand: AsyncParsableCommand {
             }
             try memory.apply(to: InputSize(data), json: json)
             let threads = ProcessInfo.processInfo.activeProcessorCount
-            let text = try SettingsDraft(await data.input(threads: threads), source: source, threads: threads).text
+            let draft = try SettingsDraft(await data.input(threads: threads), source: source, threads: threads)
+            let text = draft.text
             if json, out == StandardOutput.name { return print(try CommandOutput.json(["settings": text])) }
             try AtomicFile.write(Array(text.utf8), to: out)
             if json {
                 print(try CommandOutput.json(["path": out]))
             } else if out != StandardOutput.name {
+                for warning in draft.warnings { print("Warning: \(warning)") }
                 print("Wrote \(out). Read and correct it, then run: quorum measure --settings \(ShellWord.quoted(out))")
             }
         }

@@ -37,6 +37,7 @@ def test_init_accepts_a_title_but_no_later_error_message(tmp_path):
     assert not outcome(*options)[1]
     write_folder(tmp_path, {"a.csv": f"Stock in May\n{TABLE}ERROR: lost\n"})
     assert "line 43" in outcome(*options)[1]["reading.lines"]
+    assert "line 43" in init("a.csv", "--force", cwd=tmp_path).stdout
 
 
 def test_an_extra_cell_does_not_shift_the_columns(tmp_path):

@@ -3,6 +3,7 @@
 import json
 from random import Random
 
+import pandas as pd
 import pytest
 
 from support.corpora import write_folder
@@ -75,9 +76,10 @@ def test_an_unread_sheet_counts_if_it_may_hold_examples(tmp_path, name, width, v
     run(path, "--checks", "none", "--write-clean", tmp_path / "out", expect=(2 if verdict == "fail" else 0,))
 
 
-def test_entity_tags_are_recognised_under_an_unknown_extension(tmp_path):
-    (tmp_path / "news.annotated").write_text("Oslo\tB-LOC\nsleeps\tO\n\n" * 5)
-    assert inputs(tmp_path / "news.annotated") == {"data": 5}
+@pytest.mark.parametrize("name", ["news.annotated", "news.csv"])
+def test_entity_tags_are_recognised_under_another_extension(tmp_path, name):
+    (tmp_path / name).write_text("Oslo\tB-LOC\nsleeps\tO\n\n" * 5)
+    assert inputs(tmp_path / name) == {"data": 5}
 
 
 def test_row_names_do_not_hide_copies(tmp_path):
@@ -100,6 +102,40 @@ def test_files_of_one_split_that_are_not_shards_warn(tmp_path, names, verdict):
     for name in names:
         put(TRAIN, tmp_path / f"{name}.csv")
     assert measure(tmp_path, *QUICK)["verdict"] == verdict
+
+
+OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"})
+
+
+@pytest.mark.parametrize("name, table, reason, verdict", [
+    ("test_hard.csv", rows(105, 9), "repeated", "pass"),
+    ("test_new.csv", rows(125, 9), None, "warn"),
+    ("test_scored.csv", rows(100, 30).assign(score=1), "other_version", "warn"),
+    ("train_more.csv", rows(0, 60), "larger", "fail"),
+    ("train_codes.csv", OTHER_TABLE, "other_columns", "fail"),
+    ("all.csv", pd.concat([TRAIN, rows(100, 30)]), "repeated", "pass"),
+    ("all.csv", pd.concat([TRAIN, rows(100, 31)]), "more_rows", "fail"),
+    ("gold.csv", rows(200, 2), "more_rows", "warn"),
+    ("holdout.csv", rows(0, 20), "no_split", "fail"),
+])
+def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, verdict):
+    put(rows(100, 30), data / "test.csv")
+    put(table, data / name)
+    report = measure(data, *QUICK)
+    assert [each["reason"] for each in report["reading"]["left_out"]] == ([reason] if reason else [])
+    assert report["verdict"] == verdict
+    assert_same_report(Job(tmp_path / "job").start(data, *QUICK).finish().report(), report)
+
+
+@pytest.mark.parametrize("test, expected, verdict", [
+    ("8\n9\n", {"train": 8, "test": 2}, "pass"), ("7\n8\n9\n", {"train": 8, "test": 3}, "fail"),
+    ("8\nlost\n", {"data": 10}, "fail"),
+])
+def test_lists_divide_images_into_splits(tmp_path, test, expected, verdict):
+    write_folder(tmp_path, {f"images/{n}.png": png(n) for n in range(10)})
+    write_folder(tmp_path, {"train.txt": "".join(f"/old/images/{n}.png\n" for n in range(8)), "test.txt": test})
+    assert inputs(tmp_path) == expected
+    assert measure(tmp_path, "--checks", "leakage.exact_overlap")["verdict"] == verdict
 
 
 def test_a_second_separator_warns_until_one_is_named(tmp_path):
@@ -178,3 +214,20 @@ def test_a_split_without_any_of_its_images_fails(tmp_path, existing, verdict):
 def test_a_label_from_class_folders_is_said_to_be_one(tmp_path):
     write_folder(tmp_path, {f"{label}/{n}.txt": sentence(Random(n)) for label in ("yes", "no") for n in range(4)})
     assert "label 'label' by folder" in run(tmp_path, *QUICK).stdout
+
+
+def test_a_test_list_beside_another_in_one_json_file_is_a_split(tmp_path):
+    (tmp_path / "a.json").write_text(json.dumps({"data": TRAIN.to_dict("records"), "test": TEST.to_dict("records")}))
+    assert inputs(tmp_path / "a.json") == {"data": len(TRAIN), "test": len(TEST)}
+
+
+def test_a_split_is_not_joined_with_the_documents_that_it_was_made_of(tmp_path):
+    documents = ["".join(f"Oslo\tB-LOC\n{n}.{line}\tO\n\n" for line in range(5)) for n in range(2)]
+    files = {"train/law.conll": documents[0], "train/news.conll": documents[1], "train/train.conll": "".join(documents)}
+    assert inputs(write_folder(tmp_path, files | {"test.bmes": "<TITLE>\n" + documents[0]})) == {"train": 10, "test": 5}
+
+
+@pytest.mark.parametrize("extra, said", [(["a/0.jpg", "a/1.jpg", "b/2.jpg"], "mask"), (["chart.png"], "figures")])
+def test_images_that_may_be_no_examples_are_doubted(tmp_path, extra, said):
+    write_folder(tmp_path, {name: png(n) for n, name in enumerate(["a/0.png", "a/1.png", "b/2.png", *extra])})
+    assert said in by_id(measure(tmp_path, *QUICK))["reading.choices"]["summary"]

@@ -76,7 +76,8 @@ enum ReadingCheck: String, CaseIterable, Check {
         // A test set is often less than a tenth of the data.
         let ofSplits = account.unread.filter { file in
             let name = String(file.path.split(separator: "/").last ?? "")
-            return file.reason == .larger || file.reason == .unsupported && SplitName.of(name) != nil
+            return [.larger, .moreRows, .otherColumns].contains(file.reason)
+                || file.reason == .unsupported && SplitName.of(name) != nil
         }
         if !ofSplits.isEmpty, !account.rowsAreFiles, unreadData(outline).isEmpty {
             let choice = "convert them if necessary, and name them with \(option: .train) and \(option: .test)"

@@ -2,7 +2,10 @@
 package struct UnreadFiles: Codable, Equatable, Sendable {
     package enum Reason: String, Codable, CaseIterable, Sendable {
         case noSplit = "no_split"
-        case unsupported, unlisted, larger
+        case unsupported, unlisted, larger, repeated
+        case moreRows = "more_rows"
+        case otherColumns = "other_columns"
+        case splitList = "split_list"
         case otherVersion = "other_version"
         case otherFormat = "other_format"
         case unlabeledCopy = "unlabeled_copy"
@@ -12,17 +15,23 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
         case notData = "not_data"
 
         /// Whether such files look like data.
-        package var isData: Bool { ![.annotation, .media, .otherInput, .notData].contains(self) }
+        package var isData: Bool { ![.annotation, .media, .splitList, .otherInput, .notData].contains(self) }
 
         /// Whether nothing suggests that the dataset is complete without such files.
-        package var mayHoldExamples: Bool { [.noSplit, .unsupported, .unlisted, .larger].contains(self) }
+        package var mayHoldExamples: Bool {
+            [.noSplit, .unsupported, .unlisted, .larger, .moreRows, .otherColumns].contains(self)
+        }
 
         package var phrase: String {
             switch self {
             case .noSplit: "not named for a split"
             case .unsupported: "not in the format that was read"
-            case .unlisted: "without a transcript or an entry in the corpus"
+            case .unlisted: "without a transcript or an entry in a list"
             case .larger: "named like what was read, but larger"
+            case .repeated: "its rows are in the files that were read"
+            case .moreRows: "not named for a split, but with further rows of the same columns"
+            case .otherColumns: "with other columns than what was read"
+            case .splitList: "used to assign the splits"
             case .otherVersion: "another version of a file that was read"
             case .otherFormat: "named like what was read, in another format"
             case .unlabeledCopy: "a copy without labels"

@@ -31,8 +31,11 @@ enum LabelColumn {
             ([roles.id, roles.text, roles.answer, roles.time, roles.split, roles.audio].compactMap { $0 } + roles.groups
                 + roles.protected + roles.otherIDs).map(\.column))
         let names = tables.splits[0].columnNames
-        // The label is usually the last or first column.
-        return try [names.last, names.first].compactMap { $0 }.firstTogether { name -> String? in
+        let named = names.first {
+            ColumnName.snakeCased($0).split(separator: "_").contains("label") && $0 != RoleNames.labelSource
+        }
+        // Unless its name says so, the label is usually the last or first column.
+        return try [named, names.last, names.first].compactMap { $0 }.firstTogether { name -> String? in
             guard !taken.contains(name), !roles.schema.replaced.contains(name), !roles.ignored.contains(name),
                 !RoleNames.suggestsTime(name)
             else { return nil }

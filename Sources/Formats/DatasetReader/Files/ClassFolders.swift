@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// Examples that are one file each: recordings, pictures or texts. The folder of a file is its label.
@@ -17,6 +18,24 @@ package enum ClassFolders {
         let samples = Dictionary(paths.filter(isMedia).map { (folder(of: $0), $0) }) { first, _ in first }
         let siblings = Dictionary(grouping: samples.filter { !$0.key.isEmpty }) { folder(of: $0.key) }.values
         return Set(siblings.filter { all in all.count { label($0.value) == nil } * 4 < all.count }.joined().map(\.key))
+    }
+
+    /// Signs that not every one of these images or recordings is an example. The paths are relative and sorted.
+    static func doubts(about media: [String]) -> [String] {
+        let remedy = "name the examples with \(option: .train), as a pattern or a table of paths"
+        var doubts: [String] = []
+        let twins = zip(media, media.dropFirst()).filter { FileVariants.base(of: $0) == FileVariants.base(of: $1) }
+        if let (first, second) = twins.first, twins.count * 4 > media.count {
+            doubts.append(
+                "files such as \(first) and \(second) were read as two examples; if one is a mask or a copy, \(remedy)")
+        }
+        let loose = media.filter { !$0.contains("/") }
+        if let first = loose.first, loose.count < media.count {
+            doubts.append(
+                "files such as \(first) were read although they are outside the folders; if they are figures, \(remedy)"
+            )
+        }
+        return doubts
     }
 
     static func folder(of path: String) -> String { String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]) }

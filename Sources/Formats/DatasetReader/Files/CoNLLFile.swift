@@ -39,14 +39,17 @@ package enum CoNLLFile {
     package static func isCoNLL(_ path: String) -> Bool {
         if hasExtension(path) { return true }
         var status = stat()
-        let isUnknown = (try? TableFormat(path: path)) == nil && !FileRole.hasKnownExtension(path)
-        guard isUnknown || TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv",
+        // These say least about their content, so only entity tags count.
+        let needsTags =
+            TableFormat.extension(of: path) == "csv"
+            || (try? TableFormat(path: path)) == nil && !FileRole.hasKnownExtension(path)
+        guard needsTags || TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv",
             stat(path, &status) == 0,
             status.st_mode & S_IFMT == S_IFREG,
             let start = try? TableReader.readStart(path, length: examinedBytes, encoding: nil)
         else { return false }
-        if isUnknown { return hasEntityTags(start) }
         let sentences = parse(start).sentences
+        if needsTags { return hasEntityTags(start) && (sentences.count > 1 || DataFile.Format(path: path) == nil) }
         let lines = Array(sentences.joined())
         guard sentences.count > 1, lines.count > sentences.count else { return false }
         // Sentences of one length are the blocks of a table.
@@ -132,7 +135,7 @@ package enum CoNLLFile {
 
     /// The fields that hold tags such as `O` and `B-PER` in nine lines of ten.
     private static func tagFields(in lines: [[Substring]]) -> [Int] {
-        (1..<max(1, lines[0].count)).filter { field in
+        (1..<max(1, lines.map(\.count).sorted()[lines.count / 2])).filter { field in
             lines.count { field < $0.count && isTag($0[field]) } * 10 >= lines.count * 9
         }
     }

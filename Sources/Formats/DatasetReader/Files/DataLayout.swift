@@ -4,7 +4,7 @@ internal import QuorumCore
 /// Assigns a dataset's files to splits.
 ///
 /// For a folder, the first match wins: the manifest of an export, the Hugging Face `save_to_disk` layout, the `configs`
-/// in its README.md, or its file and folder names (`SplitName`, `Folds`).
+/// in its README.md, or its file and folder names (`InferredLayout`).
 package struct DataLayout {
     package struct Split: Equatable {
         let name: String
@@ -113,92 +113,8 @@ package struct DataLayout {
     }
 
     /// Infers splits from file and folder names.
-    ///
-    /// Folds that each have splits are alternatives, of which one is read. Other folds are the splits.
     package static func byNames(_ folder: String, configuration: String? = nil) throws(DatasetError) -> DataLayout {
-        let contents = try FolderContents(folder)
-        var (files, notes) = (contents.data, [String]())
-        var unread = contents.unread
-        let folds = Folds.names(in: files)
-        var splits = SplitName.ofEach(files)
-        for file in files where contents.isCleaned && !file.contains("/") {
-            splits[file] = file.lastIndex(of: ".").map { String(file[..<$0]) }
-        }
-        let areAlternatives = !folds.isEmpty && files.contains { Folds.name(in: $0) != nil && splits[$0] != nil }
-        if let configuration, !(areAlternatives && folds.contains(configuration)) {
-            throw DatasetError(
-                "no_configuration", folder,
-                areAlternatives
-                    ? "there is no fold '\(configuration)'; there are: \(folds.joined(separator: ", "))"
-                    : "its README.md has no configurations")
-        }
-        if areAlternatives {
-            let chosen = configuration ?? folds[0]
-            for file in files where Folds.name(in: file) ?? chosen != chosen { unread[file] = .otherConfiguration }
-            files.removeAll { unread[$0] != nil }
-            notes = [note(chosen: chosen, of: folds, noun: "fold")]
-        }
-        var filesBySplit: [String: [String]] = [:]
-        var others: [String] = []
-        for file in files {
-            if let split = splits[file] ?? (folds.isEmpty || areAlternatives ? nil : Folds.name(in: file)) {
-                filesBySplit[split, default: []].append(file)
-            } else {
-                others.append(file)
-            }
-        }
-        if filesBySplit.isEmpty {
-            filesBySplit = [unnamed: contents.data]
-        } else {
-            let reasons = FolderContents.reasons(
-                forUnread: others, besides: filesBySplit.values.flatMap(\.self), in: folder)
-            unread.merge(reasons) { $1 }
-        }
-        for (name, files) in filesBySplit {
-            guard let sets = ParallelFiles.sets(among: files) else { continue }
-            filesBySplit[name] = nil
-            filesBySplit.merge(sets, uniquingKeysWith: +)
-        }
-        let names = filesBySplit.keys.sorted(by: SplitName.precedes)
-        for name in names { try checkShards(filesBySplit[name]!, folder) }
-        let read = Dictionary(
-            grouping: filesBySplit.values.joined().filter { !ClassFolders.isMedia($0) }, by: FileVariants.base)
-        for (file, reason) in unread where reason == .otherFormat || reason == .unlabeledCopy {
-            let originals = read[FileVariants.base(of: file)] ?? SplitName.of(file).flatMap { filesBySplit[$0] }
-            if let originals, FileVariants.exceeds(folder + "/" + file, originals.map { folder + "/" + $0 }) {
-                unread[file] = .larger
-            }
-        }
-        let account = ReadingAccount(
-            unread: UnreadFiles.list(unread, in: folder),
-            doubts: names.compactMap { doubt(joining: filesBySplit[$0]!, as: $0) } + doubts(aboutSynonyms: names))
-        return DataLayout(
-            splits: names.map { name in
-                let files = filesBySplit[name]!.map { folder + "/" + $0 }
-                return Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
-            }, account: account, notes: notes + account.doubts)
-    }
-
-    /// Two words for one split, such as `val` and `valid`, suggest a copy, or a file such as `training_hours.csv`.
-    private static func doubts(aboutSynonyms splits: [String]) -> [String] {
-        QuorumCore.Split.allCases.map { $0.names.filter(splits.contains) }.filter { $0.count > 1 }.map { names in
-            "\(names.joined(separator: " and ")) were read as separate splits; if that is wrong, name the files with "
-                + "\(option: .train), \(option: .validation) and \(option: .test)"
-        }
-    }
-
-    /// Says that tables became one split although they are neither shards nor in one folder that names the split.
-    private static func doubt(joining files: [String], as split: String) -> String? {
-        guard !ClassFolders.isMedia(files[0]), !files.allSatisfy(ClassFolders.mayBeText),
-            !ParallelFiles.areParallel(files), LabelFile.pair(in: files) == nil, !FileVariants.areShards(files)
-        else { return nil }
-        let parents = files.map { $0.split(separator: "/").prefix { SplitName.of(String($0)) == nil }.count + 1 }
-        guard Set(zip(files, parents).map { $0.split(separator: "/").prefix($1) }).count > 1 else { return nil }
-        let names = files.prefix(5).joined(separator: ", ") + (files.count > 5 ? " and \(files.count - 5) more" : "")
-        let options = "\(option: .train) and \(option: .test)"
-        return split == unnamed
-            ? "no file is named for a split, so \(names) were joined; if they are splits, name them with \(options)"
-            : "\(names) were joined as \(split); if they are alternatives, choose with \(options)"
+        try InferredLayout(folder, configuration: configuration).layout
     }
 
     /// Says which of several configurations or folds were not read.
@@ -261,26 +177,6 @@ package struct DataLayout {
         var known: Set<String> = []
         return (tables.isEmpty ? paths : tables).filter {
             known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted
-        }
-    }
-
-    /// Checks that no shard is missing among files named `NAME-00000-of-00002`.
-    private static func checkShards(_ files: [String], _ folder: String) throws(DatasetError) {
-        var shards: [String: (name: String, count: Int, found: Set<Int>)] = [:]
-        for file in files {
-            let parent = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
-            let stem = String(file.dropFirst(parent.count).prefix { $0 != "." })
-            guard let shard = SplitName.Shard(stem) else { continue }
-            let name = parent + shard.name
-            shards["\(name) of \(shard.count)", default: (name, shard.count, [])].found.insert(shard.index)
-        }
-        for (_, shard) in shards.sorted(by: { $0.key < $1.key }) {
-            if let missing = (0..<shard.count).first(where: { !shard.found.contains($0) }) {
-                throw DatasetError(
-                    "missing_file", folder,
-                    "file \(missing + 1) of \(shard.count) of '\(shard.name)' is missing "
-                        + "(numbering starts at 00000); get it, or name those to measure with \(option: .train)")
-            }
         }
     }
 }

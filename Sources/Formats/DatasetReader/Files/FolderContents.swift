@@ -33,7 +33,7 @@ package struct FolderContents {
             !listed.contains(file) && Self.isTable(file) && !Self.isCovered(file, by: manifests)
                 && !Self.isChangeLog(file)
         }
-        var plain = Self.plainTables(among: all)
+        var plain = Self.plainTables(among: all, in: folder)
         var known = FileVariants.among(tables).merging(FileVariants.among(plain)) { $1 }
         tables.removeAll { known[$0] != nil }
         plain.removeAll { known[$0] != nil }
@@ -108,7 +108,7 @@ package struct FolderContents {
     }
 
     /// The files that have no extension of a table, but are named like a split or a fold of one.
-    private static func plainTables(among all: [String]) -> [String] {
+    private static func plainTables(among all: [String], in folder: String) -> [String] {
         let others = all.filter { !MediaPath.isMedia($0) && DataFile.Format(path: $0) == nil }
         let parallel = ParallelFiles.candidates(among: others)
         let bySuffix = SplitName.bySuffix(others.filter(TableFormat.isPlainText))
@@ -121,7 +121,8 @@ package struct FolderContents {
             }
             if bySuffix[file] != nil { return true }
             guard !fileExtension.isEmpty else { return SplitWords.exactly(name) != nil }
-            return TableFormat.isPlainText(name) && (SplitWords.first(in: name) != nil || Folds.name(in: name) != nil)
+            guard SplitWords.first(in: name) != nil || Folds.name(in: name) != nil else { return false }
+            return TableFormat.isPlainText(name) || CoNLLFile.isCoNLL(folder + "/" + file)
         }
     }
 

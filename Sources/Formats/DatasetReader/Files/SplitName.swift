@@ -71,6 +71,11 @@ package enum SplitName {
         return Dictionary(uniqueKeysWithValues: sets.joined().map { ($0.file, $0.split) })
     }
 
+    /// Whether a file's name is that of a split and nothing else, as in `train.csv`.
+    static func isWholeName(of path: String) -> Bool {
+        SplitWords.exactly(String(FileVariants.base(of: path).split(separator: "/").last ?? "")) != nil
+    }
+
     /// The split named by a path's folders, ignoring the file name.
     package static func ofFolders(_ path: String) -> String? {
         // The placeholder file name `-` matches no split.

@@ -24,7 +24,8 @@ extension JSONOutline {
         let keys = lists.compactMap(\.elements?.keys)
         let all = keys.reduce(keys[0]) { $0.union($1) }
         let shared = keys.reduce(all) { $0.intersection($1) }
-        if Set(lists.compactMap { SplitWords.first(in: $0.name) }).count > 1, !shared.isEmpty {
+        let splits = Set(lists.compactMap { SplitWords.first(in: $0.name) })
+        if splits.count > 1 || lists.count == 2 && lists.contains(where: { $0.name == "test" }), !shared.isEmpty {
             return .lists(lists, column: "split")
         }
         return shared.count * 4 >= all.count * 3 ? .lists(lists, column: "key") : .tables(lists)

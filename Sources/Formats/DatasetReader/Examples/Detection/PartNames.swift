@@ -49,7 +49,10 @@ package enum PartNames {
     static let choices = ["choices", "options", "endings", "candidates", "answer_choices", "mc1_targets"]
     /// The stems of choices in columns of their own, such as `option1` and `answer_a`. The empty one is for `A` to `E`.
     static let choiceStems = ["", "option", "choice", "ending", "answer", "sol", "op", "distractor"]
-    static let choiceLabels = ["answer", "answer_key", "answer_index", "answer_idx", "gold", "correct", "cop"]
+    static let choiceLabels = [
+        "answer", "answer_key", "answer_index", "answer_idx", "gold", "correct", "cop", "correct_answer",
+        "correct_answers", "correct_option",
+    ]
     static let scores = ["score", "similarity", "similarity_score", "relatedness", "relatedness_score"]
     static let orderedPairs = [
         ("premise", "hypothesis"), ("claim", "evidence"), ("question", "sentence"), ("question", "passage"),
