@@ -20,6 +20,13 @@ export class APIError extends Error {
   }
 }
 
+/** A reverse proxy refused the request for its size. */
+export class ProxyLimitError extends APIError {
+  constructor() {
+    super(413, t("api.proxy-limit"));
+  }
+}
+
 /** A handler for `catch` that turns an expected status into null. */
 export function nullOn(status) {
   return (error) => (error.status === status ? null : Promise.reject(error));
@@ -138,8 +145,9 @@ export class API {
   }
 
   async #errorFrom(response) {
-    if (response.status === 401) this.#onLoggedOut();
-    return parseProblem(response.status, await textOf(response));
+    const status = effectiveStatus(response.status, response.headers.get("WWW-Authenticate"));
+    if (status === 401) this.#onLoggedOut();
+    return parseProblem(status, await textOf(response));
   }
 }
 
@@ -154,8 +162,9 @@ export function sendWithProgress(method, url, { headers = {}, body, onSent, onLo
     request.addEventListener("error", () => reject(new APIError(0, UNREACHABLE)));
     request.addEventListener("load", () => {
       if (request.status >= 200 && request.status < 300) return resolve(request);
-      if (request.status === 401) onLoggedOut();
-      reject(parseProblem(request.status, request.responseText));
+      const status = effectiveStatus(request.status, request.getResponseHeader("WWW-Authenticate"));
+      if (status === 401) onLoggedOut();
+      reject(parseProblem(status, request.responseText));
     });
     request.send(body);
   });
@@ -181,9 +190,16 @@ function parse(text) {
   }
 }
 
+/** Behind a proxy with a password, the server asks for a login with 403, so that the browser keeps that password. */
+function effectiveStatus(status, challenge) {
+  return challenge?.startsWith('Bearer realm="Quorum"') ? 401 : status;
+}
+
 /** Converts an error response (RFC 9457) into an `APIError`. */
 function parseProblem(status, text) {
   const body = parse(text);
+  // The server's own limits come with a detail.
+  if (status === 413 && !body?.detail) return new ProxyLimitError();
   const detail = body?.detail || t("api.failed", { status });
   return new APIError(status, detail, body?.field);
 }

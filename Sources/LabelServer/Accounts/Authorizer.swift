@@ -15,22 +15,28 @@ struct Authorizer: Sendable {
     ///   change an archived project.
     func authorize(_ request: Request, _ context: BaseRequestContext, for endpoint: Endpoint) async throws -> Principal
     {
-        guard let (secret, isCookie) = Self.secret(of: request) else { throw DomainError.loginRequired }
+        let credentials = RequestCredentials(request)
         let object = try Self.object(of: endpoint, context)
-        guard
-            let authorization = try await store.accounts.authorization(
-                of: secret.credential, to: object.parsed, at: .now)
-        else {
-            throw DomainError.loginRequired
-        }
+        let principal = try await authenticate(credentials, for: object.parsed)
+        let authorization = principal.authorization
         // Reported only after authentication, so that a caller without credentials is always asked to log in.
         if case .malformed(let name) = object { throw DomainError.notFound("There is no such \(name).") }
-        if isCookie { try Self.checkCSRFHeader(request) }
+        if credentials.token == nil { try Self.checkCSRFHeader(request) }
         try Self.check(authorization, access: endpoint.access, scopes: endpoint.scopes)
         if !endpoint.isAllowedWhenArchived, try await isArchived(context, authorization, for: endpoint) {
             throw StoreError.archived
         }
-        return Principal(authorization: authorization, secret: secret)
+        return principal
+    }
+
+    private func authenticate(_ credentials: RequestCredentials, for object: ProtectedObject?) async throws -> Principal
+    {
+        for secret in credentials.candidates {
+            if let authorization = try await store.accounts.authorization(of: secret.credential, to: object, at: .now) {
+                return Principal(authorization: authorization, secret: secret)
+            }
+        }
+        throw DomainError.loginRequired
     }
 
     /// Whether the request concerns an archived project.
@@ -98,15 +104,6 @@ struct Authorizer: Sendable {
             throw DomainError.forbidden(
                 "With the session cookie, send the header X-Quorum-Request: 1 to change anything.")
         }
-    }
-
-    private static func secret(of request: Request) -> (Secret, isCookie: Bool)? {
-        if let header = request.headers[.authorization] {
-            let parts = header.split(separator: " ", maxSplits: 1)
-            guard parts.count == 2, parts[0].lowercased() == "bearer" else { return nil }
-            return (Secret(String(parts[1])), false)
-        }
-        return request.cookies[SessionCookie.name].map { (Secret($0.value), true) }
     }
 
     /// The object that a request's path refers to.

@@ -50,7 +50,7 @@ struct ResetLinkController: Controller {
             response: .jsonWithHeaders(SessionJSON.self, status: .created)
         ) { request, _, input in
             let session = try await accounts.resetPassword(with: Secret(input.token), to: input.password)
-            return (SessionJSON(session), .setting(SessionCookie.make(session.token, for: request)))
+            return (SessionJSON(session), .setting(SessionCookie.carrying(session.token, for: request)))
         }
     }
 }

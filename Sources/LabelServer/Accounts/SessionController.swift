@@ -20,7 +20,7 @@ struct SessionController: Controller {
         ) { request, context, input in
             let session = try await accounts.logIn(
                 name: input.name, password: input.password, from: context.remoteAddress)
-            return (SessionJSON(session), .setting(SessionCookie.make(session.token, for: request)))
+            return (SessionJSON(session), .setting(SessionCookie.carrying(session.token, for: request)))
         }
 
         Endpoint(
@@ -37,11 +37,24 @@ struct SessionController: Controller {
             summary: "Log out",
             access: .session,
             response: .headersOnly(status: .noContent)
-        ) { _, context in
-            try await store.accounts.deleteSession(
-                tokenHash: context.principal.secret.hash, of: context.user.id, at: .now)
-            return .setting(SessionCookie.cleared)
+        ) { request, _ in
+            .setting(try await endSessions(of: request))
         }
+    }
+
+    /// Ends all of the request's sessions in this database. A browser that has logged in to several replicas would
+    /// otherwise stay logged in with its next cookie.
+    ///
+    /// - Returns: The expired cookies to send.
+    private func endSessions(of request: Request) async throws -> [Cookie] {
+        var expired: [Cookie] = []
+        for secret in RequestCredentials(request).candidates {
+            let session = try await store.accounts.authorization(of: .session(hash: secret.hash), to: nil, at: .now)
+            guard let session else { continue }
+            try await store.accounts.deleteSession(tokenHash: secret.hash, of: session.user.id, at: .now)
+            expired += SessionCookie.clearing(secret, for: request)
+        }
+        return expired
     }
 }
 

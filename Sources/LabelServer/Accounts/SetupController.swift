@@ -28,7 +28,7 @@ struct SetupController: Controller {
             try await setUp.check(input.token)
             let session = try await accounts.createFirstAdmin(name: input.name, password: input.password)
             setUp.finish()
-            return (SessionJSON(session), .setting(SessionCookie.make(session.token, for: request)))
+            return (SessionJSON(session), .setting(SessionCookie.carrying(session.token, for: request)))
         }
     }
 }

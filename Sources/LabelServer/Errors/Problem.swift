@@ -26,16 +26,20 @@ struct Problem: HTTPResponseError, Equatable {
     }
 
     func response(from request: Request, context: some RequestContext) throws -> Response {
+        var status = status
+        var headers = headers
+        if status == .unauthorized {
+            let credentials = RequestCredentials(request)
+            // Unlike `Basic`, the `Bearer` scheme does not make browsers open their own login dialog.
+            let reason = credentials.token == nil ? "" : ", error=\"invalid_token\""
+            headers[.wwwAuthenticate] = "Bearer realm=\"Quorum\"" + reason
+            // After any 401, Chromium forgets the proxy's password and asks the user for it again.
+            if credentials.hasProxyCredentials, request.headers.contains(.fetchSite) { status = .forbidden }
+        }
         let body = try JSONEncoder.api.encode(
             Body(
                 type: "about:blank", title: status.reasonPhrase, status: status.code, code: code, detail: detail,
                 field: field))
-        var headers = headers
-        if status == .unauthorized {
-            // Unlike `Basic`, the `Bearer` scheme does not make browsers open their own login dialog.
-            let hasToken = request.headers[.authorization] != nil
-            headers[.wwwAuthenticate] = "Bearer realm=\"Quorum\"" + (hasToken ? ", error=\"invalid_token\"" : "")
-        }
         headers[.contentType] = Self.mediaType
         headers[.cacheControl] = "no-store"
         return Response(status: status, headers: headers, body: ResponseBody(byteBuffer: ByteBuffer(bytes: body)))

@@ -45,6 +45,8 @@ extension HTTPField.Name {
     static let resourcePolicy = Self("Cross-Origin-Resource-Policy")!
     static let permissionsPolicy = Self("Permissions-Policy")!
     static let forwardedProtocol = Self("X-Forwarded-Proto")!
+    /// Sent by browsers, over HTTPS and to localhost.
+    static let fetchSite = Self("Sec-Fetch-Site")!
     /// Only same-origin scripts can set this header. A forged form cannot.
     static let csrfProtection = Self("X-Quorum-Request")!
 }

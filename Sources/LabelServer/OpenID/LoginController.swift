@@ -33,7 +33,7 @@ struct LoginController: Controller {
             let invitation = input.purpose == .join ? input.invitation.map { Secret($0) } : nil
             let (url, attempt) = try await service.begin(
                 input.purpose, invitation: invitation, name: input.name, next: input.next)
-            return (AuthorizationURLJSON(url: url), .setting(try cookie(service).carrying(attempt)))
+            return (AuthorizationURLJSON(url: url), .setting([try cookie(service).carrying(attempt)]))
         }
 
         Endpoint(
@@ -46,7 +46,8 @@ struct LoginController: Controller {
             let service = try service()
             let attempt = cookie(service).attempt(of: request)
             let (session, project) = try await service.logIn(input.response, of: attempt, from: context.remoteAddress)
-            let headers = HTTPFields.setting(SessionCookie.make(session.token, for: request), cookie(service).cleared)
+            let headers = HTTPFields.setting(
+                SessionCookie.carrying(session.token, for: request) + [cookie(service).cleared])
             return (SessionJSON(session, project: project, next: attempt?.next), headers)
         }
 
@@ -69,7 +70,7 @@ struct LoginController: Controller {
             let service = try service()
             try await service.connect(
                 input.response, of: cookie(service).attempt(of: request), to: context.user, from: context.remoteAddress)
-            return .setting(cookie(service).cleared)
+            return .setting([cookie(service).cleared])
         }
 
         Endpoint(

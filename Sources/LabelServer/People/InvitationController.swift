@@ -69,7 +69,9 @@ struct InvitationController: Controller {
         ) { request, _, input in
             let (session, project) = try await accounts.join(
                 Secret(input.token), name: input.name, password: input.password)
-            return (SessionJSON(session, project: project), .setting(SessionCookie.make(session.token, for: request)))
+            return (
+                SessionJSON(session, project: project), .setting(SessionCookie.carrying(session.token, for: request))
+            )
         }
 
         Endpoint(

@@ -112,7 +112,7 @@ extension Response {
 
 extension HTTPFields {
     /// A `Set-Cookie` header for each cookie.
-    static func setting(_ cookies: Cookie...) -> HTTPFields {
+    static func setting(_ cookies: [Cookie]) -> HTTPFields {
         HTTPFields(cookies.map { HTTPField(name: .setCookie, value: $0.description) })
     }
 }

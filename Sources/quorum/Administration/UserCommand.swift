@@ -73,6 +73,10 @@ struct UserInviteCommand: AsyncParsableCommand {
 
     @OptionGroup var options: StoreOptions
 
+    func validate() throws {
+        try publicURL?.requireRoot(location: "--public-url")
+    }
+
     func run() async throws {
         try await options.withStore { store in
             let project = try await store.project(idOrName: project).id

@@ -19,6 +19,9 @@ struct LoginConfiguration {
     /// - Throws: `ValidationError` that names what is missing or wrong.
     init(_ options: LoginOptions, source: SettingSource) throws {
         publicURL = source.optional(options.publicURL, .publicURL)
+        if let url = publicURL.value.flatMap(PublicURL.init(argument:)) {
+            try url.requireRoot(location: source.location(of: .publicURL, option: options.publicURL))
+        }
         issuer = source.optional(options.oidcIssuer, .oidcIssuer)
         tenants = source.optional(options.oidcTenants, .oidcTenants)
         client = source.optional(options.oidcClient, .oidcClient)

@@ -5,7 +5,8 @@ import ArgumentParser
 struct LoginOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The public URL of this service, used in the set-up link; required with --oidc-issuer.", valueName: "url"))
+            "The public URL of this service, without a path. Used in the set-up link; required with --oidc-issuer.",
+            valueName: "url"))
     var publicURL: String?
 
     @Option(help: ArgumentHelp("The issuer URL of an OpenID Connect provider.", valueName: "url"))

@@ -1,10 +1,13 @@
 """The links that the command line prints work as they are."""
 
 import contextlib
+import os
 import subprocess
 
+import pytest
+
 from support.program import REPOSITORY, quorum_binary
-from support.server import PASSWORD
+from support.server import PASSWORD, PATIENCE_SECONDS
 
 
 @contextlib.contextmanager
@@ -38,6 +41,21 @@ def test_a_public_url_that_cannot_be_used_gets_a_warning(tmp_path, capfd):
     with setup_link(tmp_path, "--public-url", "quorum.example.org") as link:
         assert link.startswith("http://127.0.0.1:")
     assert "--public-url is ignored" in capfd.readouterr().err
+
+
+@pytest.mark.parametrize(("arguments", "location"), [
+    ("serve --port 0", "QUORUM_PUBLIC_URL"),
+    ("serve --port 0 --public-url https://example.org/quorum/", "--public-url"),
+    ("user invite --data data --project 1 --role annotator --by lead --public-url https://example.org/quorum",
+     "--public-url"),
+])
+def test_a_public_url_with_a_path_is_refused(tmp_path, arguments, location):
+    refused = subprocess.run(
+        [quorum_binary(), *arguments.split()], env=os.environ | {"QUORUM_PUBLIC_URL": "https://example.org/quorum"},
+        cwd=tmp_path, capture_output=True, text=True, check=False, timeout=PATIENCE_SECONDS)
+    assert refused.returncode == 2
+    assert f"{location} has the path /quorum" in refused.stderr and "own host name or port" in refused.stderr
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_an_invitation_uses_the_public_url(site):

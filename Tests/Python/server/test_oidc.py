@@ -77,8 +77,8 @@ def test_an_invitation_is_accepted_and_the_account_stays(service, open_page):
     join(guest, service.invitation(), "a-1")
     expect(guest.get_by_role("button", name="Ada Lovelace")).to_be_visible()
     cookies = {cookie["name"]: cookie for cookie in guest.context.cookies()}
-    assert set(cookies) == {"quorum_session"}
-    assert cookies["quorum_session"]["httpOnly"] and cookies["quorum_session"]["sameSite"] == "Strict"
+    assert set(cookies) == {"quorum_session", f"quorum_session_{urllib.parse.urlsplit(guest.url).port}"}
+    assert all(cookie["httpOnly"] and cookie["sameSite"] == "Strict" for cookie in cookies.values())
 
     again = open_page()
     log_in_with(again, "a-1", "/account")

@@ -76,13 +76,9 @@ class Server:
         self.data = data
         self.options = options or []
         self.environment = os.environ | (environment or {})
-        # While this socket is bound, the kernel assigns its port to no other, but the server can still listen on it.
-        reservation = socket.socket()
-        reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reservation.bind(("127.0.0.1", 0))
+        reservation = reserve_port()
         weakref.finalize(self, reservation.close)
         self.port = reservation.getsockname()[1]
-        stopped_ports.discard(self.port)
 
     def __enter__(self) -> Client:
         has_database = any(option.startswith(("--database", "--config")) for option in self.options)
@@ -113,6 +109,15 @@ class Server:
                 return True
         except OSError:
             return False
+
+
+def reserve_port() -> socket.socket:
+    """While this socket is bound, the kernel assigns its port to no other, but a server can still listen on it."""
+    reservation = socket.socket()
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reservation.bind(("127.0.0.1", 0))
+    stopped_ports.discard(reservation.getsockname()[1])
+    return reservation
 
 
 @functools.cache

@@ -7,6 +7,7 @@ open task and a version `v1`.
 import io
 import os
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
@@ -14,7 +15,7 @@ from typing import Any, cast
 from . import waiting
 from .api import API
 from .api.schemas import Imported
-from .errors import QuorumError
+from .errors import ProxyLimit, QuorumError
 from .exports import save_export
 from .models import (
     Answer,
@@ -41,17 +42,18 @@ class Client:
 
     def __init__(
         self, address: str, token: str | None = None, *, timeout: float = 120, use_proxies: bool = True,
-        retries: int = 3, progress: bool | None = None,
+        retries: int = 3, progress: bool | None = None, basic_auth: tuple[str, str] | None = None,
     ) -> None:
         """`address` is the server's base URL, such as `http://127.0.0.1:8080`. `timeout` is in seconds per request.
 
         With `use_proxies=False`, proxy settings in the environment are ignored. `retries` limits consecutive retries
         of a request. Progress bars need tqdm; by default they appear only in a terminal or notebook.
+        `basic_auth` is the name and password for a reverse proxy with Basic authentication.
 
         >>> Client(address, token, retries=8, progress=False).is_ready()
         True
         """
-        self._transport = Transport(address, token, timeout, use_proxies, retries, progress)
+        self._transport = Transport(address, token, timeout, use_proxies, retries, progress, basic_auth=basic_auth)
         #: One typed method for each call of the HTTP API.
         self.api = API(self._transport)
 
@@ -76,7 +78,7 @@ class Client:
         transport = self._transport
         return Client(
             transport.address, token, timeout=transport.timeout, use_proxies=transport.use_proxies,
-            retries=transport.retries, progress=transport.progress,
+            retries=transport.retries, progress=transport.progress, basic_auth=transport.basic_auth,
         )
 
     def call(self, method: str, path: str, body: Any = None, **query: object) -> Any:
@@ -192,7 +194,8 @@ class Client:
     ) -> Source:
         """Uploads a recording or text, given as a path or as bytes with a `filename`. For tables, see `import_table`.
 
-        With `resumable`, the file is sent in pieces, and a retry continues where the connection broke.
+        With `resumable`, the file is sent in pieces, and a retry continues where the connection broke. A file that
+        is too large for a reverse proxy is always sent that way.
 
         >>> client.upload(project, "review.txt", group="author-1", language="en")["filename"]
         'review.txt'
@@ -203,9 +206,11 @@ class Client:
             filename = Path(file).name
         details = {"group": group, "language": language, "licence": licence, "consent": consent}
         with io.BytesIO(file) if isinstance(file, bytes) else open(file, "rb") as opened:
-            if resumable:
-                return upload_resumably(self._transport, project, opened, {"filename": filename, **details})
-            return self.api.upload_source(project, opened, filename=filename, **unchecked(details))
+            if not resumable:
+                with suppress(ProxyLimit):
+                    return self.api.upload_source(project, opened, filename=filename, **unchecked(details))
+                opened.seek(0)
+            return upload_resumably(self._transport, project, opened, {"filename": filename, **details})
 
     def import_table(self, project: int, path: str | os.PathLike[str], **options: str) -> Imported:
         """Imports items, predictions, answers or gold labels. `options` are those of `api.import_file`.

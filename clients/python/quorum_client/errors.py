@@ -32,6 +32,10 @@ class Refusal(QuorumError):
         return type(self), (self._call, self.status, self.detail), self.__dict__
 
 
+class ProxyLimit(Refusal):
+    """A reverse proxy refused the request for its size."""
+
+
 class Unreachable(QuorumError):
     """No answer came."""
 

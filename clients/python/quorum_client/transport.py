@@ -1,5 +1,6 @@
 """HTTP requests, retries and error mapping, using only the standard library."""
 
+import base64
 import http.client
 import json
 import urllib.error
@@ -15,11 +16,19 @@ from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar
 
 from .bodies import FileBody, encode_json, remaining_bytes
 from .connections import HTTPHandler, HTTPSHandler
-from .errors import ConnectionRefused, QuorumError, Refusal, Unreachable
+from .errors import ConnectionRefused, ProxyLimit, QuorumError, Refusal, Unreachable
 from .progress import progress_bar
 from .retries import Backoff
 
 CHUNK_BYTES = 1 << 20
+PROXY_LIMIT = (
+    "The request is too large for the proxy in front of Quorum. "
+    "Ask the server's operator to raise its limit on uploads (client_max_body_size in nginx)."
+)
+PROXY_PASSWORD = (
+    "The proxy in front of Quorum needs its own name and password, and they are missing or wrong. "
+    "Pass them as Client(..., basic_auth=(name, password))."
+)
 
 #: Response headers, looked up case-insensitively.
 Headers = http.client.HTTPMessage
@@ -61,6 +70,7 @@ class Transport:
     retries: int = 3
     progress: bool | None = None
     cookies: CookieJar | None = None
+    basic_auth: tuple[str, str] | None = field(default=None, repr=False)
 
     def __post_init__(self) -> None:
         if not self.address.lower().startswith(("http://", "https://")):
@@ -144,11 +154,18 @@ class Transport:
             request.add_header("Content-Length", str(body.length))
         for name, value in without_none(headers).items():
             request.add_header(name, str(value))
-        if self.token is not None:
-            # The token must not follow a redirect, which may lead to another host.
-            request.add_unredirected_header("Authorization", f"Bearer {self.token}")
+        for name, value in without_none(self._credentials()).items():
+            # Credentials must not follow a redirect, which may lead to another host.
+            request.add_unredirected_header(name, str(value))
         response: http.client.HTTPResponse = self._opener.open(request, timeout=self.timeout)
         return response
+
+    def _credentials(self) -> Parameters:
+        if self.basic_auth is None:
+            return None if self.token is None else {"Authorization": f"Bearer {self.token}"}
+        name, password = self.basic_auth
+        encoded = base64.b64encode(f"{name}:{password}".encode()).decode()
+        return {"Authorization": f"Basic {encoded}", "X-Quorum-Token": self.token}
 
 
 class Resource:
@@ -181,7 +198,7 @@ def mapping_errors(call: str) -> Iterator[None]:
 
 
 def parse_refusal(call: str, error: urllib.error.HTTPError) -> Refusal:
-    """Parses an RFC 9457 problem. Any other body becomes the error's `detail` unchanged."""
+    """Parses an RFC 9457 problem, or explains a proxy's refusal. Any other body becomes the error's `detail`."""
     try:
         text = error.read().decode(errors="replace")
     except (OSError, http.client.HTTPException):
@@ -194,4 +211,8 @@ def parse_refusal(call: str, error: urllib.error.HTTPError) -> Refusal:
         field, code = problem.get("field"), problem.get("code")
         return Refusal(call, error.code, problem["detail"], field, is_being_done, retry_after, code)
     except (ValueError, KeyError, TypeError, AttributeError):
+        if error.code == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
+            return ProxyLimit(call, error.code, PROXY_LIMIT)
+        if error.headers.get("WWW-Authenticate", "").lower().startswith("basic"):
+            return Refusal(call, error.code, PROXY_PASSWORD)
         return Refusal(call, error.code, text, retry_after=retry_after)

@@ -9,13 +9,14 @@ from typing import BinaryIO
 
 from .api import API
 from .bodies import read_exactly, remaining_bytes
-from .errors import QuorumError, Refusal, Unreachable
+from .errors import ProxyLimit, QuorumError, Refusal, Unreachable
 from .models import Source
 from .progress import progress_bar
 from .retries import Backoff
 from .transport import Transport
 
 PIECE_BYTES = 8 << 20
+MIN_PIECE_BYTES = 64 << 10
 CANCEL_SECONDS = 2
 
 
@@ -44,18 +45,22 @@ def send_pieces(transport: Transport, project: int, upload: int, file: BinaryIO,
     api = API(replace(transport, retries=0))
     backoff = Backoff(transport.retries)
     offset: int | None = 0
+    piece_bytes = min(PIECE_BYTES, length)
     with progress_bar(transport.progress, "Uploading", length) as show_progress:
         while offset != length:
             try:
                 if offset is None:
                     offset = api.get_upload(project, upload)["offset"]
                 else:
-                    piece = read_exactly(file, offset, min(PIECE_BYTES, length - offset))
+                    piece = read_exactly(file, offset, min(piece_bytes, length - offset))
                     offset = int(api.append_upload(project, upload, piece, upload_offset=offset)["Upload-Offset"])
                     backoff.reset()
                 show_progress(offset)
             except (Refusal, Unreachable) as error:
-                backoff.wait_or_raise(error)
+                if isinstance(error, ProxyLimit) and piece_bytes > MIN_PIECE_BYTES:
+                    piece_bytes = max(piece_bytes // 2, MIN_PIECE_BYTES)
+                else:
+                    backoff.wait_or_raise(error)
                 # Only the server knows how much of the piece arrived.
                 offset = None
 

@@ -1,6 +1,7 @@
-import { sendWithProgress } from "../api.js";
+import { ProxyLimitError, sendWithProgress } from "../api.js";
 
-const CHUNK_BYTES = 8 * 1024 * 1024;
+const MAX_CHUNK_BYTES = 8 * 1024 * 1024;
+const MIN_CHUNK_BYTES = 64 * 1024;
 const INITIAL_DELAY_MS = 500;
 const MAX_DELAY_MS = 15_000;
 const STALL_TIMEOUT_MS = 15 * 60 * 1000;
@@ -9,9 +10,12 @@ const STALL_TIMEOUT_MS = 15 * 60 * 1000;
  * A resumable upload by the tus protocol.
  *
  * After a connection error it resumes from the server's offset, and gives up after `STALL_TIMEOUT_MS` without progress.
- * Selecting the same file again in the same browser also resumes it.
+ * Selecting the same file again in the same browser also resumes it. If a proxy refuses a chunk, the chunks get smaller.
  */
 export class TusUpload {
+  /** Shared by the page's uploads, so that a proxy's limit has to be found only once. */
+  static #chunkBytes = MAX_CHUNK_BYTES;
+
   #root;
   #file;
   #metadata;
@@ -44,7 +48,7 @@ export class TusUpload {
         await this.#sendFrom(await this.#fetchOffset(url), url);
       });
     } catch (error) {
-      if (!error.isTemporary) localStorage.removeItem(this.#key);
+      if (!canResumeAfter(error)) localStorage.removeItem(this.#key);
       // The server no longer has the partial upload, so start over.
       if (isResumed && isGone(error)) return this.send();
       throw error;
@@ -90,8 +94,20 @@ export class TusUpload {
     return offsetIn(await this.#request("HEAD", url, {}));
   }
 
+  /** Returns the offset to continue from. */
   async #sendChunk(url, offset) {
-    const chunk = this.#file.slice(offset, offset + CHUNK_BYTES);
+    const chunk = this.#file.slice(offset, offset + TusUpload.#chunkBytes);
+    try {
+      return await this.#append(url, offset, chunk);
+    } catch (error) {
+      if (!(error instanceof ProxyLimitError) || chunk.size <= MIN_CHUNK_BYTES) throw error;
+      while (TusUpload.#chunkBytes >= chunk.size) TusUpload.#chunkBytes /= 2;
+      // The proxy may have passed on the start of the chunk.
+      return this.#fetchOffset(url);
+    }
+  }
+
+  async #append(url, offset, chunk) {
     const headers = { "Upload-Offset": String(offset), "Content-Type": "application/offset+octet-stream" };
     const checksum = await sha256(chunk);
     if (checksum) headers["Upload-Checksum"] = `sha256 ${checksum}`;
@@ -106,6 +122,11 @@ export class TusUpload {
     const headers = { "Tus-Resumable": "1.0.0", ...own };
     return sendWithProgress(method, url, { headers, body, onSent, onLoggedOut: () => this.#listener.onLoggedOut() });
   }
+}
+
+/** Whether the partial upload is worth keeping, for when the connection is back or the proxy's limit is raised. */
+function canResumeAfter(error) {
+  return error.isTemporary || error instanceof ProxyLimitError;
 }
 
 /** Whether the upload has expired or is unknown to the server. */
