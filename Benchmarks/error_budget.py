@@ -26,6 +26,7 @@ TASKS = 2000
 MODELS = 5
 BUDGET = 0.05
 GROUP_SIZE = 4
+LOST_SHARE = 0.02
 
 
 @dataclass
@@ -115,11 +116,22 @@ def every_offer(client: Client, items: list[Item]) -> Replay:
     return replay
 
 
+def erased_tasks(client: Client, items: list[Item]) -> Replay:
+    """The costliest way to lose tasks, because their scores go with them."""
+    replay = Replay(client, items)
+    for task in random.sample(sorted(replay.sample), round(LOST_SHARE * len(replay.sample))):
+        client.api.erase_data(replay.project, {"speaker": f"g{task - replay.first}", "confirm": True})
+        replay.sample.remove(task)
+    replay.accept(replay.offer(0))
+    return replay
+
+
 HABITS: dict[str, Callable[[Client, list[Item]], Replay]] = {
     "a file sorted by label": sorted_file,
     f"errors in groups of {GROUP_SIZE}": clustered_errors,
     f"the best of {MODELS} models' offers": best_offer,
     "half the budget, then the rest with another model": every_offer,
+    f"erased {LOST_SHARE:.0%} of the sample": erased_tasks,
 }
 
 

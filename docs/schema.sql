@@ -776,7 +776,9 @@ CREATE TABLE offer (
     last_prediction INTEGER NOT NULL,
     max_errors INTEGER NOT NULL,
     stamp TEXT NOT NULL,
-    created_at INTEGER NOT NULL
+    created_at INTEGER NOT NULL,
+    last_task INTEGER NOT NULL DEFAULT 0,
+    spare_errors INTEGER
 );
 CREATE INDEX offer_project ON offer (project, id);
 
@@ -789,6 +791,14 @@ CREATE TABLE offer_label (
     wrong INTEGER NOT NULL,
     PRIMARY KEY (offer, label)
 );
+
+-- The sample's predictions on which an offer's bound rests.
+CREATE TABLE offer_prediction (
+    offer INTEGER NOT NULL REFERENCES offer (id),
+    prediction INTEGER NOT NULL REFERENCES prediction (id) ON DELETE CASCADE,
+    PRIMARY KEY (offer, prediction)
+);
+CREATE INDEX offer_prediction_prediction ON offer_prediction (prediction);
 
 -- The unfinished bulk actions, renames, copies and erasures, in the order in which they take effect.
 CREATE TABLE operation (
@@ -921,7 +931,11 @@ CREATE TABLE random_sample (
     unit TEXT NOT NULL CHECK (unit IN ('group', 'task')),
     comes_first INTEGER NOT NULL CHECK (comes_first IN (0, 1)),
     draw INTEGER NOT NULL DEFAULT 0,
-    revision INTEGER NOT NULL DEFAULT 0
+    revision INTEGER NOT NULL DEFAULT 0,
+    deleted_drawn INTEGER NOT NULL DEFAULT 0,
+    deleted_drawn_units INTEGER NOT NULL DEFAULT 0,
+    deleted_units INTEGER NOT NULL DEFAULT 0,
+    is_draw_known INTEGER NOT NULL DEFAULT 1
 );
 
 -- A prediction as it was before its label was renamed or merged, for comparing with earlier versions.
@@ -1342,6 +1356,10 @@ CREATE TABLE version (
     keeps_splits INTEGER NOT NULL DEFAULT 0 CHECK (keeps_splits IN (0, 1)),
     contested INTEGER NOT NULL DEFAULT 0,
     test_origin TEXT CHECK (test_origin IN ('any', 'sample', 'chosen')),
+    omitted_model_labels INTEGER NOT NULL DEFAULT 0,
+    divides_duplicates INTEGER NOT NULL DEFAULT 0,
+    renewed_at INTEGER,
+    is_abandoned INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, name),
     UNIQUE (project, digest)
 );
@@ -1416,6 +1434,13 @@ CREATE TABLE version_label (
     PRIMARY KEY (version, ordinal)
 );
 
+-- An accepted offer whose bound no longer held when a version was frozen.
+CREATE TABLE version_lost_bound (
+    version INTEGER NOT NULL REFERENCES version (id),
+    offer INTEGER NOT NULL REFERENCES offer (id),
+    PRIMARY KEY (version, offer)
+);
+
 -- The accepted predictions behind a version's labels.
 CREATE TABLE version_prediction (
     version INTEGER NOT NULL REFERENCES version (id),
@@ -1463,6 +1488,16 @@ CREATE TABLE version_reader (
     account INTEGER NOT NULL REFERENCES account (id),
     version INTEGER NOT NULL REFERENCES version (id),
     PRIMARY KEY (account, version)
+);
+
+-- The drawn tasks that a version's validation and test lack, by reason.
+CREATE TABLE version_sample_gap (
+    version INTEGER NOT NULL REFERENCES version (id),
+    ordinal INTEGER NOT NULL,
+    reason TEXT NOT NULL,
+    tasks INTEGER NOT NULL,
+    first_tasks TEXT NOT NULL,
+    PRIMARY KEY (version, ordinal)
 );
 
 -- A name that points to a version.

@@ -70,7 +70,8 @@ struct ExportRun {
             project: project, version: version, options: options, layout: dataset.layout, survey: survey,
             shards: shards, files: try folder.finish() + dataFiles, answers: measures.answers,
             measures: measures.values(with: unsettled), gate: gateResult, view: view,
-            accepted: survey.content.hasModelLabels ? try await acceptedLabels() : [])
+            accepted: survey.content.hasModelLabels ? try await acceptedLabels() : [],
+            omittedModelLabels: try await omittedModelLabels())
         for (name, bytes) in description.metadataFiles { try folder.write(bytes, to: name) }
         let manifest = Manifest(
             context, format: format, tags: tags, gate: gateResult, shards: shards,
@@ -80,6 +81,14 @@ struct ExportRun {
         try await publish(staging, removing: journal)
         let examples = OrdinalSet(selection.indices.lazy.filter { selection[$0] != nil })
         return ExportResult(manifest: manifest, version: version, examples: examples)
+    }
+
+    private func omittedModelLabels() async throws(ExportError) -> Int {
+        do {
+            return try await store.versions.versionHistory(of: version.project).caveats(of: version).omittedModelLabels
+        } catch {
+            throw ExportError(store: error)
+        }
     }
 
     private func acceptedLabels() async throws(ExportError) -> [AcceptedLabels] {

@@ -25,6 +25,8 @@ struct ExportDescription {
     let view: FormView
     /// Where the version's labels from models come from.
     var accepted: [AcceptedLabels] = []
+    /// The rows that the version left out to keep a model's labels out of validation and test.
+    var omittedModelLabels = 0
 
     var metadataFiles: [(name: String, bytes: [UInt8])] {
         var files: [(name: String, bytes: [UInt8])] = [

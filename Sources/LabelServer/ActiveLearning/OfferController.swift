@@ -80,6 +80,7 @@ private struct OfferListJSON: Codable, Sendable {
 /// The tasks that a model may label within an error budget, with 95% confidence for all of a project's offers together.
 private struct OfferJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Offer"
+    private static let maxListed = 100
 
     struct Label: Codable, Sendable {
         /// The predicted label of the first question that has a single one. Empty if there is none.
@@ -117,10 +118,16 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
     let accuracy: QualityJSON.Share
     /// The same by label, the one with the most tasks first.
     let labels: [Label]
-    /// False once the sample, the questions or the labels have changed, or its predictions are gone.
+    /// False once the sample, its labels, the questions or the project's labels have changed, or its predictions
+    /// are gone.
     let isCurrent: Bool
     /// Whether it has an acceptance that is not undone.
     let isAccepted: Bool
+    /// Whether it is accepted, but `max_errors` is no longer promised.
+    let isBoundLost: Bool
+    /// Up to 100 tasks of the sample whose labels caused that. Empty if it is an earlier release's bound that cannot be
+    /// verified.
+    let changedTasks: [TaskID]
     let createdAt: DateTime
 
     init(_ offer: Offer) {
@@ -141,6 +148,9 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
             Label(label: $0.key, tasks: $0.value.tasks, accuracy: share([$0.value]))
         }
         (isCurrent, isAccepted, createdAt) = (offer.isCurrent, offer.isAccepted, offer.createdAt.dateTime)
+        isBoundLost = offer.lostBound != nil
+        changedTasks =
+            if case .labelsChanged(let tasks) = offer.lostBound { Array(tasks.prefix(Self.maxListed)) } else { [] }
         threshold = offer.selection.threshold
         groupLimit = offer.selection.groupLimit
     }

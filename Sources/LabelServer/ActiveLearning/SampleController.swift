@@ -97,7 +97,7 @@ private struct SampleJSON: Codable, Sendable, NamedSchema {
     let unit: RandomSample.Unit
     /// Whether its tasks are served before all others. Otherwise every third new task is one of them.
     let comesFirst: Bool
-    /// The number of its tasks.
+    /// The number of tasks that were drawn, including the lost ones.
     let tasks: Int
     /// How many of them have a label.
     let settled: Int
@@ -107,18 +107,24 @@ private struct SampleJSON: Codable, Sendable, NamedSchema {
     let contested: Int
     /// The IDs of up to 100 open and contested ones.
     let undecided: [TaskID]
-    /// Whether all of them are decided.
+    /// The drawn tasks that have no usable label and wait for none. They count as errors in an offer.
+    let lost: [SampleGapJSON]
+    /// False if an earlier release did not record which tasks left it. It then gives no offer.
+    let isDrawKnown: Bool
+    /// Whether none of its tasks is open or contested.
     let isComplete: Bool
     /// Whether its labels so far stand for all of the project's tasks.
     let isRepresentative: Bool
     /// The number of the project's tasks, without gold and discarded ones.
     let projectTasks: Int
-    /// How many of those could not join it, because they had been prefilled or accepted.
+    /// How many of those could not join it, because they had been prefilled, accepted or unavailable.
     let excluded: Int
 
     init(_ sample: LabeledSample) {
         (share, unit, comesFirst) = (sample.settings.share, sample.settings.unit, sample.settings.comesFirst)
-        tasks = sample.members.count
+        tasks = sample.size
+        lost = sample.lost.map(SampleGapJSON.init)
+        isDrawKnown = sample.settings.isDrawKnown
         (settled, open, contested) = (sample.count(.settled), sample.count(.open), sample.count(.contested))
         undecided = Array(sample.undecided.prefix(Self.maxListed))
         isComplete = sample.isComplete

@@ -29,9 +29,11 @@ struct ModelOnSample: Sendable {
             accuracy = ModelAccuracyJSON(drafts)
             accuracy?.labels = .init(compared: byUnit.compared, matched: byUnit.matched, within: interval)
         }
-        independence = Double(sample.unitCount) / Double(max(sample.members.count, 1))
+        independence = Double(sample.unitCount) / Double(max(sample.size, 1))
         mayKnowLabels = predictions.mayKnowLabels
-        guard sample.isComplete, !mayKnowLabels, !BuiltInModel.isReserved(model) else { return }
+        guard sample.isComplete, sample.settings.isDrawKnown, !mayKnowLabels, !BuiltInModel.isReserved(model) else {
+            return
+        }
         var histogram = ScoreHistogram()
         for outcome in sample.outcomes(of: predictions, in: project) {
             histogram.add(min(1, outcome.score), isError: outcome.isWrong)

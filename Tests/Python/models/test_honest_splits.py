@@ -114,12 +114,14 @@ def test_with_few_groups_an_offer_spares_those_that_a_version_has_set_aside(team
     desk.call("DELETE", f"acceptances/{acceptance['id']}")
     desk.call("POST", "versions", {"seed": 2})
     desk.accept(desk.offer(0.1))
-    assert desk.call("POST", "versions", {"seed": 2})["test_origin"] == "sample"
+    version = desk.call("POST", "versions", {"seed": 2})
+    assert (version["test_origin"], version["omitted_model_labels"]) == ("chosen", 0)
+    assert [gap["reason"] for gap in version["missing_from_sample"]] == ["train"]
     sources = export(desk, "v3", tmp_path / "out").groupby("split").label_source.agg(set).to_dict()
     assert sources == {"train": {"people", "model"}, "validation": {"people"}, "test": {"people"}}
 
 
-def test_groups_keep_their_splits_and_a_models_labels_there_stop_the_export(sqlite_team, tmp_path):
+def test_groups_keep_their_splits_and_a_models_labels_there_are_left_out(sqlite_team, tmp_path):
     rows = tickets(120)
     for number, ticket in enumerate(rows):
         ticket.group = f"customer {number % 40}"
@@ -128,12 +130,18 @@ def test_groups_keep_their_splits_and_a_models_labels_there_stop_the_export(sqli
     freeze(desk)
     before = export(desk, "v1", tmp_path / "first")
     accept_all(desk)
-    freeze(desk)
+    version = freeze(desk)
+    kept = export(desk, "v2", tmp_path / "kept")
+    assert (version["examples"], version["omitted_model_labels"]) == (104, 16)
+    assert set(kept[kept.split != "train"].label_source) == {"people"}
+    assert "leaves out 16 tasks" in (tmp_path / "kept/README.md").read_text()
 
+    # Earlier releases froze such labels, and the gate stops those versions.
+    desk.site.sql(f"UPDATE version_example SET method = 'prediction' WHERE version = {version['id']}")
     refused = run(desk, "export", "v2", "--format", "parquet", "--out", tmp_path / "refused")
     assert (
         refused.returncode == 1
-        and "leakage.test_labels: 8 of 12 validation rows have a model's label" in refused.stderr
+        and "leakage.test_labels: 4 of 4 validation rows have a model's label" in refused.stderr
     )
     after = export(desk, "v2", tmp_path / "second", "--accept", "Only for a smoke test")
     assert set(zip(after.group, after.split, strict=True)) == set(zip(before.group, before.split, strict=True))
@@ -145,4 +153,54 @@ def test_groups_keep_their_splits_and_a_models_labels_there_stop_the_export(sqli
 
     # As an earlier release left it.
     desk.site.sql(f"UPDATE version SET test_origin = NULL WHERE project = {desk.id}")
-    assert origin_check(desk, "v2")["verdict"] == "warn" and len(export(desk, "v2", tmp_path / "older")) == 120
+    assert origin_check(desk, "v2")["verdict"] == "warn" and len(export(desk, "v2", tmp_path / "older")) == 104
+
+
+@pytest.mark.both_databases
+def test_imported_splits_bring_no_label_of_a_model_in(team):
+    options = {"keep_splits": True}
+    desk = Desk(team, tickets(1), model=None)
+    rows = [{"id": row.text, "text": row.text, "split": "test", "model": "m", "prediction": row.guess, "score": 1}
+            for row in tickets(10, seed=2)]
+    desk.send(rows, "test")
+    accept_all(desk)
+    with pytest.raises(AssertionError, match="409.*have people label them"):
+        desk.call("POST", "versions", options)
+    desk.label(desk.tickets)
+    version = desk.call("POST", "versions", options)
+
+    assert (version["examples"], version["omitted_model_labels"]) == (1, 10)
+
+
+def test_the_sample_stays_whole_and_its_copies_that_a_model_labeled_are_left_out(sqlite_team, tmp_path):
+    rows = tickets(400)
+    for original, copy in zip(rows[1:40], rows[41:80], strict=True):
+        copy.text = original.text.upper()
+    desk = Desk(sqlite_team, rows)
+    desk.call("PUT", "sample", {})
+    desk.complete_sample()
+    accept_all(desk)
+    version = freeze(desk)
+
+    assert version["test_origin"] == "sample" and version["missing_from_sample"] == []
+    assert len(export(desk, "v1", tmp_path / "out")) == 400 - version["omitted_model_labels"] < 400
+
+
+@pytest.mark.both_databases
+def test_corrections_of_the_sample_take_the_bound_from_later_cards_only(team, tmp_path):
+    desk = Desk(team, tickets(300, lambda *_: 0))
+    desk.call("PUT", "sample", {})
+    drawn = desk.complete_sample()
+    accepted = desk.accept(desk.offer(0.1))["accepted"]
+    freeze(desk)
+    action = desk.call("POST", "task-actions", {"action": "label", "label": "refund", "tasks": drawn[:8]})
+    freeze(desk)
+
+    assert desk.call("GET", "offers")["offers"][0]["changed_tasks"] == drawn[:8]
+    with pytest.raises(AssertionError, match=f"409.*may have {accepted} errors"):
+        desk.offer(0.5)
+    desk.call("DELETE", f"task-actions/{action['id']}")
+    assert not desk.call("GET", "offers")["offers"][0]["is_bound_lost"]
+    for version, promise in [("v1", "With 95% confidence"), ("v2", "No error rate is promised")]:
+        export(desk, version, tmp_path / version)
+        assert promise in (tmp_path / version / "README.md").read_text()

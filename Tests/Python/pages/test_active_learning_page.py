@@ -77,3 +77,26 @@ def test_an_empty_project_is_told_to_add_tasks(site, new_page):
     page.reload()
     expect(page.locator("h1")).to_contain_text("The sample is empty.")
     assert faults_of(page) == []
+
+
+def test_the_pages_list_the_tasks_that_cost_the_bound_and_the_test_split(sqlite_team, new_page):
+    desk = Desk(sqlite_team, tickets(300, lambda *_: 0))
+    desk.call("PUT", "sample", {})
+    drawn = desk.complete_sample()
+    desk.accept(desk.offer(0.1))
+    desk.call("POST", "task-actions", {"action": "label", "label": "refund", "tasks": drawn[:8]})
+    desk.call("POST", "task-actions", {"action": "discard", "tasks": drawn[-3:]})
+    sqlite_team.lead.call("POST", f"/api/v1/tasks/{drawn[10]}/flags", {"reason": "private"})
+    other = max(desk.tickets.keys() - drawn)
+    desk.call("POST", "split-ties", {"sets": [[drawn[20], other]]})
+    desk.call("POST", "versions", {})
+
+    page = open_model_page(new_page, desk, viewport=WIDE)
+    expect(page.locator("h1")).to_contain_text("lost their error bound")
+    expect(page.locator("#sample")).to_contain_text("Flagged as private: 1")
+    assert faults_of(page) == []
+    page.goto(f"{sqlite_team.base}/projects/{desk.id}/versions#v1")
+    expect(page.locator("#v1")).to_contain_text("out of validation and test: 1")
+    assert faults_of(page) == []
+    page.get_by_role("listitem").filter(has_text="Discarded: 3").get_by_role("link", name="Show them").click()
+    expect(page.get_by_text(desk.tickets[drawn[-1]].text)).to_be_visible()

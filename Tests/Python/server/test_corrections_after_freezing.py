@@ -77,3 +77,14 @@ def test_what_is_allowed_does_not_reveal_which_tasks_were_frozen(site_on_each_da
             team.send("ann", "DELETE", own)
         team.send("ann", "PUT", own, "dog")
     assert [task["state"] for task in team.tasks()] == ["open", "settled"]
+
+
+def test_a_freeze_whose_process_died_holds_up_no_correction(site):
+    team = Team(site, ["ann"], 1)
+    served = team.answer("ann", "cat")
+    freeze(team)
+    with closing(sqlite3.connect(site.data / "quorum.sqlite", isolation_level=None)) as database:
+        database.execute(
+            "UPDATE version SET unfinished = 1, renewed_at = created_at - 31000 WHERE project = ?", [team.id])
+    team.send("ann", "PUT", served, "dog")
+    assert team.votes() == [["dog"]]

@@ -7,6 +7,7 @@ import { field, labeledBox, select } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
 import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
+import { taskLink } from "./sample-gaps.js";
 
 const BUDGETS = [0.01, 0.02, 0.05, 0.1];
 const USUAL_BUDGET = 0.05;
@@ -74,6 +75,19 @@ export function offerDetails(offer, accept) {
     element("p", {}, t("budget.errors", { errors: Math.round(errorRate * offer.tasks), most: offer.max_errors })),
     flexRow(button),
     element("p", { class: "hint" }, t("budget.consequence")),
+  ];
+}
+
+/**
+ * Why an accepted offer no longer promises anything.
+ *
+ * @param {any} project
+ * @param {{changed_tasks: number[]}} offer
+ */
+export function lostBoundNotice(project, { changed_tasks: tasks }) {
+  return [
+    element("p", { class: "notice warn" }, t(tasks.length > 0 ? "budget.lost.changed" : "budget.lost.unverified")),
+    flexRow(taskLink(project, tasks, t("budget.lost.show"))),
   ];
 }
 

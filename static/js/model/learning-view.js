@@ -5,7 +5,7 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { showToast } from "../ui/toast.js";
-import { budgetForm, offerDetails } from "./budget-section.js";
+import { budgetForm, lostBoundNotice, offerDetails } from "./budget-section.js";
 import { classifierSection } from "./classifier-section.js";
 import { sampleSection } from "./sample-section.js";
 
@@ -51,17 +51,25 @@ export class LearningView {
     renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
       usesModel ? sampleSection(project, sampleStatus, classifier !== null, change) : [],
     );
-    const mayAsk = sample?.is_complete && models.length > 0;
-    byId("budget").hidden = sample === null;
+    const mayAsk = sample?.is_complete && sample.is_draw_known && models.length > 0;
+    const lost = history.offers.find((/** @type {any} */ each) => each.is_bound_lost);
+    byId("budget").hidden = sample === null && !lost;
     renderIfChanged(byId("budget-hint"), sample?.project_tasks, () => [sample && t("budget.hint", { tasks: sample.project_tasks })]);
     renderIfChanged(byId("budget-form"), [mayAsk, mayAsk && models, history.looks], () => [
       mayAsk ? change && budgetForm(models, history, change) : element("p", { class: "muted" }, t("budget.not-yet")),
     ]);
     const accept = change && ((/** @type {string[]} */ labels) => this.#accept(offer, labels));
     const link = element("a", { href: `${pageURL(project, "quality")}#accept-section` }, t("budget.see-accepted"));
-    renderIfChanged(byId("offer"), [offer, history.offers[0]?.is_accepted], () =>
-      offer?.tasks > 0 ? offerDetails(offer, accept) : [history.offers[0]?.is_accepted && element("p", {}, link)],
-    );
+    const isAccepted = history.offers[0]?.is_accepted;
+    const hasEnded = history.offers.length > 0 && !offer && !isAccepted;
+    renderIfChanged(byId("offer"), [offer, isAccepted, hasEnded, lost], () => [
+      ...(lost ? lostBoundNotice(project, lost) : []),
+      (lost || isAccepted) && element("p", {}, link),
+      hasEnded && element("p", { class: "muted" }, t("budget.ended")),
+      ...(offer?.tasks > 0 ? offerDetails(offer, accept) : []),
+    ]);
+    if (sample?.is_draw_known === false) return [t("sample.unknown"), t("sample.unknown-next")];
+    if (lost) return [t("budget.standing.lost"), t("budget.standing.lost-next")];
     return headline(sample, classifier, history.offers[0], offer, models);
   }
 
@@ -109,6 +117,7 @@ function headline(sample, classifier, latest, open, models) {
   if (!sample.is_complete) {
     return [t("budget.standing.missing", { tasks: sample.open + sample.contested }), t("budget.standing.missing-next")];
   }
+  if (sample.lost.length > 0 && !sample.is_representative) return [t("sample.incomplete"), t("sample.incomplete-next")];
   if (models.length > 0) return [t("budget.standing.complete"), t("budget.standing.complete-next")];
   return [t("budget.standing.complete"), classifier && t("learning.next-training", { labels: classifier.labels, missing: classifier.missing_labels })];
 }

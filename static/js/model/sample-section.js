@@ -9,6 +9,7 @@ import { confirmed } from "../ui/confirm.js";
 import { busyButton } from "../ui/row-action.js";
 import { line } from "../ui/section.js";
 import { taskState } from "../ui/status.js";
+import { gapList } from "./sample-gaps.js";
 
 /** @typedef {import("./learning-view.js").Change} Change */
 
@@ -30,6 +31,8 @@ export function sampleSection(project, { sample, proposal }, isNeeded, change) {
     title,
     element("p", { class: "note muted" }, t(sample.unit === "task" ? "sample.hint-tasks" : "sample.hint", { tasks: sample.tasks })),
     !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, change)],
+    sample.lost.length > 0 && [element("p", { class: "notice warn" }, t("sample.lost")), gapList(project, sample.lost)],
+    isNeeded && (sample.lost.length > 0 || !sample.is_draw_known) && element("p", { class: "muted" }, t("sample.stop-first")),
     excluded > 0 && element("p", { class: "muted" }, t("sample.excluded", { tasks: excluded })),
     change && flexRow(changes(sample, isNeeded, change)),
   ].flat();

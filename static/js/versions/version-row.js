@@ -2,6 +2,7 @@ import { element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDate, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { gapList } from "../model/sample-gaps.js";
 import { ExportHistory } from "./export-history.js";
 import { OutputList } from "./output-list.js";
 import { checkVerdict, verdictOfVersion } from "./verdict.js";
@@ -95,7 +96,9 @@ export class VersionRow {
 }
 
 /** An erasure is the only way in which a version's content can change. */
-function facts(page, { name, ratios, created_at: time, erased, filter }) {
+function facts(page, version) {
+  const { name, ratios, created_at: time, erased, filter, omitted_model_labels: omitted, missing_from_sample: gaps } = version;
+  const lacksSample = version.test_origin !== "sample" && gaps.length > 0;
   const shares = Object.fromEntries(Object.entries(ratios).map(([split, share]) => [split, formatPercent(share)]));
   const summary = t("versions.facts", { time: formatDateTime(time), ...shares });
   const comparison = pageURL(page.project, "evaluation", { version: name });
@@ -103,6 +106,9 @@ function facts(page, { name, ratios, created_at: time, erased, filter }) {
     element("p", { class: "muted" }, summary),
     filter && filterSentence(page, filter),
     erased > 0 && element("p", { class: "error" }, t("versions.erased", { count: erased })),
+    omitted > 0 && element("p", {}, t("versions.omitted-model-labels", { tasks: omitted })),
+    lacksSample && element("p", { class: "notice warn" }, t("versions.lacks-sample")),
+    lacksSample && gapList(page.project, gaps),
     element("p", {}, element("a", { href: comparison }, t("page.evaluation"))),
   ].filter(Boolean);
 }

@@ -10,6 +10,11 @@ extension DatasetCard {
             paragraphs.append(
                 "Validation and test are a random sample of the tasks, which people labeled without a model.")
         }
+        if export.omittedModelLabels > 0 {
+            paragraphs.append(
+                "The version leaves out \(counted(export.omittedModelLabels, "task")) that would have brought a "
+                    + "model's label into validation or test.")
+        }
         if survey.deciders[.people] != nil {
             paragraphs.append(
                 "Each task received up to \(counted(project.policy.max, "answer")) (quorum policy \(project.policy)). "

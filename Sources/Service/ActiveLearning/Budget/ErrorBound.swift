@@ -27,13 +27,14 @@ struct ErrorBound {
 
     /// - Parameters:
     ///   - unitsBySize: How many units of each size the sample was drawn from.
+    ///   - deleted: The number of further units that it was drawn from, and that no longer exist.
     ///   - sampled: The number of units in the sample.
     ///   - errors: The most errors that all units may have.
-    init(unitsBySize: [Int: Int], sampled: Int, errors: Double, look: Int) {
+    init(unitsBySize: [Int: Int], deleted: Int = 0, sampled: Int, errors: Double, look: Int) {
         func tasks(within limit: Int) -> Double { Double(unitsBySize.reduce(0) { $0 + min($1.key, limit) * $1.value }) }
         let wanted = Self.coverage * tasks(within: .max)
         unitLimit = (1...).first { tasks(within: $0) >= wanted } ?? 1
-        let capacity = Double(unitsBySize.values.reduce(0, +) * unitLimit)
+        let capacity = Double(unitsBySize.values.reduce(deleted, +) * unitLimit)
         let risk = Self.risk(ofLook: look) / (unitLimit > 1 ? M_E : 1)
         // The chance of at most `count` errors in the sample, if all units had just as many as they may.
         func chance(ofAtMost count: Int) -> Double {
@@ -58,5 +59,11 @@ struct ErrorBound {
             room -= 1
         }
         return 0
+    }
+
+    /// How many more errors the sample could have from a threshold on.
+    func spareErrors(from threshold: Double, beside errors: [(score: Double, unit: String)]) -> Int {
+        let byUnit = Dictionary(grouping: errors.filter { $0.score >= threshold }, by: \.unit)
+        return byUnit.values.reduce(allowedErrors ?? 0) { $0 - min($1.count, unitLimit) }
     }
 }

@@ -29,12 +29,15 @@ package struct OfferService: Sendable {
         let errors = budget * Double(sample.projectTasks) - Double(evidence.spentErrors)
         let wrong = outcomes.filter(\.isWrong).map { (score: $0.score, unit: $0.unit) }
         func bound(ofLook look: Int) -> ErrorBound {
-            ErrorBound(unitsBySize: evidence.unitsBySize, sampled: sample.unitCount, errors: errors, look: look)
+            ErrorBound(
+                unitsBySize: evidence.unitsBySize, deleted: sample.settings.deleted.units, sampled: sample.unitCount,
+                errors: errors, look: look)
         }
         let facts =
             [model, "\(errors)", "\(sample.unitCount)", "\(evidence.unitsBySize.sorted(by: <))"]
             + wrong.flatMap { ["\($0.score)", $0.unit] }
-        try await Self.check(bound(ofLook: store.models.look(at: facts, in: project, records: false)), evidence, wrong)
+        try await Self.check(
+            bound(ofLook: store.models.look(at: facts, in: project, records: false)), evidence, outcomes)
 
         let look = try await store.models.look(at: facts, in: project, records: true)
         let chosen = bound(ofLook: look)
@@ -45,11 +48,15 @@ package struct OfferService: Sendable {
         let waiting = try await store.models.waitingPredictions(selection, in: evidence.project)
         let labels = Self.counts(of: waiting, and: outcomes, from: selection.threshold, form: evidence.project.form)
         let terms = Offer.Terms(
-            budget: budget, look: look, projectTasks: sample.projectTasks, sampleSize: sample.members.count,
+            budget: budget, look: look, projectTasks: sample.projectTasks, sampleSize: sample.size,
             isDeclared: predictions.mayKnowLabels,
             maxErrors: min(chosen.maxErrors, labels.values.reduce(0) { $0 + $1.tasks }))
+        let threshold = selection.threshold ?? .infinity
+        let support = BoundSupport(
+            predictions: outcomes.filter { !$0.isWrong && $0.score >= threshold }.compactMap { $0.prediction?.id },
+            spareErrors: chosen.spareErrors(from: threshold, beside: wrong))
         return try await store.models.addOffer(
-            selection, on: terms, labels: labels, from: evidence, by: manager, at: .now)
+            selection, on: terms, labels: labels, support: support, from: evidence, by: manager, at: .now)
     }
 
     /// Accepts an offer's predictions. Leaving out labels only removes errors, so the bound still holds.
@@ -81,6 +88,10 @@ package struct OfferService: Sendable {
         _ evidence: OfferEvidence, _ outcomes: [SampleOutcome], of model: String, isDeclaredIndependent: Bool
     ) throws {
         let (sample, predictions) = (evidence.sample, evidence.predictions)
+        guard sample.settings.isDrawKnown else {
+            throw DomainError.conflict(
+                "An earlier release did not record which tasks left the sample; remove the sample and draw a new one.")
+        }
         guard sample.isComplete else {
             throw DomainError.conflict(
                 "The sample is not complete (open tasks: \(sample.count(.open)), contested: \(sample.count(.contested))); "
@@ -96,7 +107,7 @@ package struct OfferService: Sendable {
                 "\"\(model)\" has replaced suggestions, but not those for the sample; run it on the sample too.",
                 field: "model")
         }
-        guard outcomes.contains(where: { $0.label != nil }) else {
+        guard outcomes.contains(where: { $0.prediction != nil }) else {
             throw DomainError(
                 .conflict,
                 "The suggestions of \"\(model)\" have no scores, or leave out a question; use another model.",
@@ -116,7 +127,7 @@ package struct OfferService: Sendable {
         }
     }
 
-    private static func check(_ bound: ErrorBound, _ evidence: OfferEvidence, _ wrong: [(score: Double, unit: String)])
+    private static func check(_ bound: ErrorBound, _ evidence: OfferEvidence, _ outcomes: [SampleOutcome])
         throws
     {
         guard bound.allowedErrors != nil else {
@@ -126,11 +137,18 @@ package struct OfferService: Sendable {
                 : "The sample is too small to show that errors stay within this budget; enlarge the sample or the budget."
             throw DomainError(.conflict, message, field: "budget")
         }
-        let unknown = wrong.filter(\.score.isInfinite)
-        guard bound.threshold(above: unknown) != nil else {
+        let unknown = outcomes.filter(\.score.isInfinite)
+        guard bound.threshold(above: unknown.map { ($0.score, $0.unit) }) != nil else {
+            let unasked = unknown.count { !$0.isLost }
+            guard unasked > 0 else {
+                throw DomainError(
+                    .conflict,
+                    "The sample has lost \(unknown.count) tasks, which count as errors; restore them, choose a larger "
+                        + "budget, or remove the sample and draw a new one.", field: "budget")
+            }
             throw DomainError(
                 .conflict,
-                "The model has no suggestion for \(unknown.count) tasks of the sample; run it on all of them.",
+                "The model has no suggestion for \(unasked) tasks of the sample; run it on all of them.",
                 field: "model")
         }
     }
@@ -143,7 +161,7 @@ package struct OfferService: Sendable {
             counts[label(of: prediction, in: form), default: .init()].tasks += ids.count
         }
         for outcome in outcomes where outcome.score >= threshold ?? .infinity {
-            guard let name = outcome.label.map({ label(of: $0, in: form) }) else { continue }
+            guard let name = outcome.prediction.map({ label(of: $0.label, in: form) }) else { continue }
             counts[name, default: .init()].compared += 1
             if outcome.isWrong { counts[name, default: .init()].wrong += 1 }
         }

@@ -5,11 +5,13 @@ package import QuorumCore
 /// What would become of a task of the sample if a model's prediction were accepted.
 package struct SampleOutcome: Sendable {
     package let unit: String
-    /// The prediction in its stored form, or nil if the model was never asked.
-    let label: String?
-    /// Infinite if the model was never asked, because it might have been sure.
+    /// nil if the model was never asked, or the task is gone.
+    let prediction: Prediction?
+    /// Infinite without a prediction, because the model might have been sure.
     package let score: Double
     package let isWrong: Bool
+    /// Whether the task has no usable label.
+    let isLost: Bool
 }
 
 extension LabeledSample {
@@ -23,18 +25,22 @@ extension LabeledSample {
             return asked.allSatisfy { (predicted[$0] == nil) == (labeled[$0] == nil) }
                 && question.isCorrect(key, truth: truth)
         }
-        return members.compactMap { member in
+        let deleted = (0..<settings.deleted.drawn).map {
+            // No group has a null character in its name.
+            SampleOutcome(unit: "\0\($0)", prediction: nil, score: .infinity, isWrong: true, isLost: true)
+        }
+        let existing = members.compactMap { member -> SampleOutcome? in
+            let isLost = member.label == nil
             guard let prediction = predictions.latest[member.task], prediction.id >= predictions.firstCurrent else {
-                guard !predictions.unanswered.contains(member.task) else { return nil }
-                return SampleOutcome(unit: member.unit, label: nil, score: .infinity, isWrong: true)
+                guard isLost || !predictions.unanswered.contains(member.task) else { return nil }
+                return SampleOutcome(
+                    unit: member.unit, prediction: nil, score: .infinity, isWrong: true, isLost: isLost)
             }
             guard let score = prediction.score, !predictions.partial.contains(member.task) else { return nil }
             return SampleOutcome(
-                unit: member.unit, label: prediction.label, score: score,
-                isWrong: member.label.map { !isRight(prediction.key, truth: $0) } ?? true)
+                unit: member.unit, prediction: prediction, score: score,
+                isWrong: member.label.map { !isRight(prediction.key, truth: $0) } ?? true, isLost: isLost)
         }
+        return existing + deleted
     }
-
-    /// The number of independent draws.
-    package var unitCount: Int { Set(members.map(\.unit)).count }
 }

@@ -39,6 +39,10 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     /// Which tasks are in validation and test: `any` if no model has chosen or labeled tasks, `sample` for the random
     /// sample, and `chosen` if they are not representative. null if an earlier release froze it.
     @Nullable var testOrigin: DatasetVersion.TestOrigin?
+    /// The tasks of the random sample that were not in validation and test when it was frozen.
+    let missingFromSample: [SampleGapJSON]
+    /// The number of rows that were left out because they have a model's label and belong to validation or test.
+    let omittedModelLabels: Int
     /// Remarks on the splits, such as that the imported ones were not kept. Only in the response to freezing.
     let notes: [Message]?
     let createdAt: DateTime
@@ -52,6 +56,8 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
         parent = history.parent(of: version)?.name
         filter = history.filter(of: version).flatMap { try? TaskFilterJSON(storedJSON: $0) }
         testOrigin = version.testOrigin
+        missingFromSample = history.caveats(of: version).sampleGaps.map(SampleGapJSON.init)
+        omittedModelLabels = history.caveats(of: version).omittedModelLabels
         tags = history.tags(of: version)
         examples = version.exampleCount
         erased = version.erasedCount

@@ -19,12 +19,33 @@ extension VersionService {
                 "Validation and test are empty, because every group has a model's label; undo the acceptance, freeze "
                     + "with another seed to set groups aside, and accept an offer then.")
         }
+        notes += try await caveatNotes(on: version)
         let withheld = try await store.versions.withheldCount(
             in: version.project, matching: filter, includingGold: includesGold)
         if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }
         let partial = try await includesGold ? store.versions.partialGoldCount(in: version.project) : 0
         guard partial > 0 else { return notes }
         return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]
+    }
+
+    private func caveatNotes(on version: DatasetVersion) async throws -> [Message] {
+        let caveats = try await store.versions.versionHistory(of: version.project).caveats(of: version)
+        let missing = caveats.sampleGaps.reduce(0) { $0 + $1.count }
+        var notes: [Message] = []
+        if missing > 0, version.testOrigin == .chosen {
+            notes.append("Tasks of the sample that are not in validation and test: \(missing).")
+        }
+        if caveats.omittedModelLabels > 0 {
+            notes.append(
+                "Tasks that were left out because they have a model's label and belong to validation or test: "
+                    + "\(caveats.omittedModelLabels).")
+        }
+        if caveats.dividesDuplicates {
+            notes.append(
+                "Near duplicates connect so many groups that they cannot stay in one split; discard the copies that "
+                    + "the report finds, and freeze again.")
+        }
+        return notes
     }
 
     private func splitNotes(on version: DatasetVersion, keepsSplits: Bool, option: String) async throws -> [Message] {

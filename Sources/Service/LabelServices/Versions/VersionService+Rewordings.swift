@@ -1,5 +1,4 @@
 import DatasetReader
-import Exporter
 import LabelStore
 import QuorumCore
 import SemanticSimilarity
@@ -22,10 +21,7 @@ extension VersionService {
 extension SplitPreview {
     /// With a form, the texts that its report compares.
     private var inputs: [String] {
-        guard form.encoding == .object, !fields.isEmpty else { return texts }
-        var batch = FormBatch(form)
-        for task in fields { batch.append(task) }
-        let all = Dataset(form: form, splits: [.init(name: "all", table: Table(columns: batch.columns))], folder: nil)
+        guard let all = formDataset else { return texts }
         let input = all.roles.schema.hasInputText ? all.roles.text.flatMap { all.splits[0].table[$0.column] } : nil
         return fields.indices.map { input?.text($0) ?? "" }
     }

@@ -31,7 +31,7 @@ package struct VersionService: Sendable {
         }
         return try await store.versions.freeze(
             project: project, ratios: ratios, seed: seed, includingGold: includesGold, keepingSplits: keepsSplits,
-            matching: filter, by: user.id, at: .now)
+            matching: filter, duplicateSearch: { $0.nearDuplicates() }, by: user.id, at: .now)
     }
 
     package func measure(_ version: String, of project: ProjectID, by user: User) async throws -> (Job, DatasetVersion)

@@ -32,10 +32,7 @@ struct Chore: MaintenanceTask {
 
     /// Removes partial versions whose process exited while freezing them.
     static func removeUnfinishedVersions(in store: LabelStore) -> Self {
-        Self(name: "remove unfinished versions") {
-            // An hour is much longer than freezing the largest project takes.
-            try await store.versions.removeUnfinishedVersions(before: Timestamp.now.advanced(by: .seconds(-3600)))
-        }
+        Self(name: "remove unfinished versions") { try await store.versions.removeAbandonedVersions(at: .now) }
     }
 
     /// Erases deleted projects once they can no longer be restored.

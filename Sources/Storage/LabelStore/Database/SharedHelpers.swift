@@ -3,7 +3,7 @@
 // A store's own helpers extend its `Transaction`, where no other store can call them. Shared ones extend one of these
 // protocols, in the folder of the store that owns them. Each `Transaction` lists the protocols that it uses.
 
-/// Reading a project's random sample.
+/// Reading a project's random sample, and counting the tasks that it loses.
 protocol SampleReading: StoreTransaction {}
 
 /// Reading a project's settings, labels, roles and sources, and locking them against changes.

@@ -144,6 +144,7 @@ extension DeclaredTable {
                     """)),
         DeclaredTable("split_tie_task", [:], deleteWithTasks),
         DeclaredTable("split_tie", [.nothingPersonal: "finding"]),
+        DeclaredTable("version_sample_gap", [.nothingPersonal: "reason first_tasks"]),
         DeclaredTable("version_label", [.setting: "label"]),
         DeclaredTable("version_tag", [.setting: "name"]),
         DeclaredTable(
@@ -264,6 +265,7 @@ extension DeclaredTable {
             "annotation", [.item: "answer answer_key"], deleteWithTasks,
             dropComments(from: "annotation")),
         DeclaredTable("assignment", [.item: "committed", .nothingPersonal: "state"], deleteWithTasks),
+        DeclaredTable("offer_prediction", [:], deleteWithTasks(through: "prediction")),
         DeclaredTable("relabeled_prediction", [.item: "answer_key"], deleteWithTasks(through: "prediction")),
         DeclaredTable("prediction", [.item: "label answer_key words", .setting: "model"], deleteWithTasks),
         DeclaredTable(

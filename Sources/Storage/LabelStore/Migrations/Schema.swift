@@ -35,6 +35,7 @@ enum Schema {
         sql(v70Voices), sql(v71ContestedCount), sql(v72TeamLinks), sql(v73FrozenBlindness),
         sql(v74RandomSample), sql(v75Offers), sql(v76BuiltInModel), sql(v77UnsettledVotes),
         sql(v78FormerLanguages), sql(v79Timings), sql(v80AudioStream), sql(v81AllocationTallyPlan),
+        sql(v82StoredDraw),
     ]
 
     /// A migration that only runs statements.

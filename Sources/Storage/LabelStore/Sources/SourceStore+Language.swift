@@ -29,7 +29,7 @@ extension SourceStore {
         var count = 0
         for batch in chosen.batches(of: batchSize) {
             count += try await write { (db) throws(StoreError) in
-                let changed = try db.setLanguage(language, of: batch, onlyIfMissing: onlyIfMissing, in: project)
+                let changed = try db.setLanguage(language, of: batch, onlyIfMissing: onlyIfMissing, in: project, at: at)
                 guard !changed.isEmpty else { return 0 }
                 try db.reallocateTasks(of: changed, nowIn: language, in: project, at: at)
                 let detail = "sources " + changed.map(\.description).joined(separator: " ")
@@ -44,18 +44,18 @@ extension SourceStore {
 extension SourceStore.Transaction {
     /// - Returns: The sources that changed.
     fileprivate func setLanguage(
-        _ language: String, of sources: [SourceID], onlyIfMissing: Bool, in project: ProjectID
+        _ language: String, of sources: [SourceID], onlyIfMissing: Bool, in project: ProjectID, at: Timestamp
     ) throws(StoreError) -> [SourceID] {
         try lockProject(project)
         // The digest of such a version may have either language.
-        guard try !exists("SELECT 1 FROM version WHERE project = $1 AND unfinished = 1", project) else {
+        guard try !isFreezing(project, at: at) else {
             throw StoreError(.conflict, "A version is being frozen; set the language again when it is done.")
         }
         let changed = try query(sources) { "SELECT id, language FROM source WHERE id IN \($0) ORDER BY id" }
             .decodeAll(SourceID.self, String?.self)
             .filter { onlyIfMissing ? $0.1 == nil : $0.1 != language }.map(\.0)
         let latest: VersionID? = try fetchFirst(
-            "SELECT id FROM version WHERE project = $1 ORDER BY id DESC LIMIT 1", project)
+            "SELECT id FROM version WHERE project = $1 AND unfinished = 0 ORDER BY id DESC LIMIT 1", project)
         if let latest {
             _ = try query(changed, after: [latest]) {
                 """

@@ -5,22 +5,20 @@ internal import QuorumCore
 /// The labeled tasks of such a project are harder or easier than the others, so only its sample measures a model fairly.
 struct EvaluationGroups {
     private let sample: LabeledSample?
-    private let reachedPosition: Int64
     /// The groups of which only some tasks were drawn. Others of their tasks may yet get a model's label.
     private let partlyDrawn: Set<String>
     /// Whether a model's order has decided which tasks have a label so far.
     private let isOrderedByModel: Bool
-    /// By group, the examples that are in the sample, and those of them that are a random part of it.
-    private var sampled: [String: (all: Int, reached: Int)] = [:]
-    /// The groups that have a model's label.
-    private var predicted: Set<String> = []
+    /// The examples that are in the sample.
+    private var sampled: [UnsplitExample] = []
+    /// The examples that have a model's label.
+    private(set) var predicted: [UnsplitExample] = []
     private var examples = 0
     /// SQL for the arguments of `add`, about `task t`.
     let columns: String
 
     init(of project: Project, in db: VersionStore.Transaction) throws(StoreError) {
         sample = try db.labeledSample(of: project.id)
-        reachedPosition = try sample == nil ? 0 : db.reachedPosition(in: project.id)
         partlyDrawn = try sample?.settings.unit == .task ? db.partlyDrawnGroups(in: project.id) : []
         isOrderedByModel = try db.exists(
             """
@@ -33,17 +31,14 @@ struct EvaluationGroups {
             "SELECT COUNT(*) FROM consensus l WHERE l.task = t.id AND l.method = '\(ConsensusLabel.predicted)'"
         let hasAcceptances = try db.exists("SELECT 1 FROM acceptance WHERE project = $1 LIMIT 1", project.id)
         columns = """
-            CASE WHEN \(RandomSample.hasTask) AND t.gold = 0 THEN t.position END, (\(hasAcceptances ? isPredicted : "0"))
+            CASE WHEN \(RandomSample.hasTask) THEN 1 ELSE 0 END, (\(hasAcceptances ? isPredicted : "0"))
             """
     }
 
-    /// - Parameter position: The example's place in the sample, or nil if it is not in it.
-    mutating func add(_ group: String, position: Int64?, isPredicted: Bool) {
+    mutating func add(_ example: UnsplitExample, isDrawn: Bool, isPredicted: Bool) {
         examples += 1
-        if isPredicted { predicted.insert(group) }
-        guard let position else { return }
-        sampled[group, default: (0, 0)].all += 1
-        if position < reachedPosition { sampled[group, default: (0, 0)].reached += 1 }
+        if isPredicted { predicted.append(example) }
+        if isDrawn { sampled.append(example) }
     }
 
     private var usesModel: Bool { isOrderedByModel || !predicted.isEmpty }
@@ -60,11 +55,20 @@ struct EvaluationGroups {
         guard sample != nil || !predicted.isEmpty, share > 0 else { return previous }
         let leaders = GroupSplit.leaders(of: ties)
         let clusters = Dictionary(grouping: groups) { leaders[$0.name] ?? $0.name }.values
-        let drawn = clusters.filter { cluster in
-            cluster.allSatisfy { name, count in
-                sampled[name]?.all == count && !partlyDrawn.contains(name) && previous[name] != .train
-            }
-        }.joined().sorted { $0.name < $1.name }
+        let sampled = Dictionary(sampled.map { ($0.group, 1) }, uniquingKeysWith: +)
+        let predicted = Dictionary(predicted.map { ($0.group, 1) }, uniquingKeysWith: +)
+        func isDrawn(_ group: (name: String, examples: Int)) -> Bool {
+            sampled[group.name] == group.examples && !partlyDrawn.contains(group.name)
+        }
+        let drawn = clusters.flatMap { cluster -> [(name: String, examples: Int)] in
+            // Leaving out a few rows that a model labeled costs less than losing the drawn tasks that they are tied to.
+            let others = cluster.filter { !isDrawn($0) }
+            let areFew = Double(others.reduce(0) { $0 + $1.examples }) <= RandomSample.tolerance * Double(examples)
+            guard areFew, others.allSatisfy({ predicted[$0.name] == $0.examples }),
+                cluster.allSatisfy({ previous[$0.name] != .train })
+            else { return [] }
+            return cluster.filter(isDrawn)
+        }.sorted { $0.name < $1.name }
         var splits = GroupSplit.assign(
             drawn, ratios: ratios, seed: seed, keeping: previous, tying: ties, among: [.validation, .test]
         ).merging(previous) { _, earlier in earlier }
@@ -73,20 +77,28 @@ struct EvaluationGroups {
             Double(RandomSample.minLabels * [ratios.validation, ratios.test].count { $0 > 0 }))
         let isEnough = Double(drawn.reduce(0) { $0 + $1.examples }) >= wanted
         for cluster in clusters where cluster.allSatisfy({ splits[$0.name] == nil }) {
-            guard isEnough || cluster.contains(where: { predicted.contains($0.name) }) else { continue }
+            guard isEnough || cluster.contains(where: { predicted[$0.name] != nil }) else { continue }
             for group in cluster { splits[group.name] = .train }
         }
         return splits
     }
 
-    /// - Parameter sizes: The number of examples in each group that has some in validation or test.
-    func origin(ofGroups sizes: [String: Int]) -> DatasetVersion.TestOrigin {
-        let total = sizes.values.reduce(0, +)
-        let random = sizes.keys.reduce(0) { $0 + (sampled[$1]?.reached ?? 0) }
+    /// The drawn tasks that a plan does not have in validation or test.
+    func sampleGaps(in plan: SplitPlan) -> [SampleGap] {
+        let splits = Dictionary(uniqueKeysWithValues: sampled.map { ($0.task, plan.split(of: $0)) })
+        return sample?.gaps { member in
+            guard let split = splits[member.task] else { return member.gap ?? .omitted }
+            return split == .train ? .train : nil
+        } ?? []
+    }
+
+    /// - Parameter total: The number of examples in validation and test.
+    func origin(of total: Int, in plan: SplitPlan) -> DatasetVersion.TestOrigin {
+        let random = sampled.count { plan.split(of: $0) != .train }
         guard total > 0 else { return .any }
         guard let sample else { return usesModel ? .chosen : .any }
         let isFromSample = Double(total - random) <= RandomSample.tolerance * Double(total)
-        if isFromSample, sample.isUnbiased(measuredOn: sample.measurable.count) { return .sample }
+        if isFromSample, sample.isUnbiased(random, of: sample.size) { return .sample }
         let hasAllTasks = Double(examples) >= (1 - RandomSample.tolerance) * Double(sample.projectTasks)
         return usesModel || !hasAllTasks || isFromSample ? .chosen : .any
     }

@@ -10,6 +10,7 @@ struct FrozenContent {
         let parent: VersionID?
         let examples: Int
         let testOrigin: DatasetVersion.TestOrigin
+        let caveats: VersionCaveats
         /// The ID of the project's latest erasure in the snapshot.
         let lastErasure: Int64
         /// The ID of its latest rename or merge of labels.
@@ -22,13 +23,22 @@ struct FrozenContent {
     private let settings: FrozenSettings
 
     /// Assigns groups to splits and computes the digest. If the ratios and seed are unchanged, groups keep the splits
-    /// that they had in earlier versions, unless a tie moves them.
+    /// that they had in earlier versions, unless a tie or a near duplicate moves them.
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
         var project = try db.project(request.project)
-        let tasks = try SettledTasks(
-            of: project, matching: request.filter?.filter, includingGold: request.includesGold, in: db)
+        let preview = try SplitPreview(of: request, in: db)
+        let (splits, dividesDuplicates) = try preview.finalPlan(from: db)
+        var tasks = preview.tasks
+        var caveats = VersionCaveats(
+            omittedModelLabels: tasks.omitModelLabels(evaluatedIn: splits), dividesDuplicates: dividesDuplicates)
+        guard tasks.count > 0 || caveats.omittedModelLabels == 0 else {
+            throw StoreError(
+                .conflict,
+                "All of these tasks have a model's label and belong to validation or test, so there is nothing to "
+                    + "freeze; have people label them.")
+        }
         guard tasks.count > 0 || tasks.withheld == 0 else {
             throw StoreError(
                 .conflict,
@@ -43,19 +53,25 @@ struct FrozenContent {
         }
         project = project.withLabels(
             project.form.labels + (try db.retiredLabels(of: project, usedBy: tasks)))
-        let (parent, previousSplits) = try db.ancestry(of: request, groups: Set(tasks.groups.keys))
-        let splits = SplitPlan(tasks, request, previous: previousSplits, ties: try db.tiedGroups(in: project.id))
+        var evaluated = 0
         var digest = NetstringDigest()
         digest.add(project, request)
         let languages = try db.changedLanguages(in: project.id)
         try tasks.read(from: db) { (page, _) throws(StoreError) in
             for task in page {
-                task.add(to: &digest, split: splits.split(of: task))
+                let split = splits.split(of: task)
+                if split != .train { evaluated += 1 }
+                task.add(to: &digest, split: split)
                 if let language = languages[task.sourceSHA256] { digest.add("language", language) }
             }
         }
+        let origin = tasks.evaluation.origin(of: evaluated, in: splits)
+        if evaluated > 0 { caveats.sampleGaps = tasks.evaluation.sampleGaps(in: splits) }
+        if !tasks.evaluation.predicted.isEmpty { caveats.lostBounds = try db.lostBounds(in: project).keys.sorted() }
+        try db.distinguish(&digest, claiming: origin, caveats, in: project.id)
         summary = Summary(
-            digest: digest.hexadecimal, parent: parent, examples: tasks.count, testOrigin: splits.testOrigin(of: tasks),
+            digest: digest.hexadecimal, parent: preview.parent, examples: tasks.count, testOrigin: origin,
+            caveats: caveats,
             lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits
@@ -65,7 +81,7 @@ struct FrozenContent {
     /// Writes the content in batches, so that other writers can run in between.
     func write(to version: VersionID, from db: VersionStore.Transaction, over store: VersionStore) throws(StoreError) {
         try store.writeFromRead { [settings] (db) throws(StoreError) in try db.insert(settings, of: version) }
-        for names in splits.groups.keys.sorted().batches(of: SettledTasks.pageSize) {
+        for names in tasks.groups.keys.sorted().batches(of: SettledTasks.pageSize) {
             let rows = names.map { [version.sql, $0.sql, (splits.groups[$0] ?? .train).rawValue.sql] }
             try store.writeFromRead { (db) throws(StoreError) in
                 try db.insert(rows, into: "version_group", ["version", "group_name", "split"])
@@ -95,6 +111,22 @@ extension NetstringDigest {
 }
 
 extension VersionStore.Transaction {
+    /// Changes a digest if the version that has it says other things about the same rows. Freezing would otherwise
+    /// return that version, with a promise that no longer holds.
+    fileprivate func distinguish(
+        _ digest: inout NetstringDigest, claiming origin: DatasetVersion.TestOrigin, _ caveats: VersionCaveats,
+        in project: ProjectID
+    ) throws(StoreError) {
+        func claims(_ origin: DatasetVersion.TestOrigin?, _ caveats: VersionCaveats) -> [String] {
+            [String(origin == .sample), String(caveats.omittedModelLabels)] + caveats.lostBounds.map(\.description)
+        }
+        guard let existing = try version(of: project, digest: digest.hexadecimal),
+            let earlier = try self.caveats(in: project)[existing.id],
+            claims(existing.testOrigin, earlier) != claims(origin, caveats)
+        else { return }
+        for claim in claims(origin, caveats) { digest.add("claim", claim) }
+    }
+
     /// Returns the retired labels that occur in the tasks' labels or votes, by name.
     fileprivate func retiredLabels(of project: Project, usedBy tasks: SettledTasks) throws(StoreError) -> [String] {
         let retired = try projectLabels(of: project.id).retired.keys

@@ -76,11 +76,27 @@ struct SettledTasks {
                 }
                 positions.append(position)
                 groups[group, default: 0] += 1
-                try evaluation.add(group, position: row.next(), isPredicted: row.next())
+                let example = UnsplitExample(task: position.task, group: group, imported: imported.split)
+                try evaluation.add(example, isDrawn: row.next(), isPredicted: row.next())
                 if let split = imported.split { importedSplits[group, default: []].insert(split) }
             }
         }
         positions.sort { ($0.source, $0.ordinal) < ($1.source, $1.ordinal) }
+    }
+
+    /// Leaves out the rows that would bring a model's label into validation or test. In train, they would leak their
+    /// group.
+    ///
+    /// - Returns: Their number.
+    mutating func omitModelLabels(evaluatedIn plan: SplitPlan) -> Int {
+        let omitted = evaluation.predicted.filter { plan.split(of: $0) != .train }
+        let ids = Set(omitted.map(\.task))
+        positions.removeAll { ids.contains($0.task) }
+        for example in omitted {
+            groups[example.group, default: 0] -= 1
+            if groups[example.group] == 0 { groups[example.group] = nil }
+        }
+        return omitted.count
     }
 
     /// The gold tasks whose correct answer leaves out a question of the form, and so is no label.

@@ -1,5 +1,12 @@
 internal import QuorumCore
 
+/// What decides an example's split.
+struct UnsplitExample {
+    let task: TaskID
+    let group: String
+    let imported: Split?
+}
+
 /// The splits of a new version's groups and examples.
 struct SplitPlan {
     let groups: [String: Split]
@@ -16,19 +23,24 @@ struct SplitPlan {
     ///   - imported: The imported splits to keep, by group.
     ///   - previous: The splits that groups had in earlier versions.
     ///   - ties: Sets of groups that must share a split.
+    ///   - duplicates: Like `ties`, except that they override no imported split.
     ///   - evaluation: Restricts the new groups that enter validation and test.
     init(
         sizes: [String: Int], imported: [String: Set<Split>], previous: [String: Split], ties: [[String]],
-        ratios: SplitRatios, seed: UInt64, evaluation: EvaluationGroups? = nil
+        duplicates: [[String]], ratios: SplitRatios, seed: UInt64, evaluation: EvaluationGroups? = nil
     ) {
         let leaders = imported.isEmpty ? [:] : GroupSplit.leaders(of: ties)
         let earliest = Dictionary(
             imported.compactMap { name, splits in splits.min().map { (leaders[name] ?? name, $0) } },
             uniquingKeysWith: min)
         var kept: [String: Split] = [:]
+        for name in sizes.keys { kept[name] = earliest[leaders[name] ?? name] }
+        let ties = ties + duplicates
+        let connected = kept.isEmpty ? [:] : GroupSplit.leaders(of: ties)
+        let followed = Dictionary(kept.map { (connected[$0.key] ?? $0.key, $0.value) }, uniquingKeysWith: min)
         var others: [(name: String, examples: Int)] = []
-        for (name, examples) in sizes {
-            if let split = earliest[leaders[name] ?? name] {
+        for (name, examples) in sizes where kept[name] == nil {
+            if let split = followed[connected[name] ?? name] {
                 kept[name] = split
             } else {
                 others.append((name, examples))
@@ -43,24 +55,14 @@ struct SplitPlan {
 
     func split(of task: SettledTask) -> Split { split(in: task.group, imported: task.importedSplit) }
 
-    func split(in group: String, imported: Split?) -> Split {
+    func split(of example: UnsplitExample) -> Split { split(in: example.group, imported: example.imported) }
+
+    private func split(in group: String, imported: Split?) -> Split {
         (divided.contains(group) ? imported : nil) ?? groups[group] ?? .train
     }
 
     /// The split of an example that does not follow its group.
     func ownSplit(of task: SettledTask) -> Split? {
         split(of: task) == groups[task.group] ? nil : split(of: task)
-    }
-}
-
-extension SplitPlan {
-    init(_ tasks: SettledTasks, _ request: FreezeRequest, previous: [String: Split], ties: [[String]]) {
-        self.init(
-            sizes: tasks.groups, imported: request.keepsSplits ? tasks.importedSplits : [:], previous: previous,
-            ties: ties, ratios: request.ratios, seed: request.seed, evaluation: tasks.evaluation)
-    }
-
-    func testOrigin(of tasks: SettledTasks) -> DatasetVersion.TestOrigin {
-        tasks.evaluation.origin(ofGroups: tasks.groups.filter { groups[$0.key] != .train || divided.contains($0.key) })
     }
 }

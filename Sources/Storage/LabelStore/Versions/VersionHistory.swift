@@ -9,11 +9,13 @@ package struct VersionHistory: Sendable {
     private let seeds: [VersionID: String]
     private let filters: [VersionID: String]
     private let keepingSplits: Set<VersionID>
+    private let caveats: [VersionID: VersionCaveats]
 
     init(
         versions: [DatasetVersion], tags: [String: VersionID], seeds: [VersionID: String], filters: [VersionID: String],
-        keepingSplits: Set<VersionID>
+        keepingSplits: Set<VersionID>, caveats: [VersionID: VersionCaveats]
     ) {
+        self.caveats = caveats
         self.keepingSplits = keepingSplits
         self.seeds = seeds
         self.filters = filters
@@ -33,6 +35,8 @@ package struct VersionHistory: Sendable {
 
     /// The JSON of the filter that selected the version's tasks, if any. An erasure replaces it with an empty object.
     package func filter(of version: DatasetVersion) -> String? { filters[version.id] }
+
+    package func caveats(of version: DatasetVersion) -> VersionCaveats { caveats[version.id] ?? VersionCaveats() }
 
     /// In alphabetical order.
     package func tags(of version: DatasetVersion) -> [String] { tagsByVersion[version.id] ?? [] }

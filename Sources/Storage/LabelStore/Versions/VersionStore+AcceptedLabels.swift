@@ -5,7 +5,7 @@ package struct AcceptedLabels: Sendable {
     package let model: String
     package let threshold: Double
     package let count: Int
-    /// nil if they were accepted at an explicit threshold, without a promise.
+    /// nil if they were accepted at an explicit threshold, or their bound was lost before the version was frozen.
     package let terms: Offer.Terms?
 }
 
@@ -24,7 +24,9 @@ extension VersionStore {
                             AND y.id = c.acceptance AND y.created_at <= $2
                         GROUP BY v.prediction) latest
                     GROUP BY acceptance) n
-                JOIN acceptance x ON x.id = n.acceptance LEFT JOIN offer f ON f.id = x.offer ORDER BY x.id
+                JOIN acceptance x ON x.id = n.acceptance LEFT JOIN offer f ON f.id = x.offer
+                    AND f.id NOT IN (SELECT b.offer FROM version_lost_bound b WHERE b.version = $1)
+                ORDER BY x.id
                 """, version.id, version.createdAt
             ).decodeAll { (row) throws(StoreError) in
                 try AcceptedLabels(model: row.next(), threshold: row.next(), count: row.next(), terms: row.next())

@@ -17,15 +17,17 @@ extension VersionStore {
     ///   - includingGold: Whether to include gold tasks, labeled with their gold answers.
     ///   - keepingSplits: Whether examples keep the splits that they were imported with (see `SplitPlan`).
     ///   - filter: Selects the tasks, if not all are wanted. The version records it.
+    ///   - duplicateSearch: Finds the texts to keep in one split.
     /// - Throws: `.conflict` if no task is settled.
     package func freeze(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false, keepingSplits: Bool = false,
-        matching filter: VersionFilter? = nil, by admin: UserID, at: Timestamp
+        matching filter: VersionFilter? = nil, duplicateSearch: SplitPreview.DuplicateSearch? = nil, by admin: UserID,
+        at: Timestamp
     ) async throws(StoreError) -> DatasetVersion {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin,
-            at: at)
+            at: at, duplicateSearch: duplicateSearch)
         let start = ContinuousClock.now
         for _ in 0..<maxAttempts {
             try await OperationStore(database: database).finish(in: project, at: at)
@@ -50,12 +52,18 @@ extension VersionStore {
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin, at: at)
         try await OperationStore(database: database).finish(in: project, at: at)
-        return try await read { (db) throws(StoreError) in try SplitPreview(of: request, in: db) }
+        return try await read { (db) throws(StoreError) in
+            var preview = try SplitPreview(of: request, in: db)
+            try preview.readTexts(from: db)
+            return preview
+        }
     }
 
     /// - Returns: nil if data in the project was erased, relabeled or retracted in the meantime.
     private func attemptFreeze(_ request: FreezeRequest, at: Timestamp) async throws(StoreError) -> DatasetVersion? {
         let id = try await write { (db) throws(StoreError) in try db.beginVersion(request, at: at) }
+        let renewal = Task { await renewLease(of: id, begunAt: at) }
+        defer { renewal.cancel() }
         do throws(StoreError) {
             let version = try await copy(request, to: id)
             if version?.id != id { try await removeUnfinished(id) }
@@ -105,6 +113,7 @@ struct FreezeRequest: Sendable {
     let filter: VersionFilter?
     let admin: UserID
     let at: Timestamp
+    var duplicateSearch: SplitPreview.DuplicateSearch?
 }
 
 private enum CopiedVersion: Sendable {
@@ -133,7 +142,8 @@ extension VersionStore.Transaction {
 
     /// Names a fully copied version and makes it visible.
     ///
-    /// - Returns: The version, an identical one that was frozen in the meantime, or nil if data was erased.
+    /// - Returns: The version, an identical one that was frozen in the meantime, or nil if data was erased or the
+    ///   lease has ended.
     fileprivate func finishVersion(
         _ id: VersionID, _ summary: FrozenContent.Summary, _ request: FreezeRequest
     ) throws(StoreError) -> DatasetVersion? {
@@ -153,10 +163,11 @@ extension VersionStore.Transaction {
             """
             UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
                 keeps_splits = $8, contested = $9, test_origin = $10, unfinished = 0
-            WHERE id = $1
+            WHERE id = $1 AND is_abandoned = 0
             """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at,
             request.keepsSplits, request.filter == nil ? contested : 0, summary.testOrigin.rawValue)
         guard finished == 1 else { return nil }
+        try insert(summary.caveats, of: id)
         try enqueueWebhookEvent(
             .versionFrozen, in: request.project,
             WebhookEventData().with("version", name).with("digest", summary.digest)
@@ -183,9 +194,9 @@ extension ExportTracing {
 extension LabelingStore.Transaction {
     /// Keeps a freeze from starting until this transaction ends. One that is under way has read the answers but not yet
     /// stored its votes, so it could not keep an answer that changes now.
-    func holdOffFreezing(_ project: ProjectID) throws(StoreError) {
+    func holdOffFreezing(_ project: ProjectID, at: Timestamp) throws(StoreError) {
         try lockProject(project)
-        guard try !exists("SELECT 1 FROM version WHERE project = $1 AND unfinished = 1", project) else {
+        guard try !isFreezing(project, at: at) else {
             throw StoreError(.taskClosed, "A version is being frozen; correct this answer again when it is done.")
         }
     }

@@ -25,7 +25,8 @@ extension VersionStore {
                 ).decodeDictionary(),
                 keepingSplits: Set(
                     db.all("SELECT id FROM version WHERE project = $1 AND keeps_splits = 1", project).decodeAll(
-                        VersionID.self)))
+                        VersionID.self)),
+                caveats: db.caveats(in: project))
         }
     }
 

@@ -112,6 +112,7 @@ ProjectMatch = Literal[
     "answer", "word", "label", "median", "overlap", "verify", "none", "path", "frame", "pair", "link"
 ]
 RandomSampleUnit = Literal["group", "task"]
+SampleGapReason = Literal["undecided", "withheld", "discarded", "replaced", "expired", "deleted", "train", "omitted"]
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
@@ -1325,9 +1326,11 @@ class Offer(TypedDict):
     id: int
     accuracy: Share
     budget: float
+    changed_tasks: list[int]
     created_at: str
     group_limit: int | None
     is_accepted: bool
+    is_bound_lost: bool
     is_current: bool
     is_declared: bool
     labels: list[OfferLabelsItem]
@@ -1570,12 +1573,20 @@ class Quality(_QualityRequired, total=False):
     sample: QualitySample | None
 
 
+class SampleGap(TypedDict):
+    count: int
+    reason: SampleGapReason
+    tasks: list[int]
+
+
 class RandomSample(TypedDict):
     comes_first: bool
     contested: int
     excluded: int
     is_complete: bool
+    is_draw_known: bool
     is_representative: bool
+    lost: list[SampleGap]
     open: int
     project_tasks: int
     settled: int
@@ -1922,7 +1933,9 @@ class _VersionRequired(TypedDict):
     examples: int
     filter: TaskFilter | None
     keep_splits: bool
+    missing_from_sample: list[SampleGap]
     name: str
+    omitted_model_labels: int
     parent: str | None
     ratios: Ratios
     seed: int

@@ -72,7 +72,7 @@ extension LabelingStore {
             guard earlier.answer != answer else { return earlier }
             let change = try db.allowedChange(of: earlier, to: locked.task, by: author, in: project, at: at)
             guard locked.state == .answered, change != .nothing else { throw StoreError.unchangeable }
-            if change == .correction { try db.holdOffFreezing(project.id) }
+            if change == .correction { try db.holdOffFreezing(project.id, at: at) }
             try db.requireAsCommitted(answer, to: locked, in: project)
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
             if case let added = project.form.amendment(of: earlier.answer, submittedAt: earlier.submittedAt),

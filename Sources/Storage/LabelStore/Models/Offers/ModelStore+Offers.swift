@@ -8,11 +8,12 @@ package struct OfferEvidence: Sendable {
     package let project: Project
     package let sample: LabeledSample
     package let predictions: SamplePredictions
-    /// How many units of each size the sample was drawn from.
+    /// How many units of each size the sample was drawn from, without the deleted tasks.
     package let unitsBySize: [Int: Int]
     /// The wrong labels that the acceptances so far may have.
     package let spentErrors: Int
     package let lastPrediction: PredictionID
+    fileprivate let lastTask: TaskID
     fileprivate let stamp: String
 }
 
@@ -24,19 +25,20 @@ extension ModelStore {
         try await read { (db) throws(StoreError) in
             let project = try db.project(id)
             guard let sample = try db.labeledSample(of: id) else { return nil }
+            let lastTask = sample.members.last?.task ?? TaskID(0)
             return try OfferEvidence(
                 project: project, sample: sample, predictions: db.samplePredictions(by: model, in: project),
                 unitsBySize: db.fetchDictionary(
                     """
                     SELECT size, COUNT(*) FROM (
                         SELECT COUNT(*) AS size FROM task t CROSS JOIN chunk c CROSS JOIN source s
-                        WHERE t.project = $1 AND c.id = t.chunk AND s.id = c.source AND \(RandomSample.standsForTask)
-                        GROUP BY \(sample.settings.unit == .group ? SettledTasks.group : "t.id")) units
+                        WHERE t.project = $1 AND c.id = t.chunk AND s.id = c.source AND NOT \(RandomSample.excludesTask)
+                        GROUP BY \(sample.settings.unit.column)) units
                     GROUP BY size
                     """, id),
-                spentErrors: db.spentErrors(in: id),
+                spentErrors: db.spentErrors(in: project),
                 lastPrediction: db.fetchOne("SELECT COALESCE(MAX(id), 0) FROM prediction"),
-                stamp: db.offerStamp(of: project))
+                lastTask: lastTask, stamp: db.offerStamp(of: project, sample, through: lastTask))
         }
     }
 
@@ -62,7 +64,7 @@ extension ModelStore {
     }
 
     /// Returns the selected predictions of the tasks that wait, by their labels. It spares the groups that the latest
-    /// version has in validation and test.
+    /// version of all tasks, or a filtered one since, has in validation and test.
     ///
     /// A group's limit counts its selected tasks whether or not they wait, so no later call takes others instead.
     package func waitingPredictions(
@@ -76,7 +78,10 @@ extension ModelStore {
                 db.all(
                     """
                     SELECT group_name FROM version_group
-                    WHERE split <> 'train' AND version = (SELECT MAX(id) FROM version WHERE project = $1 AND unfinished = 0)
+                    WHERE split <> 'train' AND version IN (
+                        SELECT id FROM version WHERE project = $1 AND unfinished = 0 AND id >= (
+                            SELECT COALESCE(MAX(id), 0) FROM version
+                            WHERE project = $1 AND unfinished = 0 AND task_filter IS NULL))
                     """, project.id
                 ).decodeAll(String.self))
             var after = TaskID(0)
@@ -113,19 +118,25 @@ extension ModelStore {
 
     package func addOffer(
         _ selection: Offer.Selection, on terms: Offer.Terms, labels: [String: Offer.LabelCounts],
-        from evidence: OfferEvidence, by manager: UserID, at: Timestamp
+        support: BoundSupport, from evidence: OfferEvidence, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Offer {
         let project = evidence.project.id
         return try await write { (db) throws(StoreError) in
             let id: OfferID = try db.fetchOne(
                 """
                 INSERT INTO offer (project, model, threshold, group_limit, first_prediction, last_prediction, budget, look,
-                    project_tasks, sample_size, is_declared, max_errors, stamp, created_at)
-                VALUES (\(placeholders(14))) RETURNING id
+                    project_tasks, sample_size, is_declared, max_errors, stamp, last_task, spare_errors, created_at)
+                VALUES (\(placeholders(16))) RETURNING id
                 """, project, selection.model, selection.threshold, selection.groupLimit, selection.firstPrediction,
                 selection.lastPrediction,
                 terms.budget, terms.look, terms.projectTasks, terms.sampleSize, terms.isDeclared, terms.maxErrors,
-                evidence.stamp, at)
+                evidence.stamp, evidence.lastTask, support.spareErrors, at)
+            _ = try db.query(support.predictions, after: [id]) {
+                """
+                INSERT INTO offer_prediction (offer, prediction)
+                SELECT CAST($1 AS BIGINT), id FROM prediction WHERE id IN \($0)
+                """
+            }
             try db.insert(
                 labels.map { [id.sql, $0.sql, $1.tasks.sql, $1.compared.sql, $1.wrong.sql] }, into: "offer_label",
                 ["offer", "label", "tasks", "compared", "wrong"])
@@ -145,7 +156,7 @@ extension ModelStore {
         try await read { (db) throws(StoreError) in
             let ids: [OfferID] = try db.fetchAll(
                 "SELECT id FROM offer WHERE project = $1 ORDER BY id DESC LIMIT $2", project, limit)
-            return try (ids.map { (id) throws(StoreError) in try db.offer(id, in: project) }, db.lookCount(in: project))
+            return try (db.offers(ids, in: project), db.lookCount(in: project))
         }
     }
 }
@@ -159,7 +170,7 @@ extension ModelStore.Transaction {
             throw StoreError(
                 .conflict, "The sample, the labels or the model have changed since this offer; ask for a new one.")
         }
-        let errors = try spentErrors(in: project, except: id) + offer.terms.maxErrors
+        let errors = try spentErrors(in: self.project(project), except: id) + offer.terms.maxErrors
         guard Double(errors) <= offer.terms.budget * Double(offer.terms.projectTasks) else {
             throw StoreError(
                 .conflict, "Other labels have been accepted since this offer; undo them or ask for a new offer.")
@@ -167,12 +178,32 @@ extension ModelStore.Transaction {
     }
 
     fileprivate func offer(_ id: OfferID, in project: ProjectID) throws(StoreError) -> Offer {
+        try offers([id], in: project)[0]
+    }
+
+    fileprivate func offers(_ ids: [OfferID], in id: ProjectID) throws(StoreError) -> [Offer] {
+        guard !ids.isEmpty else { return [] }
+        let project = try self.project(id)
+        let sample = try labeledSample(of: id)
+        let lost = try lostBounds(in: project)
+        return try ids.map { (id) throws(StoreError) in
+            var offer = try self.offer(id, in: project, comparedWith: sample)
+            offer.lostBound = lost[id]
+            return offer
+        }
+    }
+
+    private func offer(_ id: OfferID, in project: Project, comparedWith sample: LabeledSample?) throws(StoreError)
+        -> Offer
+    {
         var offer: Offer = try fetchOne(
-            "SELECT \(Offer.columns) FROM offer f WHERE f.id = $1 AND f.project = $2", id, project,
+            "SELECT \(Offer.columns) FROM offer f WHERE f.id = $1 AND f.project = $2", id, project.id,
             or: StoreError(.notFound, "The project has no offer \(id)."))
-        offer.isCurrent = try offer.stamp == offerStamp(of: self.project(project))
+        if let sample {
+            offer.isCurrent = try offer.stamp == offerStamp(of: project, sample, through: offer.lastTask)
+        }
         if offer.isCurrent, BuiltInModel.version(named: offer.selection.model) != nil {
-            offer.isCurrent = try keptBuiltInModels(in: project).contains(offer.selection.model)
+            offer.isCurrent = try keptBuiltInModels(in: project.id).contains(offer.selection.model)
         }
         for var row in try all("SELECT label, tasks, compared, wrong FROM offer_label WHERE offer = $1", id) {
             var counts = Offer.LabelCounts()
@@ -183,11 +214,17 @@ extension ModelStore.Transaction {
         return offer
     }
 
-    fileprivate func offerStamp(of project: Project) throws(StoreError) -> String {
+    fileprivate func offerStamp(of project: Project, _ sample: LabeledSample, through last: TaskID) throws(StoreError)
+        -> String
+    {
         var digest = NetstringDigest()
         try digest.add(
             project.form.withoutWording.storedJSON ?? "", String(lastRelabeling(in: project.id)),
-            String(randomSample(of: project.id)?.revision ?? 0))
+            String(sample.settings.revision))
+        for label in project.labels.sorted() { digest.add(label) }
+        for member in sample.members where member.task <= last {
+            digest.add(member.task.description, member.gap?.rawValue ?? "", member.label ?? "")
+        }
         return digest.hexadecimal
     }
 
@@ -195,15 +232,19 @@ extension ModelStore.Transaction {
         try fetchOne("SELECT COUNT(*) FROM sample_look WHERE project = $1", project)
     }
 
-    /// The bounds of the accepted offers, and every label that was accepted without one.
-    fileprivate func spentErrors(in project: ProjectID, except offer: OfferID = OfferID(0)) throws(StoreError) -> Int {
-        try fetchOne(
+    /// The bounds of the accepted offers, and every accepted label that has no bound or has lost it.
+    fileprivate func spentErrors(in project: Project, except other: OfferID = OfferID(0)) throws(StoreError) -> Int {
+        let lost = try lostBounds(in: project)
+        var bounds: [OfferID: Int] = try fetchDictionary(
+            "SELECT f.id, f.max_errors FROM offer f WHERE f.project = $1 AND \(Offer.isAccepted)", project.id)
+        bounds = bounds.filter { lost[$0.key] == nil }
+        let labels: [OfferID: Int] = try fetchDictionary(
             """
-            SELECT (SELECT CAST(COALESCE(SUM(f.max_errors), 0) AS BIGINT) FROM offer f
-                    WHERE f.project = $1 AND f.id <> $2 AND \(Offer.isAccepted))
-                + (SELECT COUNT(*) FROM acceptance x CROSS JOIN acceptance_task c
-                   WHERE x.project = $1 AND (x.offer IS NULL OR x.undone_at IS NOT NULL) AND c.acceptance = x.id
-                       AND c.outcome = 'accepted')
-            """, project, offer)
+            SELECT COALESCE(CASE WHEN x.undone_at IS NULL THEN x.offer END, 0), COUNT(*)
+            FROM acceptance x CROSS JOIN acceptance_task c
+            WHERE x.project = $1 AND c.acceptance = x.id AND c.outcome = 'accepted' GROUP BY 1
+            """, project.id)
+        let unbounded = labels.filter { bounds[$0.key] == nil }.values.reduce(0, +)
+        return unbounded + bounds.filter { $0.key != other }.values.reduce(0, +)
     }
 }

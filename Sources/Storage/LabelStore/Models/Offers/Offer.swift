@@ -64,15 +64,19 @@ package struct Offer: Sendable, Hashable {
     package let id: OfferID
     package let selection: Selection
     package let terms: Terms
-    /// Identifies the questions, the labels and the sample. The offer is void once they change.
+    /// Identifies the questions, the labels and the sample with its labels. The offer is void once they change.
     let stamp: String
+    /// The sample's newest task. Those that join later are not part of the stamp.
+    let lastTask: TaskID
     package let createdAt: Timestamp
     /// By predicted label, which is empty if no question has a single one.
     package internal(set) var labels: [String: LabelCounts] = [:]
     /// Whether the stamp still holds.
-    package internal(set) var isCurrent = true
+    package internal(set) var isCurrent = false
     /// Whether it has an acceptance that is not undone.
     package let isAccepted: Bool
+    /// Set if it is accepted, and its bound no longer holds.
+    package internal(set) var lostBound: LostBound?
 }
 
 extension Offer.Terms: RowRecord {
@@ -94,7 +98,7 @@ extension Offer: RowRecord {
     /// Columns of `offer f`.
     static let columns: ColumnList = """
         f.id, f.model, f.threshold, f.group_limit, f.first_prediction, f.last_prediction, \(Terms.columns), f.stamp, \
-        f.created_at, (CASE WHEN \(isAccepted) THEN 1 ELSE 0 END)
+        f.last_task, f.created_at, (CASE WHEN \(isAccepted) THEN 1 ELSE 0 END)
         """
 
     init(row: inout Row) throws(StoreError) {
@@ -104,6 +108,7 @@ extension Offer: RowRecord {
             lastPrediction: row.next())
         terms = try row.next()
         stamp = try row.next()
+        lastTask = try row.next()
         createdAt = try row.next()
         isAccepted = try row.next()
     }

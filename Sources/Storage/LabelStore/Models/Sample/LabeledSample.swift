@@ -7,28 +7,52 @@ package struct LabeledSample: Sendable {
         /// Equal for tasks that were drawn together.
         package let unit: String
         package let state: TaskState
-        /// The normalised label.
+        /// Why it has no usable label, or nil if it has one.
+        package let gap: SampleGap.Reason?
+        /// The normalised label, if it is usable.
         package let label: String?
         /// Whether people have begun all tasks that come before it in the random order.
         package let isReached: Bool
+
+        fileprivate var isLost: Bool { gap != nil && gap != .undecided }
     }
 
     private static let minGroups = 20.0
 
     package let settings: RandomSample
+    /// The drawn tasks that still exist.
     package let members: [Member]
     /// All of the project's tasks but gold and discarded ones.
     package let projectTasks: Int
-    /// The tasks that had been prefilled or accepted when the sample was drawn.
+    /// The tasks that had been prefilled, accepted or unavailable when the sample was drawn.
     package let excluded: Int
     /// Whether some tasks have not been considered yet.
     package let isDrawing: Bool
-    /// The discarded tasks of the project, and those of them that were drawn.
+    /// The discarded tasks among those that it was drawn from, and those of them that were drawn.
     fileprivate let discarded: (all: Int, drawn: Int)
 
-    package func count(_ state: TaskState) -> Int { members.count { $0.state == state } }
+    /// The number of tasks that were drawn.
+    package var size: Int { members.count + settings.deleted.drawn }
 
-    package var undecided: [TaskID] { members.filter { $0.state == .open || $0.state == .contested }.map(\.task) }
+    /// The number of independent draws.
+    package var unitCount: Int { Set(members.map(\.unit)).count + settings.deleted.drawnUnits }
+
+    /// Does not count the lost tasks.
+    package func count(_ state: TaskState) -> Int { members.count { $0.state == state && !$0.isLost } }
+
+    package var undecided: [TaskID] { members.filter { $0.gap == .undecided }.map(\.task) }
+
+    /// The drawn tasks that have no usable label, and that more answers would not give one.
+    package var lost: [SampleGap] { gaps { $0.isLost ? $0.gap : nil } }
+
+    /// The deleted tasks, and the members for which there is a reason.
+    func gaps(by reason: (Member) -> SampleGap.Reason?) -> [SampleGap] {
+        var tasks: [SampleGap.Reason: [TaskID]] = [:]
+        for member in members {
+            if let reason = reason(member) { tasks[reason, default: []].append(member.task) }
+        }
+        return SampleGap.list(tasks, deleted: settings.deleted.drawn)
+    }
 
     package var isComplete: Bool { !isDrawing && undecided.isEmpty }
 
@@ -39,15 +63,15 @@ package struct LabeledSample: Sendable {
     ///
     /// - Parameter count: The number of `measurable` tasks that it covers.
     package func isRepresentative(measuredOn count: Int) -> Bool {
-        count >= RandomSample.minLabels && isUnbiased(measuredOn: count)
+        count >= RandomSample.minLabels
+            && isUnbiased(count, of: members.count(where: \.isReached) + settings.deleted.drawn)
     }
 
-    /// Like `isRepresentative(measuredOn:)`, however few tasks that is.
-    func isUnbiased(measuredOn count: Int) -> Bool {
-        // Contested tasks are the hard ones.
-        let due = members.count { $0.isReached && ($0.label != nil || $0.state == .contested) }
+    /// Whether `count` tasks stand for the project, if there should be `due` of them. The others may be the hard ones.
+    func isUnbiased(_ count: Int, of due: Int) -> Bool {
         let missing = Double(due - count) / Double(max(due, 1)) + Double(excluded) / Double(max(projectTasks, 1))
-        return !isDrawing && missing <= RandomSample.tolerance && !hasDominantGroups && !keepsDiscardedKinds
+        return !isDrawing && settings.isDrawKnown && missing <= RandomSample.tolerance && !hasDominantGroups
+            && !keepsDiscardedKinds
     }
 
     /// Whether a few groups are most of the sample, or it has missed groups that are much of the project.
@@ -58,26 +82,12 @@ package struct LabeledSample: Sendable {
         return sizes.contains { $0 > 1 } && count * count / sizes.reduce(0) { $0 + $1 * $1 } < Self.minGroups
     }
 
-    /// Whether it has lost far fewer tasks to discarding than its share, and so has more of some kind than the project.
+    /// Whether it has lost far fewer tasks than its share, and so has more of some kind than the project.
     private var keepsDiscardedKinds: Bool {
-        let expected = settings.share * Double(discarded.all)
-        return expected - Double(discarded.drawn)
+        let expected = settings.share * Double(discarded.all + settings.deleted.units)
+        return expected - Double(discarded.drawn + settings.deleted.drawn)
             > RandomSample.tolerance * Double(members.count) + 3 * expected.squareRoot()
     }
-}
-
-/// What one model has predicted for a sample.
-package struct SamplePredictions: Sendable {
-    /// The latest for each task.
-    package fileprivate(set) var latest: [TaskID: Prediction] = [:]
-    /// The tasks whose prediction could not be accepted, because it leaves out a question or has a retired label.
-    package fileprivate(set) var partial: Set<TaskID> = []
-    /// The tasks that were sent to the model, which had no answer.
-    package fileprivate(set) var unanswered: Set<TaskID> = []
-    /// Whether labels of the sample existed before the model did, as far as Quorum can tell.
-    package fileprivate(set) var mayKnowLabels = true
-    /// The prediction with which the model last began to replace its earlier ones. Those are another model's.
-    package fileprivate(set) var firstCurrent = PredictionID(0)
 }
 
 extension ModelStore {
@@ -85,109 +95,47 @@ extension ModelStore {
     package func labeledSample(of project: ProjectID) async throws(StoreError) -> LabeledSample? {
         try await read { (db) throws(StoreError) in try db.labeledSample(of: project) }
     }
-
-    /// - Parameter findsFirstCurrent: Whether to look for `firstCurrent`, which reads all of the model's predictions.
-    package func samplePredictions(
-        by model: String, in project: Project, findsFirstCurrent: Bool
-    ) async throws(StoreError) -> SamplePredictions {
-        try await read { (db) throws(StoreError) in
-            try db.samplePredictions(by: model, in: project, findsFirstCurrent: findsFirstCurrent)
-        }
-    }
-}
-
-extension RandomSample {
-    /// SQL condition: `task t` with `chunk c` is among those that the sample was drawn from. Discarded ones are, because
-    /// the sample may have kept others of their kind.
-    static let standsForTask = "t.gold = 0 AND NOT \(excludesTask) AND c.replaced_at IS NULL"
 }
 
 extension ProjectReading {
-    /// A task that people discarded after seeing it is a member, because a model would label others of its kind.
     func labeledSample(of project: ProjectID) throws(StoreError) -> LabeledSample? {
         guard let sample = try randomSample(of: project) else { return nil }
-        let reached = try reachedPosition(in: project)
-        let members = try all(
+        let (tasks, excluded) = try sampleCoverage(in: project)
+        let discarded = try one(
             """
-            SELECT t.id, \(SettledTasks.group), \(LabelingTask.stateColumn), d.answer_key, t.position
+            SELECT COUNT(*), COUNT(CASE WHEN \(RandomSample.hasTask) THEN 1 END) FROM task t
+            WHERE t.project = $1 AND t.discarded = 1 AND NOT \(RandomSample.excludesTask)
+            """, project
+        ).decode(Int.self, Int.self)
+        return try LabeledSample(
+            settings: sample, members: members(of: sample, in: project), projectTasks: tasks, excluded: excluded,
+            isDrawing: operations(of: project).contains { $0.kind == .sampling }, discarded: discarded)
+    }
+
+    /// Every drawn task, whatever has become of it, because a model would label others of its kind.
+    ///
+    /// A label stays usable if the task's files expire or it becomes gold.
+    private func members(of sample: RandomSample, in project: ProjectID) throws(StoreError) -> [LabeledSample.Member] {
+        let reached = try reachedPosition(in: project)
+        return try all(
+            """
+            SELECT CASE WHEN c.replaced_at IS NOT NULL THEN 'replaced'
+                    WHEN t.discarded = 1 THEN 'discarded'
+                    WHEN \(Privacy.isWithheld) THEN 'withheld'
+                    WHEN t.state = 'settled' THEN NULL
+                    WHEN \(VersionExample.hasContent) THEN 'undecided'
+                    ELSE 'expired' END,
+                d.answer_key, t.id, \(sample.unit.column), \(LabelingTask.stateColumn), t.position
             FROM task t CROSS JOIN chunk c CROSS JOIN source s LEFT JOIN consensus d ON d.task = t.id
             WHERE t.project = $1 AND \(RandomSample.hasTask) AND c.id = t.chunk AND s.id = c.source
-                AND \(RandomSample.standsForTask) AND (t.discarded = 0 OR t.turn IS NOT NULL)
-                AND (t.state <> 'open' OR \(VersionExample.hasContent) AND NOT \(Privacy.isWithheld))
             ORDER BY t.id
             """, project
         ).decodeAll { (row) throws(StoreError) -> LabeledSample.Member in
-            let (task, group): (TaskID, String) = try (row.next(), row.next())
+            let gap: SampleGap.Reason? = try row.next()
+            let label: String? = try row.next()
             return try LabeledSample.Member(
-                task: task, unit: sample.unit == .group ? group : task.description, state: row.next(),
-                label: row.next(), isReached: row.next(Int64.self) < reached)
+                task: row.next(), unit: row.next(), state: row.next(), gap: gap, label: gap == nil ? label : nil,
+                isReached: row.next(Int64.self) < reached)
         }
-        let (tasks, excluded) = try sampleCoverage(in: project)
-        let discarded = try one(
-            "SELECT COUNT(*), COUNT(CASE WHEN \(RandomSample.hasTask) THEN 1 END) FROM task t WHERE t.project = $1 AND t.discarded = 1",
-            project
-        ).decode(Int.self, Int.self)
-        return LabeledSample(
-            settings: sample, members: members, projectTasks: tasks, excluded: excluded,
-            isDrawing: try operations(of: project).contains { $0.kind == .sampling }, discarded: discarded)
-    }
-}
-
-extension ModelStore.Transaction {
-    func samplePredictions(
-        by model: String, in project: Project, findsFirstCurrent: Bool = true
-    ) throws(StoreError) -> SamplePredictions {
-        let ofSample = "t.project = $1 AND \(RandomSample.hasTask)"
-        var found = SamplePredictions()
-        // A model that changes its mind about a task is another model from then on.
-        var knownSince: Timestamp? = try fetchFirst(
-            "SELECT predicted_at FROM model_debut WHERE project = $1 AND name = $2", project.id, model)
-        for row in try all(
-            """
-            SELECT \(Prediction.columns), p.created_at FROM task t CROSS JOIN prediction p
-            WHERE \(ofSample) AND p.task = t.id AND p.model = $2 ORDER BY t.id, p.id
-            """, project.id, model)
-        {
-            let (prediction, createdAt) = try row.decode(Prediction.self, Timestamp.self)
-            if found.latest.updateValue(prediction, forKey: prediction.task) != nil {
-                knownSince = knownSince.map { max($0, createdAt) }
-            }
-        }
-        if findsFirstCurrent, !BuiltInModel.isReserved(model) {
-            let first: PredictionID? = try fetchFirst(
-                """
-                SELECT MAX(p.id) FROM task t CROSS JOIN prediction p WHERE t.project = $1 AND p.task = t.id AND p.model = $2
-                GROUP BY t.id HAVING COUNT(*) > 1 ORDER BY COUNT(*) DESC, MAX(p.id) LIMIT 1
-                """, project.id, model)
-            if let first { found.firstCurrent = first }
-        }
-        let labels = try projectLabels(of: project.id)
-        for (task, prediction) in found.latest
-        where try !isAcceptable(prediction.label, for: task, in: project, labels: labels) {
-            found.partial.insert(task)
-        }
-        found.unanswered = try Set(
-            all(
-                """
-                SELECT t.id FROM task t CROSS JOIN model_task m
-                WHERE \(ofSample) AND m.task = t.id AND m.model = $2 AND m.outcome IN ('empty', 'failed')
-                """, project.id, model
-            ).decodeAll(TaskID.self))
-        if let version = BuiltInModel.version(named: model) {
-            found.mayKnowLabels = try !exists(
-                """
-                SELECT 1 FROM classifier k JOIN random_sample r ON r.project = k.project
-                WHERE k.project = $1 AND k.version = $2 AND k.sample_revision = r.revision
-                """, project.id, version)
-        } else if let knownSince {
-            found.mayKnowLabels = try exists(
-                """
-                SELECT 1 FROM task t WHERE \(ofSample) AND (
-                    EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.submitted_at <= $2 \(Dialect.perRow))
-                    OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.created_at <= $2 \(Dialect.perRow)))
-                LIMIT 1
-                """, project.id, knownSince)
-        }
-        return found
     }
 }

@@ -85,10 +85,12 @@ extension ModelStore {
                 """
                 INSERT INTO random_sample (project, share, unit, comes_first) VALUES ($1, $2, $3, $4)
                 ON CONFLICT (project) DO UPDATE
-                SET share = excluded.share, unit = excluded.unit, comes_first = excluded.comes_first
+                SET share = excluded.share, unit = excluded.unit, comes_first = excluded.comes_first,
+                    deleted_drawn_units = CASE WHEN random_sample.unit = excluded.unit
+                        THEN random_sample.deleted_drawn_units ELSE 0 END
                 """, project, share, unit.rawValue, request.comesFirst ?? old?.comesFirst ?? false)
             guard isRedrawn else { return }
-            try db.beginDrawing(share: share, in: project)
+            try db.beginDrawing(old == nil ? .first : .changed, share: share, in: project)
             db.audit("sample.drawn", "project \(project)", detail: "\(share) by \(unit.rawValue)", by: manager, at: at)
         }
         try await OperationStore(database: database).finish(in: project, at: at)
@@ -107,7 +109,7 @@ extension ModelStore {
                 throw StoreError(.conflict, "The built-in model is measured on the sample; stop the model first.")
             }
             try db.run("UPDATE random_sample SET share = 0, draw = draw + 1 WHERE project = $1", project)
-            try db.beginDrawing(share: 0, in: project)
+            try db.beginDrawing(.changed, share: 0, in: project)
             db.audit("sample.removed", "project \(project)", by: manager, at: at)
         }
         try await OperationStore(database: database).finish(in: project, at: at)
@@ -115,10 +117,10 @@ extension ModelStore {
 }
 
 extension ModelStore.Transaction {
-    fileprivate func beginDrawing(share: Double, in project: ProjectID) throws(StoreError) {
+    fileprivate func beginDrawing(_ drawing: SampleDrawing, share: Double, in project: ProjectID) throws(StoreError) {
         try run("UPDATE random_sample SET revision = revision + 1 WHERE project = $1", project)
         try run("UPDATE project SET holdout = $2 WHERE id = $1", project, share)
         try run("UPDATE classifier SET is_requested = 1 WHERE project = $1", project)
-        try enqueue(.sampling, 0, in: project)
+        try enqueue(.sampling, drawing.rawValue, in: project)
     }
 }

@@ -3,7 +3,8 @@ internal import QuorumCore
 /// A random share of a project's tasks that people label and no model touches. It measures models, and fills validation
 /// and test.
 ///
-/// A hash of the group or the task decides, so later uploads join at the same rate.
+/// A hash of the group or the task decides, so later uploads join at the same rate. The result is stored in
+/// `task.sample`, and nothing that happens to a task afterwards changes it.
 package struct RandomSample: Sendable, Hashable {
     /// What is drawn as a whole.
     package enum Unit: String, Sendable, Codable, CaseIterable {
@@ -13,7 +14,7 @@ package struct RandomSample: Sendable, Hashable {
     /// The value of `task.sample`.
     enum Standing: Int {
         case notDrawn, drawn
-        /// It had been prefilled or accepted when the sample was drawn, so the sample says nothing about it.
+        /// It was touched or unavailable when the sample was drawn, so the sample says nothing about it.
         case excluded
     }
 
@@ -33,12 +34,19 @@ package struct RandomSample: Sendable, Hashable {
          OR EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'accepted' \(Dialect.perRow)))
         """
 
+    /// SQL condition: `task t` is an ordinary task that people can label.
+    static let isAvailable =
+        "t.gold = 0 AND t.discarded = 0 AND \(Eligibility.hasContent) AND NOT \(Privacy.isWithheld)"
+
     package let share: Double
     package let unit: Unit
     /// Whether its tasks are served before all others, instead of among them.
     package let comesFirst: Bool
     /// Changes whenever other tasks are drawn.
     package let revision: Int
+    package let deleted: DeletedTasks
+    /// False if an earlier release deleted tasks without recording whether they were drawn.
+    package let isDrawKnown: Bool
     private let seed: UInt64
 
     /// The task's place in the sample's random order, or nil if it is not drawn. It is negative, unlike all other positions.
@@ -56,13 +64,16 @@ extension RandomSample.Unit: ColumnValue {}
 
 extension RandomSample: RowRecord {
     /// Columns of `random_sample r` and `project p`.
-    static let columns: ColumnList = "r.share, r.unit, r.comes_first, r.revision, r.draw, p.gold_secret"
+    static let columns: ColumnList =
+        "r.share, r.unit, r.comes_first, r.revision, \(DeletedTasks.columns), r.is_draw_known, r.draw, p.gold_secret"
 
     init(row: inout Row) throws(StoreError) {
         share = try row.next()
         unit = try row.next()
         comesFirst = try row.next()
         revision = try row.next()
+        deleted = try row.next()
+        isDrawKnown = try row.next()
         let (draw, secret): (Int64, Int64) = try (row.next(), row.next())
         seed = SplitMix64.mix(SplitMix64.mix(~UInt64(bitPattern: secret)) ^ UInt64(bitPattern: draw))
     }
@@ -94,7 +105,8 @@ extension SampleReading {
             """
             SELECT (SELECT COUNT(*) FROM task WHERE project = $1 AND discarded = 0)
                     - (SELECT COUNT(*) FROM task WHERE project = $1 AND gold = 1),
-                (SELECT COUNT(*) FROM task t WHERE t.project = $1 AND \(RandomSample.excludesTask))
+                (SELECT COUNT(*) FROM task t WHERE t.project = $1 AND \(RandomSample.excludesTask)
+                    AND \(RandomSample.isAvailable))
             """, project
         ).decode(Int.self, Int.self)
     }

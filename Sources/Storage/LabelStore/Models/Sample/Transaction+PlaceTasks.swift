@@ -3,6 +3,14 @@ internal import QuorumCore
 /// The number of tasks that an operation places per transaction. Each may change another page of an index.
 private let batchSize = ProjectOperation.batchSize(usually: 256)
 
+/// How tasks get their standing in the sample. It is the subject of a `sampling` operation.
+enum SampleDrawing: Int64 {
+    /// The share or the unit has changed. What has happened to tasks since the first draw must not decide.
+    case changed
+    /// The sample or the tasks are new.
+    case first
+}
+
 /// What decides whether a task is in the sample, and its place in the order of serving.
 private struct PlacedTask: RowRecord {
     let id: TaskID
@@ -10,6 +18,7 @@ private struct PlacedTask: RowRecord {
     let position: Int64
     let isStarted: Bool
     let isTouched: Bool
+    let isAvailable: Bool
     let group: String
     let source: Int64
     let ordinal: Int
@@ -18,6 +27,7 @@ private struct PlacedTask: RowRecord {
     /// Columns of `task t`, `chunk c`, `source s` and `prediction p`.
     static let columns: ColumnList = """
         t.id, t.sample, t.position, t.turn, (CASE WHEN \(RandomSample.isTouched) THEN 1 ELSE 0 END), \
+        (CASE WHEN \(RandomSample.isAvailable) THEN 1 ELSE 0 END), \
         \(SettledTasks.group), c.source, \(Chunk.position), \(PredictionUncertainty.columns)
         """
 
@@ -27,10 +37,16 @@ private struct PlacedTask: RowRecord {
         position = try row.next()
         isStarted = try row.next(Int64?.self) != nil
         isTouched = try row.next()
+        isAvailable = try row.next()
         group = try row.next()
         source = try row.next()
         ordinal = try row.next()
         uncertainty = try row.next()
+    }
+
+    func isExcluded(from drawing: SampleDrawing) -> Bool {
+        (drawing == .first || standing == .excluded) && !isAvailable
+            || (drawing == .first || standing != .drawn) && isTouched
     }
 
     /// Its position if it is not in the sample.
@@ -48,7 +64,16 @@ extension ProjectStore {
             try db.step(operation) { () throws(StoreError) in
                 let after: TaskID = try db.fetchOne("SELECT last_task FROM operation WHERE id = $1", operation.id)
                 let ids = try db.taskIDs(in: project.id, after: after, limit: batchSize)
-                try db.place(ids, in: project, drawing: operation.kind == .sampling)
+                let drawing = operation.kind == .sampling ? SampleDrawing(rawValue: operation.subject) : nil
+                if drawing == .first, after == TaskID(0) {
+                    try db.run(
+                        """
+                        UPDATE random_sample
+                        SET deleted_drawn = 0, deleted_drawn_units = 0, deleted_units = 0, is_draw_known = 1
+                        WHERE project = $1
+                        """, project.id)
+                }
+                try db.place(ids, in: project, drawing: drawing)
                 guard let last = ids.last, ids.count == batchSize else { return false }
                 try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last)
                 return true
@@ -71,12 +96,18 @@ extension TaskInserting {
     func drawNewTasks(of chunks: [ChunkID], in project: Project) throws(StoreError) {
         guard try randomSample(of: project.id) != nil else { return }
         let ids = try query(chunks) { "SELECT id FROM task WHERE chunk IN \($0)" }.decodeAll(TaskID.self)
-        try place(ids, in: project, drawing: true)
+        try place(ids, in: project, drawing: .first)
         try run("UPDATE classifier SET is_requested = 1 WHERE project = $1 AND is_requested = 0", project.id)
     }
 
-    /// - Parameter drawing: Whether to decide anew which of the tasks are in the sample.
-    fileprivate func place(_ ids: [TaskID], in project: Project, drawing: Bool) throws(StoreError) {
+    /// Keeps tasks out of the sample that this transaction has created as gold, and that no model could ever label.
+    func excludeFromSample(_ tasks: [TaskID], in project: ProjectID) throws(StoreError) {
+        guard !tasks.isEmpty, try randomSample(of: project) != nil else { return }
+        _ = try query(tasks) { "UPDATE task SET sample = \(RandomSample.Standing.excluded.rawValue) WHERE id IN \($0)" }
+    }
+
+    /// - Parameter drawing: nil to leave the sample as it is.
+    fileprivate func place(_ ids: [TaskID], in project: Project, drawing: SampleDrawing?) throws(StoreError) {
         let sample = try randomSample(of: project.id)
         // On PostgreSQL, this keeps a task from being served with its prediction while it is drawn.
         _ = try query(dialect.hasSingleWriter ? [] : ids.sorted()) {
@@ -93,9 +124,10 @@ extension TaskInserting {
         var (standings, positions) = ([(TaskID, Int64)](), [(TaskID, Int64)]())
         for task in tasks {
             var (standing, position) = (task.standing, task.position)
-            if drawing {
+            if let drawing {
                 let drawn = sample?.position(of: task.id, group: task.group)
-                standing = sample != nil && task.isTouched ? .excluded : drawn == nil ? .notDrawn : .drawn
+                standing =
+                    sample != nil && task.isExcluded(from: drawing) ? .excluded : drawn == nil ? .notDrawn : .drawn
                 if standing == .drawn, let drawn { position = drawn }
             }
             if standing != .drawn, !task.isStarted {

@@ -249,6 +249,7 @@ extension SourceStore.Transaction {
         let segments = TextSegment.covering(Self.tasksOfSource)
         try run("UPDATE text_segment SET \(TextSegment.reset) WHERE id IN (\(segments))", source)
         try run("DELETE FROM text_filter WHERE segment IN (\(segments))", source)
+        try countDeletedTasks(where: "c.source = $1", source, in: self.source(source).project)
         try run("DELETE FROM task WHERE id IN (\(Self.tasksOfSource))", source)
         try run("DELETE FROM chunk WHERE source = $1", source)
     }

@@ -34,6 +34,7 @@ extension SourceStore.Transaction {
             try run("DELETE FROM consensus WHERE task = $1", id)
             changed.append(task)
         }
+        try excludeFromSample(goldItems.filter(\.isNew).compactMap(\.task), in: project.id)
         // Audit events would reveal which tasks are gold.
         try decide(changed, in: project, isAudited: false, at: at)
         for task in changed { try gradeAnswers(to: task.id, in: project) }

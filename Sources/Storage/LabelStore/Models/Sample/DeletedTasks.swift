@@ -1,0 +1,58 @@
+internal import QuorumCore
+
+/// What a sample remembers of the tasks that were erased or cut again since it was drawn.
+package struct DeletedTasks: Sendable, Hashable {
+    /// The number of drawn tasks.
+    package let drawn: Int
+    /// The number of drawn units that have no task left.
+    package let drawnUnits: Int
+    /// The number of units that lost tasks, drawn or not. A group that went in several batches counts for each, which
+    /// makes the bound more cautious.
+    package let units: Int
+}
+
+extension DeletedTasks: RowRecord {
+    /// Columns of `random_sample r`.
+    static let columns: ColumnList = "r.deleted_drawn, r.deleted_drawn_units, r.deleted_units"
+
+    init(row: inout Row) throws(StoreError) {
+        try self.init(drawn: row.next(), drawnUnits: row.next(), units: row.next())
+    }
+}
+
+extension RandomSample.Unit {
+    /// SQL for the unit of `task t` with `chunk c` and `source s`.
+    var column: String { self == .group ? SettledTasks.group : "CAST(t.id AS TEXT)" }
+}
+
+extension SampleReading {
+    /// Adds tasks that are about to be deleted to their sample's counts.
+    ///
+    /// - Parameter condition: SQL about `chunk c`, which gets `subject` as `$1`.
+    func countDeletedTasks(
+        where condition: String, _ subject: any SQLConvertible, in project: ProjectID
+    ) throws(StoreError) {
+        guard let unit = try randomSample(of: project)?.unit else { return }
+        let losses: [String: Int] = try fetchDictionary(
+            """
+            SELECT \(unit.column), COUNT(CASE WHEN \(RandomSample.hasTask) THEN 1 END)
+            FROM chunk c CROSS JOIN task t CROSS JOIN source s
+            WHERE \(condition) AND t.chunk = c.id AND s.id = c.source AND NOT \(RandomSample.excludesTask) GROUP BY 1
+            """, subject)
+        let drawn = losses.filter { $0.value > 0 }
+        let sizes: [String: Int] = try query(unit == .group ? Array(drawn.keys) : [], after: [project]) {
+            """
+            SELECT \(unit.column), COUNT(*) FROM task t CROSS JOIN chunk c CROSS JOIN source s
+            WHERE t.project = $1 AND \(RandomSample.hasTask) AND c.id = t.chunk AND s.id = c.source
+                AND \(unit.column) IN \($0) GROUP BY 1
+            """
+        }.decodeDictionary()
+        let emptied = drawn.count { $0.value == sizes[$0.key, default: 1] }
+        try run(
+            """
+            UPDATE random_sample SET deleted_drawn = deleted_drawn + $2, deleted_drawn_units = deleted_drawn_units + $3,
+                deleted_units = deleted_units + $4
+            WHERE project = $1
+            """, project, drawn.values.reduce(0, +), emptied, losses.count)
+    }
+}
