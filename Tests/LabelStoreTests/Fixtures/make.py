@@ -9,9 +9,14 @@ rows: of eight with predictions the confident half is accepted, one of the other
 are frozen; one person is paused. From schema 16 on it also has a confirmed group, a webhook, a token of its own, and
 rules on what it keeps. Schema 63 adds three projects 2/3 whose only task has answers with a tone letter:
 "Open transcript" and "Open form" have one, and "Settled form" has two and is frozen.
+
+Schema 81 adds "Grown", whose added question has answered, held, skipped and offered follow-ups, and three projects with
+a sample and an accepted offer. Before the offer, "Sampled" lost nothing, "Discarded" three drawn tasks, and "Erased" a
+speaker. Each ends with a version, whose rows as that release exported them are in schema-81.DATABASE.rows.json.gz.
 """
 
 import gzip
+import hashlib
 import json
 import os
 import sqlite3
@@ -34,7 +39,9 @@ def call(method, path, body=None, token=None, raw=None):
     request.add_header("Content-Type", "application/json" if raw is None else "text/plain")
     if token:
         request.add_header("Authorization", f"Bearer {token}")
-    if method == "PUT":
+    if method == "PATCH":
+        request.add_header("Content-Type", "application/merge-patch+json")
+    if method in ("PUT", "PATCH"):
         request.add_header("If-Match", "*")
     with urllib.request.urlopen(request, timeout=30) as response:
         return json.loads(response.read() or b"null")
@@ -87,6 +94,10 @@ def fill(folder, version):
         fill_platform(imported, lead)
     if version == 63:
         fill_tones(lead, people)
+    if version == 81:
+        fill_grown(lead, people)
+        for name in ("Sampled", "Discarded", "Erased"):
+            fill_sampled(name, lead)
 
 
 def fill_imported(lead, people):
@@ -148,6 +159,76 @@ def fill_tones(lead, people):
     call("POST", f"{path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}}, lead)
 
 
+def load(path, rows, content, lead):
+    lines = "\n".join(map(json.dumps, rows)).encode()
+    call("POST", f"{path}/imports?filename={content}.jsonl&as={content}", token=lead, raw=lines)
+
+
+def unique_text(number):
+    return hashlib.sha256(str(number).encode()).hexdigest()[:16]
+
+
+def fill_grown(lead, people):
+    """Ada and Ben settle six tasks. Then each answers four follow-ups, and Ben skips one and holds one."""
+    pet = {"name": "pet", "kind": "classification", "labels": ["cat", "dog"]}
+    size = {"name": "size", "kind": "classification", "labels": ["small", "large"], "earlier_tasks": "ask"}
+    settings = {"name": "Grown", "policy": "2/3", "form": {"fields": [{"name": "text"}], "questions": [pet]}}
+    path = f"/api/v1/projects/{call('POST', '/api/v1/projects', settings, lead)['id']}"
+    for name in people:
+        call("POST", f"{path}/members", {"name": name, "role": "annotator"}, lead)
+    load(path, [{"id": number, "text": unique_text(number)} for number in range(6)], "items", lead)
+
+    def take(name):
+        return f"/api/v1/assignments/{call('POST', f'{path}/assignments', token=people[name])['assignment']['id']}"
+
+    for name in ["ada", "ben"] * 6:
+        call("POST", f"{take(name)}/annotation", {"answer": {"pet": "cat"}}, people[name])
+    call("POST", f"{path}/versions", {}, lead)
+    form = call("GET", path, token=lead)["form"]
+    call("PATCH", path, {"form": form | {"questions": [*form["questions"], size]}}, lead)
+    for name in ["ada", "ben"] * 4:
+        call("POST", f"{take(name)}/annotation", {"answer": {"size": "small"}}, people[name])
+    call("DELETE", take("ben"), token=people["ben"])
+    take("ben")
+    call("POST", f"{path}/versions", {}, lead)
+
+
+def fill_sampled(name, lead):
+    """Of 100 tasks, ten are discarded before the draw. Ten gold tasks are imported after it."""
+    settings = {"name": name, "kind": "classification", "labels": ["good", "bad"], "policy": "1/1"}
+    path = f"/api/v1/projects/{call('POST', '/api/v1/projects', settings, lead)['id']}"
+    rows = [{"id": number, "text": unique_text(number), "group": f"writer {number}"} for number in range(110)]
+    load(path, [row | {"prediction": "good", "score": 0.9, "model": "m"} for row in rows[:100]], "items", lead)
+    first = [task["id"] for task in call("GET", f"{path}/tasks?limit=10", token=lead)["tasks"]]
+    call("POST", f"{path}/task-actions", {"action": "discard", "tasks": first}, lead)
+    call("PUT", f"{path}/sample", {"share": 0.5}, lead)
+    load(path, [row | {"label": "good"} for row in rows[100:]], "gold", lead)
+    if name == "Erased":
+        call("POST", f"{path}/erasures", {"speaker": "writer 50", "confirm": True}, lead)
+    drawn = call("GET", f"{path}/sample", token=lead)["sample"]["undecided"]
+    if name == "Discarded":
+        call("POST", f"{path}/task-actions", {"action": "discard", "tasks": drawn[:3]}, lead)
+        drawn = drawn[3:]
+    load(path, [{"task": task, "annotator": "lead", "label": "good"} for task in drawn], "annotations", lead)
+    offer = call("POST", f"{path}/offers", {"model": "m", "budget": 0.2}, lead)
+    call("POST", f"{path}/offers/{offer['id']}/acceptances", {}, lead)
+    call("POST", f"{path}/versions", {}, lead)
+
+
+def record_rows(quorum, folder, options):
+    """Writes the data files of schema 81's versions, by project and version."""
+    exports = {}
+    for name in ("Grown/v1", "Grown/v2", "Sampled/v1", "Discarded/v1", "Erased/v1"):
+        project, version = name.split("/")
+        out = folder / f"{project}-{version}"
+        subprocess.run([quorum, "export", "--data", folder, *options, "--project", project, "--version", version,
+                        "--format", "jsonl", "--columns", "annotators,soft-labels", "--fail-on", "none", "--out", out],
+                       check=True)
+        exports[name] = {path.name: path.read_text() for path in sorted(out.glob("data/*.jsonl"))}
+    target = HERE / f"schema-81.{'postgres' if options else 'sqlite'}.rows.json.gz"
+    target.write_bytes(gzip.compress(json.dumps(exports).encode(), mtime=0))
+
+
 def main():
     quorum, version = sys.argv[1:]
     with tempfile.TemporaryDirectory() as name:
@@ -166,6 +247,8 @@ def main():
             # Most tables and indexes are empty, and each takes a page.
             database.execute("PRAGMA page_size = 1024")
             database.execute(f"VACUUM INTO '{target}'")
+        if version == "81":
+            record_rows(quorum, folder, [])
     url = os.environ.get("QUORUM_TEST_POSTGRES")
     if not url:
         return
@@ -182,6 +265,8 @@ def main():
         subprocess.run(["psql", fixture, "--quiet", "--command=DELETE FROM session"], check=True)
         dump = subprocess.run(["pg_dump", "--no-owner", "--inserts", fixture], check=True, capture_output=True)
         (HERE / f"schema-{version}.postgres.sql.gz").write_bytes(gzip.compress(dump.stdout, mtime=0))
+        if version == "81":
+            record_rows(quorum, folder, ["--database", fixture])
         subprocess.run(["psql", url, "--quiet", "--command=DROP DATABASE quorum_fixture"], check=True)
 
 
