@@ -1,6 +1,8 @@
 """Models are compared on a version through the API, the command and the page."""
 
 import json
+import sqlite3
+from contextlib import closing
 
 import pytest
 from playwright.sync_api import expect
@@ -71,10 +73,17 @@ def test_accepted_labels_are_pointed_out_and_erased_examples_are_gone(site):
     freeze(project)
     project.call("POST", "/erasures", {"speaker": "group-7", "confirm": True})
     result = evaluate(project, "models=tuned", version="v2")
-    assert result["rows"] == 99
-    origin, accepted = result["warnings"]
+    assert result["rows"] == 89
+    [origin] = result["warnings"]
     assert origin.startswith("Validation and test are not representative") and origin[-1] != "."
-    assert accepted == "Labels that were accepted from a model, and so favour it: 10"
+
+    # Earlier releases froze such labels into test.
+    with closing(sqlite3.connect(site.data / "quorum.sqlite", timeout=30)) as database, database:
+        database.execute(
+            "UPDATE version_example SET method = 'prediction' WHERE task IN (SELECT id FROM task WHERE project = ?)",
+            [project.id])
+    accepted = evaluate(project, "models=tuned", version="v2")["warnings"][-1]
+    assert accepted == "Labels that were accepted from a model, and so favour it: 89"
 
 
 def test_whoever_saw_a_comparison_no_longer_answers_its_tasks(site):
