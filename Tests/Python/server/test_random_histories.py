@@ -16,6 +16,8 @@ from support.run_size import quick_or_whole
 
 SEEDS = range(quick_or_whole(7, 140))
 CALLS_PER_HISTORY = quick_or_whole(60, 700)
+GROWING_SEEDS = range(quick_or_whole(4, 60))
+CALLS_PER_GROWING_HISTORY = quick_or_whole(200, 700)
 NEEDS_PROVIDER = "needs a single sign-on provider, touches no project, and is tested in test_oidc.py"
 NOT_DRAWN = {
     "begin_login": NEEDS_PROVIDER,
@@ -29,6 +31,10 @@ def kind_and_engine(seed: int) -> tuple[str, str]:
     """Any fourteen seeds in a row have every kind on both databases."""
     rounds, place = divmod(seed, len(KINDS))
     return list(KINDS)[place], ["sqlite", "postgres"][(rounds + place) % 2]
+
+
+def growing_kind_and_engine(seed: int) -> tuple[str, str]:
+    return ["classification", "form"][seed % 2], ["sqlite", "postgres"][seed // 2 % 2]
 
 
 @pytest.fixture(scope="module")
@@ -53,6 +59,13 @@ def test_every_operation_that_may_change_something_is_drawn(tmp_path):
 @pytest.mark.parametrize("seed", SEEDS, ids=lambda seed: "-".join([f"seed{seed:03}", *kind_and_engine(seed)]))
 def test_a_random_history_keeps_the_laws(successes_of, seed):
     assert successes_of(seed)["submit_answer"] > 0
+
+
+@pytest.mark.parametrize(
+    "seed", GROWING_SEEDS, ids=lambda seed: "-".join([f"growing{seed:03}", *growing_kind_and_engine(seed)]))
+def test_a_history_whose_form_grows_keeps_the_laws(tmp_path, seed):
+    kind, engine = growing_kind_and_engine(seed)
+    assert run_history(tmp_path, engine, kind, seed, CALLS_PER_GROWING_HISTORY, grows=True)["submit_answer"] > 0
 
 
 @pytest.mark.slow

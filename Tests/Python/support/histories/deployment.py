@@ -50,6 +50,11 @@ class Deployment:
         backups.restore(self.quorum, self.postgres, backup, self.server.data)
         self.start()
 
+    def restart(self) -> None:
+        """Afterwards, `api` and `database` are new objects, and the log is empty."""
+        self.running.close()
+        self.start()
+
     def fix_draws(self, project: int, seed: int) -> None:
         """Replaces the secrets from which a new project draws gold tasks, holdouts and spot checks."""
         self.database.execute(f"UPDATE project SET gold_secret = {seed} WHERE id = {project}")

@@ -1,10 +1,12 @@
-"""Finds the tasks whose label, or somebody else's answer, a reply shows.
+"""Finds the labels, and other people's answers, that a reply shows.
 
 Objects are recognised by their fields, so a new call that returns them is covered as well.
 """
 
+import csv
 import json
 
+from support.histories import forms
 from support.histories.event import Event
 from support.histories.snapshot import vote_of
 
@@ -13,11 +15,12 @@ WHOLE_VERSION = {
     "evaluate_version", "get_export_archive", "get_export_file", "get_findings", "get_report", "get_report_html"}
 
 
-def disclosed_tasks(event: Event) -> set[int]:
+def disclosed_answers(event: Event) -> list[tuple[int, str]]:
+    """Each with its task."""
     if not (event.reply.ok and event.person):
-        return set()
-    tasks = {task for node in _objects(event.reply.json) for task in _shown_by(node, event)}
-    return tasks | set(_shown_by_operation(event))
+        return []
+    answers = [answer for node in _objects(event.reply.json) for answer in _shown_by(node, event)]
+    return answers + list(_shown_by_operation(event))
 
 
 def _objects(value):
@@ -31,39 +34,59 @@ def _objects(value):
 
 def _shown_by(node: dict, event: Event):
     name = event.person.name
-    if "consensus" in node and "annotations" in node:
-        if node["consensus"] or any(vote["annotator"] != name for vote in node["annotations"]):
-            yield node["id"]
-    elif "consensus" in node and "leading" in node:
-        others_lead = node["leading"] and not vote_of(event.before.tasks[node["id"]], event.person.id)
-        if node["consensus"] or others_lead or node["answer"] and node["answer"]["answer"] != node["own_answer"]:
-            yield node["id"]
+    if "consensus" in node and node.keys() & {"annotations", "leading"}:
+        yield from ((node["id"], answer) for answer in _shown_by_task(node, event))
     elif node.get("label") and node.get("expert", name) != name:
         if "task" in node:
-            yield node["task"]
+            yield node["task"], node["label"]
         else:
-            yield from (row.task for row in event.before.rows["decisions"] if row.group_act == node["id"])
+            decisions = event.before.rows["decisions"]
+            yield from ((row.task, node["label"]) for row in decisions if row.group_act == node["id"])
     elif "task" in node and {"before", "after"} <= node.keys():
-        yield node["task"]
+        yield from ((node["task"], node[side]["label"]) for side in ("before", "after") if node[side])
+
+
+def _shown_by_task(task: dict, event: Event):
+    if task["consensus"]:
+        yield task["consensus"]["label"]
+    yield from (vote["answer"] for vote in task.get("annotations", []) if vote["annotator"] != event.person.name)
+    if task.get("leading") and not vote_of(event.before.tasks[task["id"]], event.person.id):
+        yield task["leading"]["answer"]
+    if task.get("answer") and task["answer"]["answer"] != task["own_answer"]:
+        yield task["answer"]["answer"]
 
 
 def _shown_by_operation(event: Event):
     reply, task = event.reply.json, event.parameters.get("task")
     match event.operation:
         case "get_label_history" if reply["label"]:
-            yield task
+            yield task, reply["label"]["label"]
         case "list_uncounted_answers":
-            if any(entry["annotator"] != event.person.name for entry in reply["answers"] + reply["returns"]):
-                yield task
+            entries = reply["answers"] + reply["returns"]
+            yield from ((task, entry["answer"]) for entry in entries if entry["annotator"] != event.person.name)
         case "adjudicate_task" if "annotation" in event.body:
-            own = vote_of(event.before.tasks[task], event.person.id)
-            if not own or own.id != event.body["annotation"]:
-                yield task
-        case "return_answer" if reply["annotator"] != event.person.name:
-            yield from (row.task for row in event.before.rows["votes"] if row.id == event.parameters["annotation"])
+            yield from _vote_of_another(event.body["annotation"], event)
+        case "return_answer":
+            yield from _vote_of_another(event.parameters["annotation"], event)
         case "submit_answer" if reply.get("feedback"):
-            assignments = event.before.rows["assignments"]
-            yield from (row.task for row in assignments if row.id == event.parameters["assignment"])
+            [task] = [row.task for row in event.before.rows["assignments"] if row.id == event.parameters["assignment"]]
+            yield task, event.before.tasks[task].label
         case "download_tasks" if event.parameters.get("format") == "jsonl":
-            rows = map(json.loads, event.reply.content.splitlines())
-            yield from (int(row["task"]) for row in rows if row.get("label") is not None)
+            for row in map(json.loads, event.reply.content.splitlines()):
+                yield int(row["task"]), _label_in(row, event)
+        case "download_tasks" if event.parameters.get("format") == "table":
+            tasks = {task.item: task.id for task in event.before.tasks.values() if task.item}
+            for row in csv.DictReader(event.reply.content.decode("utf-8-sig").splitlines()):
+                if row.get("item") in tasks:
+                    yield tasks[row["item"]], _label_in(row, event)
+
+
+def _vote_of_another(annotation: int, event: Event):
+    for vote in event.before.rows["votes"]:
+        if vote.id == annotation and vote.annotator != event.person.id:
+            yield vote.task, vote.answer
+
+
+def _label_in(row: dict, event: Event) -> str:
+    """A download has a column for each question."""
+    return json.dumps({name: row[name] for name in forms.names(event.before.form) if row.get(name) not in (None, "")})

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from support.histories import forms
 from support.histories.api import Person, Reply
 from support.histories.snapshot import Snapshot
 
@@ -22,6 +23,9 @@ class Event:
 
     def succeeded(self, *operations: str) -> bool:
         return self.operation in operations and self.reply.ok
+
+    def questions_of(self, served: dict) -> set[str]:
+        return set(served["task"].get("questions", forms.names(self.after.form)))
 
     @property
     def served(self) -> list[dict]:

@@ -6,12 +6,23 @@ import time
 from collections import Counter, deque
 from datetime import timedelta
 
-from support.histories import kinds
-from support.histories.api import Person, Reply
+from support.histories import forms, kinds
+from support.histories.api import Api, Person, Reply
 from support.histories.database import Row
 from support.histories.deployment import Deployment
 from support.histories.event import Event
-from support.histories.laws import cuts, forms, records, serving, verdicts, versions
+from support.histories.laws import (
+    blindness,
+    cuts,
+    progress,
+    questions,
+    records,
+    rounds,
+    samples,
+    serving,
+    verdicts,
+    versions,
+)
 from support.histories.model import Model
 from support.histories.snapshot import Snapshot
 from support.models import ModelServer
@@ -21,14 +32,19 @@ EXPERTS = ("reviewer", "manager", "owner")
 MANAGERS = ("manager", "owner")
 # These see the model as it was before the call.
 LAWS_OF_REPLIES = [
-    records.informed_votes_are_not_blind, serving.served_tasks_can_be_answered, serving.suggestions_are_valid_answers,
-    serving.spot_checks_have_content, cuts.cuts_undo_no_decision,
+    blindness.informed_votes_are_not_blind, serving.served_tasks_can_be_answered, serving.suggestions_are_valid_answers,
+    serving.spot_checks_have_content, cuts.cuts_undo_no_decision, samples.bounds_count_each_drawn_task,
+    rounds.settled_questions_are_not_asked_again,
 ]
 LAWS_OF_STATE = [
     records.only_erasure_removes_tasks, records.votes_are_the_acknowledged_answers, records.uncounted_answers_are_kept,
-    records.pauses_are_kept, records.counters_equal_their_rows, verdicts.verdicts_follow_from_their_history,
-    forms.no_task_settles_in_fewer_answers_than_it_wanted, forms.no_task_gets_a_surplus_answer,
+    records.pauses_are_kept, records.counters_equal_their_rows,
 ]
+LAWS_BEFORE_GROWTH = [
+    verdicts.verdicts_follow_from_their_history, questions.no_task_settles_in_fewer_answers_than_it_wanted,
+    questions.no_task_gets_a_surplus_answer,
+]
+LAWS_AFTER_GROWTH = [rounds.values_follow_from_their_history]
 # Versions are compared after this many calls, and after each freeze.
 VERSION_INTERVAL = 20
 # Shorter than a session.
@@ -40,11 +56,14 @@ class NothingToDo(Exception):
 
 
 class History:
-    def __init__(self, deployment: Deployment, peer: ModelServer, seed: int, kind: str):
-        self.deployment, self.api, self.clock = deployment, deployment.api, deployment.clock
+    def __init__(self, deployment: Deployment, peer: ModelServer, seed: int, kind: str, has_recordings: bool):
+        self.deployment = deployment
+        self.clock = deployment.clock
+        self.has_recordings = has_recordings
         # The model server and the receiver of webhooks.
         self.peer = peer
-        self.seed, self.kind, self.random = seed, kind, random.Random(seed)
+        self.seed = seed
+        self.random = random.Random(seed)
         self.numbers = itertools.count(1)
         # The admin comes first.
         self.people: list[Person] = []
@@ -62,6 +81,14 @@ class History:
     @property
     def admin(self) -> Person:
         return self.people[0]
+
+    @property
+    def api(self) -> Api:
+        return self.deployment.api
+
+    @property
+    def kind(self) -> str:
+        return self.model.kind
 
     def turn_to(self, project: int) -> None:
         """Goes on in a project that has no answers yet."""
@@ -83,7 +110,7 @@ class History:
         caller = f"user {person.id}" if person else "visitor"
         self.journal.append(
             f"{self.calls}. {caller}: {operation} {parameters or ''} {sent or ''} -> {reply.status} {received}")
-        assert reply.status < 500, reply.content
+        progress.no_call_fails(reply)
         if self.state:
             before = self.state
             self._observe(waits)
@@ -122,7 +149,7 @@ class History:
             self.recent_tasks.extend(changed)
             self.recent_people.extend(person for person in self.people if changed and person is event.person)
         if event.after is not event.before or self.api.operations[event.operation].may_change:
-            for law in LAWS_OF_STATE:
+            for law in LAWS_OF_STATE + (LAWS_AFTER_GROWTH if self.model.has_grown else LAWS_BEFORE_GROWTH):
                 law(event, self.model)
             self.model.tasks = set(event.after.tasks)
         if event.succeeded("freeze_version") or self.calls % VERSION_INTERVAL == 0:
@@ -144,6 +171,13 @@ class History:
             assert time.monotonic() < deadline, "retention leaves what has expired"
             time.sleep(0.02)
         self.call(self.admin, "get_counts")
+
+    def restart(self) -> None:
+        self.journal.append("the server restarts")
+        progress.no_failure_is_logged(self.deployment.log)
+        self.deployment.restart()
+        # Revisions of different connections cannot be compared.
+        self.state.revision = None
 
     def log_in(self, person: Person) -> None:
         person.token = self.must(None, "create_session", {"name": person.name, "password": person.password})["token"]
@@ -185,15 +219,31 @@ class History:
     def _pick_preferring(self, options: list, preferred: list):
         return self.pick(preferred if preferred and self.chance(0.5) else options)
 
-    def answer(self, task: int, accuracy: float = 0.65, may_be_outdated: bool = True) -> str:
-        """The task's right answer with this probability. Now and then it uses a former or retired label."""
-        labels, form = self.state.labels, self.state.form
+    def answer(
+        self, task: int, accuracy: float = 0.65, may_be_outdated: bool = True, questions: set[str] | None = None,
+        draft: str | None = None,
+    ) -> str:
+        """The task's right answer with this probability. Now and then it uses a former or retired label.
+
+        A `draft` is kept instead. See `forms.answer` for the `questions`.
+        """
+        labels = self.state.labels
+        number = task + self.random.randint(1, 3)
         if may_be_outdated and self.chance(0.04):
             labels = [*self.model.retired, *self.model.successors, *labels][:3]
         elif self.chance(accuracy):
+            number = task
             row = self.state.tasks.get(task)
-            return row.label if row and row.gold and row.label else kinds.answer(self.kind, labels, task, form)
-        return kinds.answer(self.kind, labels, task + self.random.randint(1, 3), form)
+            draft = draft or (row.label if row and row.gold else None)
+        if self.state.form:
+            return forms.answer(self.state.form, labels, number, questions, draft)
+        return draft or kinds.answer(self.kind, labels, number, None)
+
+    def answer_as_served(self, assignment: int, **options) -> str:
+        """An answer from a page that still shows the task as it was served."""
+        lease = self.model.leases[assignment]
+        answer = self.answer(lease.task, questions=lease.questions, **options)
+        return forms.signed(answer, lease.person) if lease.is_form else forms.values_in(answer)[forms.ONLY_QUESTION]
 
     def name(self, prefix: str) -> str:
         return f"{prefix}{next(self.numbers)}"

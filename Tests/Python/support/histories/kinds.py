@@ -50,7 +50,7 @@ def labels_in(kind: str, text: str) -> set[str]:
         case "span":
             return {span["label"] for span in json.loads(text)}
         case "form":
-            return {json.loads(text)[forms.RELABELED]}
+            return forms.labels_in(text)
     return set()
 
 

@@ -1,12 +1,16 @@
 """What clients were told about one project. The laws hold the server to it."""
 
+import json
 from collections import defaultdict
 from dataclasses import dataclass, field
 
-from support.histories import kinds
-from support.histories.disclosures import WHOLE_VERSION, disclosed_tasks
+from support.histories import forms, kinds
+from support.histories.database import Row
+from support.histories.disclosures import WHOLE_VERSION, disclosed_answers
+from support.histories.draw import Draw
 from support.histories.event import Event
-from support.histories.snapshot import standing_decisions, vote_of
+from support.histories.settled import Settled
+from support.histories.snapshot import standing_decisions, vote_for, votes_of
 
 # The server keeps this many late answers of one person to one task.
 MAX_LATE_ANSWERS = 10
@@ -16,6 +20,9 @@ MAX_LATE_ANSWERS = 10
 class Lease:
     person: int
     task: int
+    # What it asked when it was last served, and whether the project was a form then.
+    questions: set[str]
+    is_form: bool
     # Those that could be chosen at any time when it was served.
     labels: set[str] = field(default_factory=set)
 
@@ -27,14 +34,20 @@ class Model:
     tasks: set[int] = field(default_factory=set)
     # By assignment, oldest first.
     leases: dict[int, Lease] = field(default_factory=dict)
-    # By (task, person): the answer that is their vote, and those that must be in the task's record.
-    votes: dict[tuple[int, int], str] = field(default_factory=dict)
+    # By (task, person): the answers that are their vote, by assignment, and those that must be in the task's record.
+    votes: dict[tuple[int, int], dict[int, str]] = field(default_factory=lambda: defaultdict(dict))
     retracted: dict[tuple[int, int], list[str]] = field(default_factory=lambda: defaultdict(list))
     late: dict[tuple[int, int], list[str]] = field(default_factory=lambda: defaultdict(list))
     # By (task, person): the remark that they have not been given yet.
     remarks: dict[tuple[int, int], str] = field(default_factory=dict)
-    # The (task, person) whose label or other answers the person was shown.
-    shown: set[tuple[int, int]] = field(default_factory=set)
+    # By (task, person): the questions whose label or other answers the person was shown.
+    shown: dict[tuple[int, int], set[str]] = field(default_factory=lambda: defaultdict(set))
+    # The assignments whose answer was withdrawn, and those whose blind answers were committed.
+    withdrawn: set[int] = field(default_factory=set)
+    committed: set[int] = field(default_factory=set)
+    # The IDs of the votes that were not blind, and by version their (task, person) when it was frozen.
+    informed: set[int] = field(default_factory=set)
+    frozen_informed: dict[str, set[tuple[int, int]]] = field(default_factory=dict)
     # By correction: the label that it replaced.
     replaced_labels: dict[int, str] = field(default_factory=dict)
     paused: set[int] = field(default_factory=set)
@@ -47,34 +60,82 @@ class Model:
     versions: dict[str, dict] = field(default_factory=dict)
     tied_groups: set[str] = field(default_factory=set)
     examples: dict[str, dict[int, object]] = field(default_factory=dict)
-    # By (version, format): what may change an export, and the checksums of its shards.
-    exports: dict[tuple[str, str], tuple] = field(default_factory=dict)
+    # By (version, format): the last export.
+    exports: dict[tuple[str, str], object] = field(default_factory=dict)
     erased_speakers: int = 0
+    erased_users: set[int] = field(default_factory=set)
+    draw: Draw = field(default_factory=Draw)
+    settled: Settled = field(default_factory=Settled)
+    # Whether a question has ever been added or retired.
+    has_grown: bool = False
 
     def meaning(self, answer: str):
         return kinds.meaning(self.kind, answer, self.current_name)
 
+    def values(self, answer: str) -> dict:
+        return forms.values_in(forms.meaning(answer, self.current_name))
+
     def current_name(self, label: str) -> str:
         return self.current_name(self.successors[label]) if label in self.successors else label
 
+    def questions_put_to(self, person: int, task: int) -> set[str]:
+        """Those that they were served, or for which an answer of theirs was imported."""
+        served = [lease.questions for lease in self.leases.values() if (lease.person, lease.task) == (person, task)]
+        return set().union(*served, *map(forms.voted_in, self.votes[task, person].values()))
+
+    def informed_vote(self, event: Event) -> Row | None:
+        """The vote that the call has cast or changed, if its author could know other answers to its questions."""
+        if not event.succeeded("submit_answer", "correct_answer"):
+            return None
+        assignment = event.parameters["assignment"]
+        task = event.after.tasks[self.leases[assignment].task]
+        earlier = vote_for(event.before.tasks[task.id], assignment)
+        vote = vote_for(task, assignment)
+        if not vote or earlier and (earlier.id, earlier.answer) == (vote.id, vote.answer):
+            return None
+        questions = forms.voted_in(event.body["answer"]) & forms.voted_in(vote.answer)
+        has_others = any(
+            row.annotator != vote.annotator and questions & forms.voted_in(row.answer) for row in task.votes)
+        # Correcting the only answer needs no blindness, because its author has seen no other.
+        if earlier and earlier.id == vote.id and not has_others:
+            return None
+        # Whoever sees a task's state learns from a first answer whether the others agree.
+        is_change = event.operation == "correct_answer" or assignment in self.withdrawn
+        could_probe = is_change and has_others and event.before.roles[vote.annotator] != "annotator"
+        return vote if could_probe or questions & self.shown[task.id, vote.annotator] else None
+
     def learn(self, event: Event) -> None:
+        if form := event.after.form:
+            self.kind = "form"
+            self.has_grown |= bool(forms.added(form) or forms.retired(form))
+        if vote := self.informed_vote(event):
+            self.informed.add(vote.id)
         self._learn_answer(event)
+        self.draw.learn(event)
         if not event.reply.ok:
             return
         for served in event.served:
-            task = served["task"]["id"]
-            lease = self.leases.setdefault(served["assignment"]["id"], Lease(event.person.id, task))
-            lease.labels.update(event.after.labels)
-            if served.get("returned"):
-                self.remarks.pop((task, event.person.id), None)
+            self._learn_lease(served, event)
         self._learn_change(event)
-        shown = disclosed_tasks(event)
+        self.settled.learn(event, self.current_name)
+        shown = disclosed_answers(event)
         if event.operation in WHOLE_VERSION:
-            shown |= self.examples[event.parameters["version"]].keys()
-        self.shown |= {(task, event.person.id) for task in shown}
+            shown += [(task, rows[0].label) for task, rows in self.examples[event.parameters["version"]].items()]
+        for task, answer in shown:
+            self.shown[task, event.person.id] |= forms.voted_in(answer)
+
+    def _learn_lease(self, served: dict, event: Event) -> None:
+        assignment = served["assignment"]["id"]
+        task = served["task"]
+        lease = Lease(event.person.id, task["id"], event.questions_of(served), task["kind"] == "form")
+        lease.labels = self.leases.get(assignment, lease).labels | set(event.after.labels)
+        self.leases[assignment] = lease
+        if served.get("returned"):
+            self.remarks.pop((lease.task, lease.person), None)
 
     def _learn_answer(self, event: Event) -> None:
-        lease = self.leases.get(event.parameters.get("assignment"))
+        assignment = event.parameters.get("assignment")
+        lease = self.leases.get(assignment)
         if not lease or lease.person != event.person.id:
             return
         key = (lease.task, lease.person)
@@ -82,43 +143,72 @@ class Model:
             self.late[key].append(event.body["answer"])
         elif event.succeeded("submit_answer", "correct_answer", "withdraw_answer") and (
                 event.before.tasks[lease.task].second_look == lease.person):
-            self._learn_second_look(key, event)
+            self._learn_second_look(key, assignment, event)
         elif event.succeeded("submit_answer", "correct_answer"):
-            if event.operation == "correct_answer" and self.meaning(self.votes[key]) != self.meaning(
-                    event.body["answer"]):
-                self._retract(key)
-            self.votes.setdefault(key, event.body["answer"])
-            # The same answer again is a retry, which leaves the vote as it is.
-            assert self.meaning(self.votes[key]) == self.meaning(event.body["answer"]), "a second answer was accepted"
+            self._learn_vote(key, assignment, event)
         elif event.succeeded("withdraw_answer"):
-            self._retract(key)
+            self.withdrawn.add(assignment)
+            self._retract(key, assignment)
         elif event.succeeded("skip_task"):
             self.remarks.pop(key, None)
 
-    def _learn_second_look(self, key: tuple[int, int], event: Event) -> None:
-        """Its answer is a decision. It is a vote too only if its author has no earlier one."""
-        earlier, vote = (vote_of(state.tasks[key[0]], key[1]) for state in (event.before, event.after))
-        if earlier and not (vote and vote.id == earlier.id):
-            self._retract(key)
-        if vote and key not in self.votes:
-            self.votes[key] = event.body["answer"]
+    def _learn_vote(self, key: tuple[int, int], assignment: int, event: Event) -> None:
+        earlier = self.votes[key].get(assignment)
+        # An answer of theirs to some of its questions may have been imported meanwhile.
+        answer = forms.without(_answered(key, event, besides=assignment), event.body["answer"])
+        if earlier and (retired := forms.retired(event.before.form)):
+            kept = {name: value for name, value in forms.values_in(earlier).items() if name in retired}
+            answer = json.dumps(kept | forms.values_in(answer))
+        if event.operation == "correct_answer" and self.meaning(earlier) != self.meaning(answer):
+            self._retract(key, assignment)
+        vote = self.votes[key].setdefault(assignment, answer)
+        # The same answer again is a retry, which leaves the vote as it is.
+        assert self.meaning(vote) == self.meaning(answer), "a second answer was accepted"
 
-    def _retract(self, key: tuple[int, int]) -> None:
-        if key in self.votes:
-            self.retracted[key].append(self.votes.pop(key))
+    def _learn_second_look(self, key: tuple[int, int], assignment: int, event: Event) -> None:
+        """Its answer is a decision. It is a vote too only if its author has no earlier one."""
+        earlier, vote = (vote_for(state.tasks[key[0]], assignment) for state in (event.before, event.after))
+        if earlier and not (vote and vote.id == earlier.id):
+            self._retract(key, assignment)
+        if vote and assignment not in self.votes[key]:
+            self.votes[key][assignment] = event.body["answer"]
+
+    def _retract(self, key: tuple[int, int], assignment: int) -> None:
+        if assignment in self.votes[key]:
+            self.retracted[key].append(self.votes[key].pop(assignment))
+
+    def _learn_import(self, row: dict, event: Event) -> None:
+        """It adds only the questions that the person has not answered."""
+        key = (row["task"], row["person"])
+        answer = forms.without(_answered(key, event), row["label"])
+        stored = {vote.assignment for vote in votes_of(event.after.tasks[row["task"]], row["person"])}
+        new = stored - self.votes[key].keys()
+        assert new or not forms.voted_in(answer), f"an imported answer is lost: {row}"
+        self.votes[key] |= dict.fromkeys(new, answer)
+
+    def _learn_return(self, event: Event) -> None:
+        """The ID stands for all rounds of a person's answer. Those that can still change go back."""
+        [named] = [row for row in event.before.rows["votes"] if row.id == event.parameters["annotation"]]
+        key = (named.task, named.annotator)
+        self.remarks[key] = event.body["remark"]
+        form = event.after.form
+        votes = votes_of(event.before.tasks[named.task], named.annotator)
+        for vote in votes:
+            lease = Lease(vote.annotator, vote.task, forms.covered(vote.answer, form), bool(form))
+            self.leases.setdefault(vote.assignment, lease)
+        gone = [vote for vote in votes if not vote_for(event.after.tasks[vote.task], vote.assignment)]
+        assert bool(gone) == event.reply.json["reopened"], gone
+        for vote in gone:
+            self._retract(key, vote.assignment)
 
     def _learn_change(self, event: Event) -> None:
         reply, body, user = event.reply.json, event.body, event.parameters.get("user")
         match event.operation:
             case "import_file" | "import_previewed_file" if event.parameters["as"] == "annotations":
                 for row in event.table:
-                    self.votes.setdefault((row["task"], row["person"]), row["label"])
+                    self._learn_import(row, event)
             case "return_answer":
-                [vote] = [row for row in event.before.rows["votes"] if row.id == event.parameters["annotation"]]
-                self.remarks[vote.task, vote.annotator] = body["remark"]
-                self.leases.setdefault(vote.assignment, Lease(vote.annotator, vote.task))
-                if reply["reopened"]:
-                    self._retract((vote.task, vote.annotator))
+                self._learn_return(event)
             case "get_desk":
                 for remark in reply["remarks"]:
                     self.remarks.pop((remark["task"]["id"], event.person.id), None)
@@ -133,10 +223,12 @@ class Model:
                     workers = {row.annotator for row in task.votes + task.uncounted}
                     workers |= {decision.expert for decision in task.decisions}
                     if len(workers) == 1 and task.readers != event.before.tasks[task.id].readers:
-                        self.shown.discard((task.id, *workers))
+                        self.shown.pop((task.id, *workers), None)
             case "move_cut" if reply["moved"]:
                 successors = dict(zip(reply["old_tasks"], reply["new_tasks"], strict=True))
-                self.shown |= {(successors[task], person) for task, person in self.shown if task in successors}
+                self.shown |= {
+                    (successors[task], person): set(questions)
+                    for (task, person), questions in self.shown.items() if task in successors}
             case "pause_member":
                 self.paused.add(user)
             case "resume_member":
@@ -176,3 +268,10 @@ class Model:
                 self.retired += change["labels"]
             case "restore":
                 self.retired = [label for label in self.retired if label not in change["labels"]]
+
+
+def _answered(key: tuple[int, int], event: Event, besides: int | None = None) -> set[str]:
+    """The questions that a person had answered in a task before the call."""
+    task, person = key
+    votes = [vote for vote in votes_of(event.before.tasks[task], person) if vote.assignment != besides]
+    return {name for vote in votes for name in forms.covered(vote.answer, event.before.form)}

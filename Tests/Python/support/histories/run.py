@@ -1,7 +1,6 @@
 """Runs a history from an empty server to the point where no work is left."""
 
 import contextlib
-import re
 from collections import Counter
 from datetime import timedelta
 from pathlib import Path
@@ -9,19 +8,23 @@ from pathlib import Path
 from support.histories.api import Person
 from support.histories.deployment import running_deployment
 from support.histories.history import History, NothingToDo
+from support.histories.kinds import WITH_RECORDINGS
+from support.histories.laws import progress
 from support.histories.laws.backups import Backup
-from support.histories.laws.versions import export_is_unchanged
+from support.histories.laws.exports import export_changes_only_by_erasure
 from support.histories.steps import (  # noqa: F401 (importing a module adds its steps)
     STEPS,
     accounts,
     cuts,
     data_checks,
+    growth,
     labeling,
     lifecycle,
     members,
     models,
     reading,
     review,
+    samples,
     settings,
     sources,
     versions,
@@ -34,28 +37,65 @@ TEAM = ["annotator", "annotator", "annotator", "annotator", "reviewer", "reviewe
 MIN_OPEN_TASKS = 4
 # Longer than any lease or reservation of a returned answer.
 LONG_WAIT = timedelta(days=4)
+# A growing history gives these steps other weights, so that they all meet in one project.
+GROWING_WEIGHTS = {
+    growth.add_question: 20,
+    growth.retire_or_restore_question: 12,
+    growth.change_earlier_tasks: 4,
+    labeling.work: 260,
+    labeling.answer_held_task: 40,
+    labeling.correct_answer: 45,
+    labeling.withdraw_answer: 30,
+    labeling.flag_task: 8,
+    review.return_answer: 30,
+    review.act_on_tasks: 25,
+    review.apply_group_action: 5,
+    review.handle_flag: 8,
+    reading.read_task: 20,
+    reading.read_tasks: 10,
+    members.pause_member: 10,
+    members.create_allocation: 2,
+    settings.update_project: 12,
+    sources.import_file: 14,
+    samples.disturb_sample: 4,
+    samples.accept_within_budget: 5,
+    samples.accept_earlier_offer: 2,
+    accounts.erase_and_replace_user: 3,
+    accounts.show_tasks_to_newcomer: 3,
+    versions.crash_while_freezing: 3,
+    versions.freeze_and_export: 3,
+    lifecycle.copy_project: 0,
+}
 
 
-def run_history(folder: Path, engine: str, kind: str, seed: int, calls: int) -> Counter[str]:
-    """Returns how often each operation succeeded."""
+def run_history(folder: Path, engine: str, kind: str, seed: int, calls: int, grows: bool = False) -> Counter[str]:
+    """Returns how often each operation succeeded. Only a classification of texts or a form `grows`."""
+    weights = GROWING_WEIGHTS if grows else {}
+    with new_history(folder, engine, kind, seed, has_recordings=kind in WITH_RECORDINGS and not grows) as history:
+        _draw_steps(history, calls // 2, weights)
+        backup = _back_up_and_export(history)
+        _draw_steps(history, calls - calls // 2, weights)
+        if backup.project != history.project:
+            backup = _back_up_and_export(history)
+        finish(history)
+        backup.check_restoring(history)
+    return history.successes
+
+
+@contextlib.contextmanager
+def new_history(folder: Path, engine: str, kind: str, seed: int, has_recordings: bool = False):
+    """A server with an empty project and its team. A failure in the block lists the last calls."""
     with (
         running_deployment(folder, engine) as deployment,
         ModelServer(lambda request: models.respond(history, request)) as peer,
     ):
-        history = History(deployment, peer, seed, kind)
+        history = History(deployment, peer, seed, kind, has_recordings)
         try:
             _begin(history)
-            _draw_steps(history, calls // 2)
-            backup = _back_up_and_export(history)
-            _draw_steps(history, calls - calls // 2)
-            if backup.project != history.project:
-                backup = _back_up_and_export(history)
-            _finish(history)
-            backup.check_restoring(history)
+            yield history
         except Exception as error:
             error.add_note(f"Seed {seed}, {kind} on {engine}. The last calls:\n" + "\n".join(history.journal))
             raise
-    return history.successes
 
 
 def _begin(history: History) -> None:
@@ -66,14 +106,14 @@ def _begin(history: History) -> None:
     history.people.append(admin)
     history.turn_to(lifecycle.new_project(history)["id"])
     for role in TEAM:
-        history.must(admin, "add_member", {"name": accounts.add_person(history).name, "role": role})
+        accounts.hire(history, role)
     history.must(admin, "set_storage_rules", {"retention": {"media_days": 1}})
     history.must(admin, "set_spot_check_share", {"share": 0.7})
 
 
-def _draw_steps(history: History, count: int) -> None:
+def _draw_steps(history: History, count: int, other_weights: dict) -> None:
     """Draws until `count` calls are made. Each history favours other steps, so that rare ones also meet."""
-    weights = [step.weight * history.pick([0.5, 1, 1, 3]) for step in STEPS]
+    weights = [other_weights.get(step.run, step.weight) * history.pick([0.5, 1, 1, 3]) for step in STEPS]
     end = history.calls + count
     while history.calls < end:
         project = history.state.settings
@@ -90,11 +130,11 @@ def _back_up_and_export(history: History) -> Backup:
     lifecycle.reopen_project(history)
     history.call(history.admin, "freeze_version", {"ratios": versions.RATIOS[0], "seed": 1})
     for version in list(history.model.versions)[-3:]:
-        export_is_unchanged(history, version, history.pick(["jsonl", "parquet", "webdataset"]))
+        export_changes_only_by_erasure(history, version, history.pick(["jsonl", "parquet", "webdataset"]))
     return Backup(history)
 
 
-def _finish(history: History) -> None:
+def finish(history: History) -> None:
     lifecycle.reopen_project(history)
     admin, state = history.admin, history.state
     for person in history.people:
@@ -102,7 +142,7 @@ def _finish(history: History) -> None:
             labeling.read_remarks(history, person)
     # This comes before the wait, in which recordings expire.
     for version, format in list(history.model.exports):
-        export_is_unchanged(history, version, format)
+        export_changes_only_by_erasure(history, version, format)
     history.pass_time(LONG_WAIT)
     while sum(labeling.answer_next_task(history, person, accuracy=1) for person in history.people):
         pass
@@ -118,5 +158,5 @@ def _finish(history: History) -> None:
         assert history.must(admin, "get_version", version=name)["digest"] == version["digest"]
     audit = history.must(admin, "verify_audit_log")
     assert audit["is_intact"], audit
-    complaints = re.findall(r".*(?: error | critical |Maintenance task failed).*", history.deployment.log.read_text())
-    assert not complaints, complaints
+    progress.nobody_was_passed_over(history, accounts.show_tasks_to_newcomer(history))
+    progress.no_failure_is_logged(history.deployment.log)

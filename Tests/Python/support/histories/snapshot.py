@@ -11,7 +11,8 @@ TASK_PARTS = {
         SELECT x.task, x.id, x.annotator, x.assignment, x.answer, x.submitted_at, x.pause, x.knew_others
         FROM annotation x {OF_TASKS} ORDER BY x.id""",
     "uncounted": "SELECT task, annotator, answer FROM uncounted_answer WHERE project = :project ORDER BY id",
-    "assignments": f"SELECT x.task, x.id, x.annotator, x.state FROM assignment x {OF_TASKS} ORDER BY x.id",
+    "assignments": f"""
+        SELECT x.task, x.id, x.annotator, x.state, x.expires_at FROM assignment x {OF_TASKS} ORDER BY x.id""",
     "decisions": f"""
         SELECT x.task, x.id, x.expert, x.action, x.label, x.votes, x.is_correction, x.group_act, x.undone_at,
             x.extra_agree, (SELECT label FROM replaced_label WHERE correction = x.id) AS replaced,
@@ -32,7 +33,7 @@ TASK_PARTS = {
 QUERIES = TASK_PARTS | {
     "tasks": """
         SELECT t.id, CASE WHEN t.discarded = 1 THEN 'discarded' ELSE t.state END AS state, t.answers, t.leases,
-            t.max_answers, t.gold, t.allocation, t.extra_agree, t.second_look, t.wanted,
+            t.max_answers, t.gold, t.allocation, t.extra_agree, t.second_look, t.wanted, t.item, t.sample,
             c.source, c.sample_rate, c.first_unit, c.end_unit, c.replaced_at,
             COALESCE(c.group_name, s.group_name) AS speaker, s.uploader,
             CASE WHEN c.text IS NULL AND s.media_erased_at IS NOT NULL THEN 0 ELSE 1 END AS has_content,
@@ -44,6 +45,7 @@ QUERIES = TASK_PARTS | {
             archived_at, deleted_at, form
         FROM project WHERE id = :project""",
     "retention": "SELECT media_days FROM storage_rule WHERE project = :project AND media_days IS NOT NULL",
+    "sample": "SELECT share, unit FROM random_sample WHERE project = :project AND share > 0",
     "labels": "SELECT label FROM project_label WHERE project = :project ORDER BY ordinal",
     "members": "SELECT account, role FROM membership WHERE project = :project ORDER BY account",
     "pauses": "SELECT annotator FROM pause WHERE project = :project AND lifted_at IS NULL",
@@ -88,6 +90,19 @@ class Snapshot:
 
 def assignment_state(task: Row, person: int) -> str | None:
     return next((assignment.state for assignment in task.assignments if assignment.annotator == person), None)
+
+
+def lease_state(task: Row, assignment: int) -> str | None:
+    return next((row.state for row in task.assignments if row.id == assignment), None)
+
+
+def vote_for(task: Row, assignment: int) -> Row | None:
+    return next((vote for vote in task.votes if vote.assignment == assignment), None)
+
+
+def votes_of(task: Row, person: int) -> list[Row]:
+    """One for each round of questions that they have answered."""
+    return [vote for vote in task.votes if vote.annotator == person]
 
 
 def vote_of(task: Row, person: int) -> Row | None:

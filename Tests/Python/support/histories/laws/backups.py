@@ -3,7 +3,7 @@
 import copy
 from datetime import timedelta
 
-from support.histories.laws import records, verdicts, versions
+from support.histories.laws import exports, records, rounds, verdicts, versions
 from support.histories.snapshot import Snapshot
 
 
@@ -20,15 +20,17 @@ class Backup:
         deployment.restore(self.path)
         restored = Snapshot(deployment.database, self.project)
         self.model.tasks = self.state.tasks.keys() & lost.tasks.keys()
+        self.model.erased_users = history.model.erased_users
         assert restored.tasks.keys() == self.model.tasks, restored.tasks.keys() ^ self.model.tasks
         for task in restored.tasks.values():
             earlier = self.state.tasks[task.id]
             had_content = lost.tasks[task.id].has_content
             if task.has_content != had_content:
                 assert had_content and _may_expire(task.source, restored, deployment.clock.now), task
-            assert [(vote.id, vote.answer) for vote in task.votes] == [(vote.id, vote.answer) for vote in earlier.votes]
+            votes = [[[vote.id, vote.answer] for vote in each.votes] for each in (earlier, task)]
+            exports.check_example(*votes, self.model.erased_users)
             assert earlier.label in (None, task.label), (earlier, task)
-            verdicts.check_state(task, restored, self.model)
+            (rounds if self.model.has_grown else verdicts).check_state(task, restored, self.model)
         members = restored.roles.keys() & lost.roles.keys()
         assert restored.paused & members == lost.paused & members
         records.check_counters(restored)

@@ -3,8 +3,9 @@
 from collections import Counter
 
 from support.histories.event import Event
+from support.histories.forms import voted_in
 from support.histories.model import MAX_LATE_ANSWERS, Model
-from support.histories.snapshot import Snapshot, vote_of
+from support.histories.snapshot import Snapshot
 
 MILLISECONDS_PER_PERIOD = 900_000
 
@@ -15,10 +16,13 @@ def only_erasure_removes_tasks(event: Event, model: Model) -> None:
 
 
 def votes_are_the_acknowledged_answers(event: Event, model: Model) -> None:
-    stored = {(vote.task, vote.annotator): vote.answer for vote in event.after.rows["votes"]}
-    assert len(stored) == len(event.after.rows["votes"]), "somebody has two votes on a task"
-    told = {key: answer for key, answer in model.votes.items() if key[0] in event.after.tasks}
-    assert stored.keys() == told.keys(), f"the votes of these (task, person) differ: {stored.keys() ^ told.keys()}"
+    stored = {(vote.task, vote.annotator, vote.assignment): vote.answer for vote in event.after.rows["votes"]}
+    cast = [(vote.task, vote.annotator, name) for vote in event.after.rows["votes"] for name in voted_in(vote.answer)]
+    assert len(cast) == len(set(cast)), f"somebody has two votes on a question: {Counter(cast).most_common(1)}"
+    told = {
+        (task, person, assignment): answer for (task, person), answers in model.votes.items()
+        for assignment, answer in answers.items() if task in event.after.tasks}
+    assert stored.keys() == told.keys(), f"these (task, person, assignment) differ: {stored.keys() ^ told.keys()}"
     for key, answer in told.items():
         assert answer == stored[key] or model.meaning(answer) == model.meaning(stored[key]), (key, answer, stored[key])
 
@@ -32,18 +36,6 @@ def uncounted_answers_are_kept(event: Event, model: Model) -> None:
         late = model.late[key] if len(model.late[key]) <= MAX_LATE_ANSWERS else []
         for answer in model.retracted[key] + late:
             assert model.meaning(answer) in kept, f"the record of task {task} lacks {answer} of person {person}"
-
-
-def informed_votes_are_not_blind(event: Event, model: Model) -> None:
-    if not event.succeeded("submit_answer", "correct_answer"):
-        return
-    task, person = model.leases[event.parameters["assignment"]].task, event.person.id
-    earlier, vote = vote_of(event.before.tasks[task], person), vote_of(event.after.tasks[task], person)
-    # Correcting the only answer needs no blindness, because its author has seen no other.
-    is_harmless = earlier and earlier.id == vote.id and (
-        earlier.answer == vote.answer or len(event.after.tasks[task].votes) == 1)
-    if (task, person) in model.shown and not is_harmless:
-        assert vote.knew_others, f"a blind vote on task {task} by somebody who was shown its answers"
 
 
 def pauses_are_kept(event: Event, model: Model) -> None:
@@ -62,7 +54,7 @@ def check_counters(state: Snapshot) -> None:
             answered |= {vote.assignment for vote in task.votes if vote.annotator == task.second_look}
         assert answered == {vote.assignment for vote in task.votes}, task
         if not task.gold:
-            assert task.answers == sum(vote.pause is None for vote in task.votes), task
+            assert task.answers == len({vote.annotator for vote in task.votes if vote.pause is None}), task
             assert task.leases == sum(row.state == "live" for row in task.assignments), task
     answers = Counter((vote.annotator, vote.submitted_at // MILLISECONDS_PER_PERIOD) for vote in rows["votes"])
     assert answers == {(row.annotator, row.period): row.answers for row in rows["answer_tallies"]}, answers

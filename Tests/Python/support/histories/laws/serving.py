@@ -2,20 +2,23 @@
 
 from datetime import datetime
 
-from support.histories import kinds
+from support.histories import forms, kinds
 from support.histories.database import Row
 from support.histories.event import Event
 from support.histories.model import Model
-from support.histories.snapshot import assignment_state, vote_of
+from support.histories.snapshot import lease_state
 
 
 def served_tasks_can_be_answered(event: Event, model: Model) -> None:
-    tasks = [served["task"]["id"] for served in event.served]
-    assert len(tasks) == len(set(tasks)), f"a task was served twice: {tasks}"
+    asked = [(served["task"]["id"], name) for served in event.served for name in event.questions_of(served)]
+    assert len(asked) == len(set(asked)), f"a question was served twice: {asked}"
+    for served in event.served:
+        task = event.after.tasks[served["task"]["id"]]
+        _check_lease(task, served["assignment"]["id"], event.questions_of(served), event, model)
     if event.succeeded("renew_lease"):
-        tasks.append(model.leases[event.parameters["assignment"]].task)
-    for task in tasks:
-        _check_lease(event.after.tasks[task], event, model)
+        assignment = event.parameters["assignment"]
+        lease = model.leases[assignment]
+        _check_lease(event.after.tasks[lease.task], assignment, lease.questions, event, model)
 
 
 def suggestions_are_valid_answers(event: Event, model: Model) -> None:
@@ -36,17 +39,18 @@ def spot_checks_have_content(event: Event, _: Model) -> None:
             assert task.has_content and task.state == "settled" and not task.gold, task
 
 
-def _check_lease(task: Row, event: Event, model: Model) -> None:
+def _check_lease(task: Row, assignment: int, questions: set[str], event: Event, model: Model) -> None:
     person, earlier = event.person.id, event.before.tasks[task.id]
     assert event.after.may_label(person) and person not in model.paused, f"served to somebody paused: {task}"
     assert not task.private_flags, f"served although it is flagged as private: {task}"
     is_second_look = task.second_look == person
-    assert is_second_look or not vote_of(task, person), task
+    answered = {name for vote in task.votes if vote.annotator == person for name in forms.voted_in(vote.answer)}
+    assert is_second_look or not questions & answered, f"asked {questions & answered} again: {task}"
     # Whoever withdrew an answer may give another even if the others have settled the task, which then has no leases.
     is_return = event.operation == "renew_lease" and task.state == "settled" and model.retracted.get((task.id, person))
-    assert is_return or assignment_state(task, person) == "live", task
+    assert is_return or lease_state(task, assignment) == "live", task
     assert earlier.has_content and not task.replaced_at, f"served without its content: {task}"
-    assert is_second_look or (task.id, person) not in model.shown, f"served to somebody who saw its answers: {task}"
+    assert is_second_look or not questions & model.shown[task.id, person], f"served to a reader of its answers: {task}"
     if task.gold:
         assert kinds.labels_in(model.kind, task.label) <= set(event.after.labels), f"a retired gold label: {task}"
     elif event.operation != "renew_lease":
@@ -56,7 +60,7 @@ def _check_lease(task: Row, event: Event, model: Model) -> None:
         if allocation["permanent"] and _is_running(allocation, event) and _matches(allocation, task)]
     assert not required or set(required) & set(model.skills[person]), f"served without one of {required}: {task}"
     # Tasks that somebody holds stay with them when the allocations or the settings change.
-    if assignment_state(earlier, person) != "live" and not is_return:
+    if lease_state(earlier, assignment) != "live" and not is_return:
         assert event.after.settings.own_uploads or task.uploader != person, f"served to its uploader: {task}"
         if not task.gold:
             _check_allocation(task, event, model)
@@ -90,7 +94,7 @@ def _check_allocation(task: Row, event: Event, model: Model) -> None:
     waiting = [
         person for person in people
         if given.get(person, 0) < (allocation["quota"] or float("inf"))
-        and assignment_state(task, person) in (None, "expired")
+        and all(row.state == "expired" for row in task.assignments if row.annotator == person)
         and person not in {row.account for row in task.readers}
         and (event.after.settings.own_uploads or task.uploader != person)]
     assert not waiting, f"served although it is reserved for {waiting}: {task}"

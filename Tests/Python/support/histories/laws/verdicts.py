@@ -1,7 +1,7 @@
 """A task's state and label follow from its counted answers and its decisions.
 
 Where whole answers must match, the quorum is replayed. Where parts are voted on, only bounds are checked here; the
-tests of consensus compare those rules with other implementations. `forms.py` replays the vote on a form.
+tests of consensus compare those rules with other implementations. `questions.py` replays the vote on a form.
 """
 
 from collections import Counter
@@ -157,11 +157,11 @@ def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -
     elif undone and task.label and not task.gold:
         assert model.meaning(task.label) == model.meaning(model.replaced_labels[undone[0].id]), (earlier, task)
     elif (task.state, task.label) != (earlier.state, earlier.label):
-        assert _inputs(earlier) != _inputs(task), f"changed without a reason: {earlier} became {task}"
+        assert inputs(earlier) != inputs(task), f"changed without a reason: {earlier} became {task}"
         if task.state in ("settled", "discarded"):
             _check_newly_decided(task, event, model)
 
 
-def _inputs(task: Row) -> tuple:
+def inputs(task: Row) -> tuple:
     votes = [(vote.id, vote.answer) for vote in task.votes]
     return votes, task.decisions, task.gold_answers, task.accepted, task.replaced_at

@@ -2,6 +2,7 @@
 
 from support.histories.api import Person
 from support.histories.history import MANAGERS, History
+from support.histories.laws import exports, progress
 from support.histories.steps import step
 from support.histories.steps.members import MAX_PEOPLE
 
@@ -14,6 +15,46 @@ def add_person(history: History) -> Person:
     history.log_in(person)
     history.people.append(person)
     return person
+
+
+def hire(history: History, role: str) -> Person:
+    person = add_person(history)
+    history.get(history.admin, "add_member", {"name": person.name, "role": role})
+    return person
+
+
+@step(1, "take_task")
+def show_tasks_to_newcomer(history: History) -> dict[int, set[str]]:
+    if history.state.settings.archived_at:
+        return {}
+    newcomer = hire(history, "annotator")
+    asked = progress.open_tasks_are_served(history, newcomer)
+    history.must(history.admin, "remove_member", user=newcomer.id)
+    history.people.remove(newcomer)
+    history.model.leases = {id: lease for id, lease in history.model.leases.items() if lease.person != newcomer.id}
+    return asked
+
+
+def erase(history: History, person: Person) -> None:
+    """The latest version is exported before and afterwards."""
+    versions = [] if history.state.settings.deleted_at else list(history.model.versions)[-1:]
+    for version in versions:
+        exports.export_changes_only_by_erasure(history, version)
+    history.journal.append(f"user {person.id} is erased")
+    history.deployment.quorum("erase", "--user", person.name, "--yes")
+    history.people.remove(person)
+    history.model.erased_users.add(person.id)
+    history.call(history.admin, "get_counts")
+    for version in versions:
+        exports.export_changes_only_by_erasure(history, version)
+
+
+@step(0.5, "add_member")
+def erase_and_replace_user(history: History):
+    person = history.pick(history.people[1:])
+    role = history.state.roles.get(person.id, "annotator")
+    erase(history, person)
+    hire(history, role)
 
 
 @step(0.5)

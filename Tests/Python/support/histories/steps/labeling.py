@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from support.histories.api import Person
 from support.histories.history import LABELERS, History
-from support.histories.snapshot import assignment_state
+from support.histories.snapshot import lease_state
 from support.histories.steps import step
 
 # Each ends something: a minute for maintenance, leases and the time to undo, spot checks, retention, reservations.
@@ -21,7 +21,7 @@ def lease(history: History, *states: str) -> tuple[Person, int, int]:
     is_any = history.chance(0.15)
     leases = [
         (assignment, lease) for assignment, lease in history.model.leases.items()
-        if is_any or lease.task in tasks and assignment_state(tasks[lease.task], lease.person) in states]
+        if is_any or lease.task in tasks and lease_state(tasks[lease.task], assignment) in states]
     assignment, chosen = history.pick_about(leases[-history.pick([10, 100]):], lambda entry: entry[1].task)
     return history.person(chosen.person), assignment, chosen.task
 
@@ -35,9 +35,11 @@ def answer_next_task(history: History, person: Person, accuracy: float = 0.65) -
     if task["audio"]:
         history.must(person, "get_task_audio", task=task["id"])
     takes_suggestion = task.get("suggestion") and accuracy < 1 and history.chance(0.5)
-    answer = task["suggestion"] if takes_suggestion else history.answer(task["id"], accuracy, may_be_outdated=False)
+    assignment = reply.json["assignment"]["id"]
+    draft = task["suggestion"] if takes_suggestion else None
+    answer = history.answer_as_served(assignment, accuracy=accuracy, may_be_outdated=False, draft=draft)
     body = {"answer": answer, "task": task["id"]} | ({"swapped": True} if task.get("swapped") else {})
-    history.must(person, "submit_answer", body, assignment=reply.json["assignment"]["id"])
+    history.must(person, "submit_answer", body, assignment=assignment)
     return True
 
 
@@ -53,9 +55,18 @@ def take_task(history: History):
 
 @step(60)
 def submit_answer(history: History):
-    person, assignment, task = lease(history, *history.pick([["live"], ["live"], ["expired", "skipped"]]))
-    body = {"answer": history.answer(task), "take": history.pick([0, 0, 1, 3])}
+    person, assignment, _ = lease(history, *history.pick([["live"], ["live"], ["expired", "skipped"]]))
+    body = {"answer": history.answer_as_served(assignment), "take": history.pick([0, 0, 1, 3])}
     history.call(person, "submit_answer", body, assignment=assignment)
+
+
+@step(10, "submit_answer")
+def answer_held_task(history: History):
+    """An answer to the questions that were served is valid, however the form has changed since."""
+    person, assignment, _ = lease(history, "live")
+    body = {"answer": history.answer_as_served(assignment, may_be_outdated=False)}
+    reply = history.call(person, "submit_answer", body, assignment=assignment)
+    assert reply.status != 422 or assignment in history.model.committed, f"a held answer is invalid: {reply.content}"
 
 
 @step(8, "submit_answer")
@@ -63,14 +74,15 @@ def repeat_answer(history: History):
     """As a browser does whose response was lost, even if the answer has been returned since."""
     person, assignment, task = lease(history, "answered", "live")
     model, key = history.model, (task, person.id)
-    answer = model.votes.get(key) or history.pick(model.retracted.get(key, []))
+    answer = model.votes[key].get(assignment) or history.pick(model.retracted.get(key, []))
     history.call(person, "submit_answer", {"answer": answer}, assignment=assignment)
 
 
 @step(25)
 def correct_answer(history: History):
-    person, assignment, task = lease(history, "answered")
-    history.call(person, "correct_answer", {"answer": history.answer(task, 0.4)}, assignment=assignment)
+    person, assignment, _ = lease(history, "answered")
+    body = {"answer": history.answer_as_served(assignment, accuracy=0.4)}
+    history.call(person, "correct_answer", body, assignment=assignment)
 
 
 @step(20)
@@ -100,9 +112,10 @@ def claim_suggestion(history: History):
 @step(5)
 def commit_answers(history: History):
     """The whole answer follows, since any other could now be refused."""
-    person, assignment, task = lease(history, "live")
-    body = {"answer": history.answer(task, accuracy=1, may_be_outdated=False)}
+    person, assignment, _ = lease(history, "live")
+    body = {"answer": history.answer_as_served(assignment, accuracy=1, may_be_outdated=False)}
     history.get(person, "commit_answers", body, assignment=assignment)
+    history.model.committed.add(assignment)
     history.call(person, "submit_answer", body, assignment=assignment)
 
 
@@ -144,5 +157,5 @@ def pass_time(history: History):
 @step(5)
 def flag_task(history: History):
     person, _, task = lease(history, "live", "answered")
-    reason = history.pick(["cut", "overlap", "language", "private", "question", "other"])
+    reason = history.pick(["cut", "overlap", "language", "private", "private", "question", "other"])
     history.call(person, "flag_task", {"reason": reason, "note": "Please look."}, task=task)

@@ -4,7 +4,7 @@ import json
 import zlib
 
 from support.histories import kinds
-from support.histories.history import EXPERTS, MANAGERS, History
+from support.histories.history import MANAGERS, History
 from support.histories.steps import step
 from support.models import Request
 
@@ -70,30 +70,8 @@ def undo_acceptance(history: History):
     history.call(manager, "undo_acceptance", acceptance=acceptance["id"])
 
 
-@step(1)
-def draw_sample(history: History):
-    share, unit = history.pick([0.2, 0.5]), history.pick(["group", "task"])
-    sample = {"share": share, "unit": unit, "comes_first": history.chance(0.5)}
-    history.call(history.member(*MANAGERS), "draw_sample", sample)
-
-
-@step(1.5)
-def remove_sample(history: History):
-    history.call(history.member(*MANAGERS), "remove_sample")
-
-
 @step(0.5, "start_classifier", "stop_classifier")
 def start_and_stop_classifier(history: History):
     manager = history.member(*MANAGERS)
     history.get(manager, "start_classifier", {"features": "words"})
     history.call(manager, "stop_classifier")
-
-
-@step(1, "create_offer", "accept_offer")
-def accept_within_budget(history: History):
-    manager = history.member(*MANAGERS)
-    for task in history.get(manager, "draw_sample", {"share": 0.5, "unit": "task"})["sample"]["undecided"][:12]:
-        labeling = {"action": "label", "label": history.answer(task), "tasks": [task]}
-        history.get(history.member(*EXPERTS), "act_on_tasks", labeling)
-    offer = history.get(manager, "create_offer", {"model": "m", "budget": 0.99, "independent": True})
-    history.call(manager, "accept_offer", {}, offer=offer["id"])

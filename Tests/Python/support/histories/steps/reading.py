@@ -35,7 +35,7 @@ def read_tasks(history: History):
     compared = {"show_annotator": history.pick(history.people).id}
     operation, parameters = history.pick([
         ("list_tasks", page), ("list_contested_tasks", page), ("search_tasks", matches | compared),
-        ("download_tasks", matches | {"format": "jsonl"})])
+        ("download_tasks", matches | {"format": history.pick(["jsonl", "table"])})])
     history.call(history.member(*READERS), operation, **parameters)
 
 

@@ -43,7 +43,7 @@ def change_labels(history: History):
         merged = history.random.sample(labels, 2)
         changes += [{"action": "retire", "labels": merged[:1]}] * 2
         changes += [{"action": "merge", "labels": merged, "to": history.pick([merged[0], history.name("label")])}]
-    question = {"question": forms.RELABELED} if history.state.form else {}
+    question = {"question": forms.names(history.state.form)[0]} if history.state.form else {}
     manager = history.member(*MANAGERS)
     history.call(manager, "change_labels", history.pick(changes) | question | {"confirm": history.chance(0.9)})
 

@@ -5,7 +5,7 @@ import functools
 import json
 
 from support.cuts import bursts
-from support.histories import kinds
+from support.histories import forms, kinds
 from support.histories.history import MANAGERS, History
 from support.histories.steps import step
 
@@ -25,7 +25,7 @@ def recording(number: int) -> bytes:
 
 def _file(history: History) -> tuple[str, bytes]:
     number = next(history.numbers)
-    if history.kind == "transcription" or history.kind in kinds.WITH_RECORDINGS and history.chance(0.9):
+    if history.kind == "transcription" or history.has_recordings and history.chance(0.9):
         return f"{number}.wav", recording(number)
     return f"{number}.txt", "\n\n".join(f"{text} {number}." for text in kinds.TEXTS).encode()
 
@@ -53,36 +53,39 @@ def _table(history: History) -> tuple[str, list[dict]]:
             row |= {"model": "m", "score": round(history.random.random(), 2)}
         elif contents == "annotations":
             person = history.pick(person for person in history.people if history.state.may_label(person.id))
-            row |= {"annotator": person.name, "person": person.id}
+            row |= {"annotator": person.name, "person": person.id, "label": forms.signed(row["label"], person.id)}
     return contents, rows
 
 
-def _encoded(rows: list[dict]) -> bytes:
+def _encoded(history: History, rows: list[dict]) -> bytes:
+    if history.state.form and forms.ONLY_QUESTION in forms.names(history.state.form):
+        # The column `label` is that question's, so each of the others needs its own.
+        rows = [row | forms.values_in(row.get("label", "{}")) for row in rows]
     return "".join(json.dumps(row) + "\n" for row in rows).encode()
 
 
-def _import(history: History, contents: str, rows: list[dict]) -> None:
+def import_rows(history: History, contents: str, rows: list[dict]) -> None:
     parameters = {"filename": history.name("table") + ".jsonl", "as": contents}
-    history.call(history.member(*MANAGERS), "import_file", _encoded(rows), table=rows, **parameters)
+    history.call(history.member(*MANAGERS), "import_file", _encoded(history, rows), table=rows, **parameters)
 
 
 def add_tasks(history: History) -> None:
-    if history.kind == "transcription" or history.chance(0.5 if history.kind in kinds.WITH_RECORDINGS else 0.1):
+    if history.kind == "transcription" or history.chance(0.5 if history.has_recordings else 0.1):
         upload_source(history)
     else:
-        _import(history, "items", _items(history))
+        import_rows(history, "items", _items(history))
 
 
 @step(6)
 def import_file(history: History):
-    _import(history, *_table(history))
+    import_rows(history, *_table(history))
 
 
 @step(0.6, "preview_import", "import_previewed_file", "discard_import_preview")
 def preview_import(history: History):
     manager, filename = history.member(*MANAGERS), history.name("table") + ".jsonl"
     contents, rows = _table(history)
-    file = history.get(manager, "preview_import", _encoded(rows), filename=filename)["file"]
+    file = history.get(manager, "preview_import", _encoded(history, rows), filename=filename)["file"]
     if history.chance(0.3):
         history.call(manager, "discard_import_preview", file=file)
     history.call(manager, "import_previewed_file", table=rows, file=file, filename=filename, **{"as": contents})
@@ -91,7 +94,7 @@ def preview_import(history: History):
 @step(0.2)
 def preview_table(history: History):
     _, rows = _table(history)
-    history.call(history.admin, "preview_table", _encoded(rows), filename=history.name("table") + ".jsonl")
+    history.call(history.admin, "preview_table", _encoded(history, rows), filename=history.name("table") + ".jsonl")
 
 
 @step(0.5)

@@ -1,6 +1,10 @@
 """Freezing, tagging, measuring and exporting."""
 
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
 from support.histories.history import EXPERTS, MANAGERS, History
+from support.histories.laws import exports
 from support.histories.steps import step
 
 RATIOS = [{"train": 0.5, "validation": 0.25, "test": 0.25}] * 3 + [{"train": 0.8, "validation": 0.1, "test": 0.1}]
@@ -13,6 +17,29 @@ def freeze_version(history: History):
     if history.chance(0.4):
         body["filter"] = {"source": history.task("settled").source}
     history.call(history.member(*MANAGERS), "freeze_version", body)
+
+
+@step(0.3, "freeze_version")
+def crash_while_freezing(history: History):
+    """The manager then freezes again, so the history goes on in the same way even if the crash came too late."""
+    body = {"ratios": RATIOS[0], "seed": 1}
+    unfinished = {"versions": "SELECT id FROM version WHERE project = :project AND unfinished = 1"}
+    with ThreadPoolExecutor(1) as pool:
+        request = pool.submit(history.api.call, history.admin, "freeze_version", body, project=history.project)
+        while not request.done() and not history.deployment.database.read(unfinished, history.project)["versions"]:
+            pass
+        history.deployment.server.process.kill()
+    history.restart()
+    # Until its lease runs out, the freeze could be that of another server.
+    history.pass_time(timedelta(seconds=40))
+    history.call(history.admin, "freeze_version", body)
+
+
+@step(0.3, "freeze_version")
+def freeze_and_export(history: History):
+    """The end of the history exports the version again."""
+    version = history.get(history.member(*MANAGERS), "freeze_version", {"ratios": RATIOS[0], "seed": 1})
+    exports.export_changes_only_by_erasure(history, version["name"])
 
 
 @step(1.5, "freeze_version")

@@ -1,11 +1,12 @@
 """Each question of a form settles by its own vote, and a task gets exactly the answers that it needs."""
 
 import json
+from collections import defaultdict
 from dataclasses import dataclass
 
 from support.histories.database import Row
 from support.histories.event import Event
-from support.histories.forms import is_asked
+from support.histories.forms import covered, is_asked
 from support.histories.model import Model
 from support.histories.snapshot import Snapshot, standing_decisions
 
@@ -39,29 +40,45 @@ def no_task_gets_a_surplus_answer(event: Event, model: Model) -> None:
             assert Outcome("settled", json.loads(task.label)) == outcome, (task, outcome, event.after.settings)
 
 
-def _replay(task: Row, project: Snapshot, model: Model) -> Outcome:
-    answers = [json.loads(model.meaning(vote.answer)) for vote in task.votes if vote.pause is None]
-    questions, remaining = project.form["questions"], task.max_answers - len(answers)
-    label, outcomes = {}, []
-    for question in questions:
-        if question["match"] == "none" or not is_asked(question, label):
-            continue
+def quorum(question: dict, task: Row, project: Snapshot) -> int:
+    return question.get("agree", project.settings.agree) + task.extra_agree
+
+
+def vote(task: Row, limit: int, project: Snapshot, model: Model) -> tuple[dict, dict[str, Outcome]]:
+    """The values that have settled, and the outcome of each active question, which may get `limit` answers."""
+    by_person = defaultdict(dict)
+    for row in task.votes:
+        if row.pause is None:
+            by_person[row.annotator] |= dict.fromkeys(covered(row.answer, project.form)) | model.values(row.answer)
+    first = next(iter(by_person.values()), None)
+    label = {}
+    outcomes = {}
+    for question in project.form["questions"]:
         name, spans = question["name"], question.get("each")
-        agree = question.get("agree", project.settings.agree) + task.extra_agree
+        stays_blank = question.get("earlier_tasks") == "blank" and first and name not in first
+        if question["match"] == "none" or question.get("retired") or stays_blank or not is_asked(question, label):
+            continue
+        answers = [answer for answer in by_person.values() if name in answer]
+        agree = quorum(question, task, project)
+        remaining = limit - len(answers)
         values = [
-            answer.get(name) for answer in answers
-            if is_asked(question, answer) and answer.get(spans) == label.get(spans)]
+            answer[name] for answer in answers if is_asked(question, answer) and answer.get(spans) == label.get(spans)]
         outcome = _ballot([value is not None for value in values], agree, remaining)
         if outcome.value or None not in values:
             outcome = _ballot([value for value in values if value is not None], agree, remaining)
             if outcome.state == "settled":
                 label[name] = outcome.value
-        outcomes.append(outcome)
-    if not answers and any(question["match"] == "verify" for question in questions):
+        outcomes[name] = outcome
+    return label, outcomes
+
+
+def _replay(task: Row, project: Snapshot, model: Model) -> Outcome:
+    label, outcomes = vote(task, task.max_answers, project, model)
+    if not task.answers and any(question["match"] == "verify" for question in project.form["questions"]):
         return Outcome("open", wanted=1)
-    if wanted := max(outcome.wanted for outcome in outcomes):
+    if wanted := max(outcome.wanted for outcome in outcomes.values()):
         return Outcome("open", wanted=wanted)
-    return Outcome("contested") if Outcome("contested") in outcomes else Outcome("settled", label)
+    return Outcome("contested") if Outcome("contested") in outcomes.values() else Outcome("settled", label)
 
 
 def _ballot(values: list, agree: int, remaining: int) -> Outcome:
