@@ -61,6 +61,6 @@ def test_any_other_result_of_erasing_a_user_is_caught(earlier, later):
 
 def test_a_bound_that_overlooks_drawn_tasks_without_a_label_is_caught():
     offer = {"sample_size": 315, "project_tasks": 1600, "tasks": 1285, "budget": 0.02, "risk": 0.025, "max_errors": 31}
-    samples.check_bound(offer, errors=1)
+    samples.check_bound(offer, errors=1, population=1600)
     with pytest.raises(AssertionError):
-        samples.check_bound(offer, errors=2)
+        samples.check_bound(offer, errors=2, population=1600)

@@ -73,6 +73,16 @@ def test_a_task_is_served_after_an_answer_was_sent_back_during_its_follow_up(his
     finish(history)
 
 
+def test_a_held_answer_is_accepted_after_an_original_question_was_restored(history):
+    growth.change_question(history, SIZE)
+    vote(history, {"label": "cat", "size": 1})
+    growth.change_question(history, {"name": "size", "retired": True})
+    author = team(history, "annotator")[1]
+    assignment = history.must(author, "take_task")["assignment"]["id"]
+    growth.change_question(history, {"name": "size", "retired": False})
+    history.must(author, "submit_answer", {"answer": '{"label": "cat"}'}, assignment=assignment)
+
+
 def test_a_reader_casts_no_blind_vote_after_a_question_was_added(history):
     reader = team(history, "reviewer")[0]
     vote(history, "cat", "cat")

@@ -6,6 +6,10 @@ from dataclasses import dataclass, field
 from support.histories.event import Event
 from support.histories.snapshot import Snapshot
 
+# Values of `task.sample`.
+DRAWN = 1
+EXCLUDED = 2
+
 
 @dataclass
 class Draw:
@@ -30,7 +34,7 @@ class Draw:
             candidates = event.after.tasks.keys()
         # The API names only the drawn tasks that are undecided, so the database is asked, but only once for each task.
         for task in map(event.after.tasks.get, candidates):
-            if task.sample == 1 and not task.gold and task.state != "discarded":
+            if task.sample == DRAWN and not task.gold and task.state != "discarded":
                 self.tasks.add(task.id)
         if event.succeeded("move_cut") and event.reply.json["moved"]:
             self.tasks -= set(event.reply.json["old_tasks"])

@@ -1,6 +1,8 @@
 """What differs between the kinds of task: settings, content and answers."""
 
 import json
+import random
+import string
 
 from support.histories import forms
 
@@ -17,8 +19,15 @@ TEXTS = ["The parcel arrived on time", "Nobody answered the telephone", "It rain
 
 
 def item(kind: str, number: int) -> dict:
-    text = f"{TEXTS[number % len(TEXTS)]} {number}."
+    """Every other text has no near duplicates, so that nothing may move its group to another split."""
+    chance = random.Random(number)
+    words = " ".join("".join(chance.choices(string.ascii_lowercase, k=5)) for _ in range(5))
+    text = f"{TEXTS[number % len(TEXTS)] if number % 2 else words} {number}."
     return {"text": text} | ({"a": "Yes.", "b": "No."} if kind == "pairwise" else {})
+
+
+def has_near_duplicates(text: str | None) -> bool:
+    return any(common in (text or "") for common in TEXTS)
 
 
 def answer(kind: str, labels: list[str], number: int, form: dict | None) -> str:

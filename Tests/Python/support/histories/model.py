@@ -146,7 +146,7 @@ class Model:
             self._learn_second_look(key, assignment, event)
         elif event.succeeded("submit_answer", "correct_answer"):
             self._learn_vote(key, assignment, event)
-        elif event.succeeded("withdraw_answer"):
+        elif event.succeeded("withdraw_answer") and assignment in self.votes[key]:
             self.withdrawn.add(assignment)
             self._retract(key, assignment)
         elif event.succeeded("skip_task"):

@@ -7,13 +7,16 @@ from pathlib import Path
 from support.histories import forms
 from support.histories.laws import blindness
 
+# These depend on the other examples: weights are estimated from them, and `label_source` needs a model's label.
+VERSION_WIDE_COLUMNS = {"weight", "label_source"}
+
 
 @dataclass
 class Export:
     # While this stays the same, so do the checksums of the shards.
     inputs: tuple
     shards: list[tuple[str, str]]
-    # By task: its lineage, and its row if the format is JSON Lines.
+    # By task: its `lineage`, and its columns if the format is JSON Lines.
     examples: dict[int, dict]
 
 
@@ -38,8 +41,10 @@ def export_changes_only_by_erasure(history, version: str, format: str = "jsonl")
     assert manifest["rows"] == len(remaining) and export.examples.keys() == remaining, manifest
     earlier = model.exports.get((version, format), export)
     assert export.shards == earlier.shards or export.inputs != earlier.inputs, f"{version} has other bytes as {format}"
+    ignored = dict.fromkeys(VERSION_WIDE_COLUMNS) if earlier.examples.keys() != remaining else {}
     for task in remaining:
-        check_example(earlier.examples[task], export.examples[task], model.erased_users)
+        before, after = (each.examples[task] for each in (earlier, export))
+        check_example(before | ignored, after | ignored, model.erased_users)
     informed = sum(task in remaining for task, _ in model.frozen_informed[version])
     blindness.check_card((out / "README.md").read_text(), informed)
     model.exports[version, format] = export
@@ -67,9 +72,9 @@ def _without(comments: list[str], value):
 
 def _examples(folder: Path) -> dict[int, dict]:
     rows = {row["id"]: row for file in folder.glob("data/**/*.jsonl") for row in _lines(file)}
-    # An example moves up if an earlier one is erased, so its row replaces the row's number.
+    # An example moves up if an earlier one is erased, so the number of its row is left out.
     return {
-        lineage["consensus"]["task"]: lineage | {"row": rows.get(lineage["id"])}
+        lineage["consensus"]["task"]: rows.get(lineage["id"], {}) | {"lineage": lineage | {"row": None}}
         for lineage in _lines(folder / "lineage.jsonl")}
 
 

@@ -3,6 +3,7 @@
 import math
 
 from support.histories import forms
+from support.histories.draw import EXCLUDED
 from support.histories.event import Event
 from support.histories.model import Model
 
@@ -15,18 +16,21 @@ def bounds_count_each_drawn_task(event: Event, model: Model) -> None:
         offer = event.reply.json
         assert offer["sample_size"] >= len(model.draw.tasks), f"{len(model.draw.tasks)} tasks were drawn for {offer}"
         if offer["threshold"] is not None and model.draw.settings["unit"] == "task":
-            check_bound(offer, _errors(offer, event, model))
+            tasks = event.before.tasks.values()
+            population = sum(task.sample != EXCLUDED and not task.gold and not task.replaced_at for task in tasks)
+            check_bound(offer, _errors(offer, event, model), population)
     elif event.succeeded("accept_offer"):
         measured = model.draw.offers[event.parameters["offer"]]
         assert measured.items() <= model.draw.labels(event.before).items(), "an offer has outlived its sample's labels"
 
 
-def check_bound(offer: dict, errors: int) -> None:
-    """If the project had more wrong labels than the offer allows, a sample with so few errors would be unlikely."""
+def check_bound(offer: dict, errors: int, population: int) -> None:
+    """If the population had more wrong labels than the offer allows, a sample with so few errors would be unlikely."""
     size = offer["sample_size"]
-    rate = offer["budget"]
+    wrong = offer["budget"] * offer["project_tasks"]
     if offer["max_errors"] < offer["tasks"]:
-        rate = min(rate, (offer["max_errors"] + 1) / offer["project_tasks"])
+        wrong = min(wrong, offer["max_errors"] + 1)
+    rate = min(wrong / population, 1)
     chance = sum(math.comb(size, count) * rate**count * (1 - rate) ** (size - count) for count in range(errors + 1))
     assert chance <= offer["risk"] + 1e-9, f"{errors} drawn tasks are wrong or have no label, too many for {offer}"
 

@@ -45,6 +45,10 @@ def _check_lease(task: Row, assignment: int, questions: set[str], event: Event, 
     assert not task.private_flags, f"served although it is flagged as private: {task}"
     is_second_look = task.second_look == person
     answered = {name for vote in task.votes if vote.annotator == person for name in forms.voted_in(vote.answer)}
+    if event.operation == "renew_lease":
+        # An answer to some of its questions may have been imported since it was served.
+        questions = questions - answered
+    assert is_second_look or not all(map(forms.is_comment, questions)), f"nothing is left to ask: {task}"
     assert is_second_look or not questions & answered, f"asked {questions & answered} again: {task}"
     # Whoever withdrew an answer may give another even if the others have settled the task, which then has no leases.
     is_return = event.operation == "renew_lease" and task.state == "settled" and model.retracted.get((task.id, person))

@@ -1,7 +1,8 @@
-"""Frozen versions never change, and a group keeps its split unless a tie moves it towards train."""
+"""Frozen versions never change, and a group keeps its split unless a tie or a near duplicate moves it towards train."""
 
 from collections import defaultdict
 
+from support.histories import kinds
 from support.histories.laws import exports, samples
 from support.histories.model import Model
 
@@ -42,7 +43,9 @@ def versions_are_unchanged(database, project: int, model: Model) -> None:
             model.frozen_informed[name] = {
                 (row.task, row.annotator) for row in parts["votes"]
                 if row.version == name and row.vote in model.informed}
-            samples.check_evaluation_splits(version, [rows[0] for rows in stored[name].values()], model)
+            examples = [rows[0] for rows in stored[name].values()]
+            model.tied_groups |= {row.group_name for row in examples if kinds.has_near_duplicates(row.text)}
+            samples.check_evaluation_splits(version, examples, model)
         expected = {task: rows for task, rows in model.examples[name].items() if task in model.tasks}
         assert stored[name].keys() == expected.keys(), f"{name} has gained or lost examples"
         for task, rows in expected.items():
