@@ -78,10 +78,10 @@ class Model:
     def current_name(self, label: str) -> str:
         return self.current_name(self.successors[label]) if label in self.successors else label
 
-    def questions_put_to(self, person: int, task: int) -> set[str]:
+    def questions_put_to(self, person: int, task: Row, form: dict | None) -> set[str]:
         """Those that they were served, or for which an answer of theirs was imported."""
-        served = [lease.questions for lease in self.leases.values() if (lease.person, lease.task) == (person, task)]
-        return set().union(*served, *map(forms.voted_in, self.votes[task, person].values()))
+        served = [lease.questions for lease in self.leases.values() if (lease.person, lease.task) == (person, task.id)]
+        return set().union(*served, *(forms.covered(vote.answer, form) for vote in votes_of(task, person)))
 
     def informed_vote(self, event: Event) -> Row | None:
         """The vote that the call has cast or changed, if its author could know other answers to its questions."""

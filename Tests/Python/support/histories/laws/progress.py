@@ -39,7 +39,8 @@ def nobody_was_passed_over(history, asked: dict[int, set[str]]) -> None:
         task = history.state.tasks[id]
         excused = {row.account for row in task.readers} | {task.uploader}
         for person in filter(history.state.may_label, history.state.roles.keys() - excused):
-            assert questions & history.model.questions_put_to(person, id), f"user {person} is not served {task}"
+            known = history.model.questions_put_to(person, task, history.state.form)
+            assert questions & known, f"user {person} is not served {task}"
 
 
 def _is_free(task: Row, now: float) -> bool:
