@@ -15,6 +15,7 @@ package struct TaskHistory: Sendable {
     package var decisions: [ExpertDecision] = []
     /// The answers that count towards the quorum, oldest first.
     package var answers: [(answer: String, key: String)] = []
+    package var settledPart: SettledPart?
     /// The length of a prefix of `answers` that is known to leave the task open.
     package var openPrefixLength = 0
     /// False if the recording has been erased, so that the task can no longer be labeled.
@@ -28,18 +29,27 @@ package struct TaskHistory: Sendable {
 /// 1. An existing label remains until its basis is undone.
 /// 2. A gold task's label is its correct answer.
 /// 3. Once any expert has decided, only experts count: the first label or discard that enough of them share wins.
-/// 4. Otherwise the quorum decides, replaying the answers one at a time.
+/// 4. A label from before questions were added stays, and the quorum decides those.
+/// 5. Otherwise the quorum decides, replaying the answers one at a time.
 ///
 /// A task that ends up without a label and has no content is discarded.
 package struct TaskVerdict: Sendable {
     /// A newly decided label.
-    package struct Label: Sendable {
+    package struct Label: Sendable, Equatable {
         package let text: String
         package let key: String
         /// How many of the `votes` match it.
         package let support: Int
         package let votes: Int
         package let method: String
+
+        package init(text: String, key: String, support: Int, votes: Int, method: String) {
+            self.text = text
+            self.key = key
+            self.support = support
+            self.votes = votes
+            self.method = method
+        }
     }
 
     package private(set) var state: TaskState
@@ -56,9 +66,16 @@ package struct TaskVerdict: Sendable {
         } else if let gold = history.gold {
             state = .settled
             label = Label(text: gold.answer, key: gold.key, support: 0, votes: 0, method: ConsensusLabel.gold)
-        } else if !history.decisions.isEmpty {
+        } else if !Self.currentDecisions(history, question).isEmpty {
             (state, label) = Self.decided(by: experts, history, question)
-            if let form = question as? FormQuestion { complete(by: form, history.answers, policy) }
+            if let label, let question = question as? FormQuestion,
+                case let part = SettledPart(label, of: question.form), part.questions != .all
+            {
+                complete(part, by: question, history.answers, policy)
+            }
+        } else if let part = history.settledPart, let question = question as? FormQuestion {
+            state = .open
+            complete(part, by: question, history.answers, policy)
         } else {
             let (decision, votes) = question.replay(
                 history.answers, policy: policy, openPrefix: history.openPrefixLength)
@@ -75,29 +92,42 @@ package struct TaskVerdict: Sendable {
         if !history.hasContent, state == .open || state == .contested { (state, wanted) = (.discarded, 0) }
     }
 
-    /// Has the annotators answer the questions that were added after the experts decided.
-    private mutating func complete(by form: FormQuestion, _ answers: [KeyedAnswer], _ policy: QuorumPolicy) {
-        guard let decided = label,
-            let rest = form.completing((decided.text, decided.key), with: answers, policy: policy)
-        else { return }
-        (state, wanted) = (rest.outcome.state, rest.outcome.wanted)
-        label = rest.outcome.key.map { key in
-            Label(
-                text: rest.label ?? key, key: key, support: answers.count { form.supports($0.key, label: key) },
-                votes: answers.count, method: decided.method)
-        }
+    /// Has the annotators answer the questions that a label lacks.
+    private mutating func complete(
+        _ part: SettledPart, by form: FormQuestion, _ answers: [KeyedAnswer], _ policy: QuorumPolicy
+    ) {
+        let rest = FormQuorum(form, answers: answers, policy: policy, settled: part).decision
+        state = rest.outcome.state
+        wanted = rest.outcome.wanted
+        label = nil
+        guard case .settled(let key, let addedSupport) = rest.outcome else { return }
+        let isAdjudicated = part.label.method == ConsensusLabel.adjudicated
+        let dissenters = part.label.votes - part.label.support
+        let support =
+            isAdjudicated
+            ? answers.count { form.supports($0.key, label: key) }
+            : max(min(addedSupport, answers.count - dissenters), 1)
+        label = Label(
+            text: rest.label ?? key, key: key, support: support, votes: max(answers.count, support),
+            method: isAdjudicated ? part.label.method : rest.method.rawValue)
     }
 
-    /// All decisions, or if some have every question that was added since the first, only the discards and those.
+    /// The discards, and of the labels that go beyond the settled part those that lack the fewest added questions.
     private static func currentDecisions(_ history: TaskHistory, _ question: any Question) -> [TaskHistory
         .ExpertDecision]
     {
-        guard let form = (question as? FormQuestion)?.form, !form.followUps.isEmpty else { return history.decisions }
-        let missing = history.decisions.map { decision -> Int? in
+        guard !history.decisions.isEmpty, let form = (question as? FormQuestion)?.form, form.hasGrown else {
+            return history.decisions
+        }
+        let decisions = history.decisions.filter { decision in
+            guard case .label(let text, _) = decision, let part = history.settledPart else { return true }
+            return !part.questions.contains(form.set(coveredBy: text))
+        }
+        let missing = decisions.map { decision -> Int? in
             if case .label(let text, _) = decision { form.followUps(missingFrom: FormAnswer(text)).count } else { nil }
         }
         let least = missing.compactMap(\.self).min()
-        return zip(history.decisions, missing).filter { $1 == nil || $1 == least }.map(\.0)
+        return zip(decisions, missing).filter { $1 == nil || $1 == least }.map(\.0)
     }
 
     private static func decided(

@@ -42,18 +42,18 @@ struct DeskJSON: Codable, Sendable, NamedSchema {
     let remarks: [Remark]
 
     init(_ history: DeskHistory, of annotator: UserID) {
-        func json(_ task: LabelingTask, _ chunk: Chunk, _ answer: String, submittedAt: Timestamp? = nil)
+        func json(_ task: LabelingTask, _ chunk: Chunk, _ answer: String)
             -> ServedTaskJSON.Task
         {
             var json = ServedTaskJSON.Task(
                 task, form: history.form, content: chunk.content, suggestion: nil, for: annotator)
-            json.questions = history.form.lastQuestions(of: answer, submittedAt: submittedAt)
+            json.questions = history.form.askedQuestions(in: answer)
             return json
         }
         answersToday = history.answerCount
         answers = history.answers.map {
             Answer(
-                assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer, submittedAt: $0.submittedAt),
+                assignment: $0.assignment, task: json($0.task, $0.chunk, $0.answer),
                 answer: $0.answer,
                 submittedAt: $0.submittedAt.dateTime, counted: $0.isCounted, changeable: $0.allowedChange != .nothing,
                 withdrawable: $0.allowedChange == .correctionOrWithdrawal)

@@ -21,7 +21,10 @@ extension Endpoint {
             try await operations.finish(in: project, at: .now)
         } else if permission != .see && subject == .task || name == "list_tasks" || path.contains("/versions/") {
             // These could show what is about to be erased.
-            try await operations.finish(in: project, through: .erasure, at: .now)
+            try await operations.finish(in: project, through: .erasure, .conversion, at: .now)
+        } else if permission != .see {
+            // These could mix answers of both forms.
+            try await operations.finish(in: project, through: .conversion, at: .now)
         }
     }
 }

@@ -133,8 +133,8 @@ struct TaskSearchController: Controller {
                     isBulk: true, for: context)
                 let withheld = try await store.labeling.privateTasks(among: page.tasks.map(\.detail.task.id))
                 let tasks = page.tasks.filter { !withheld.contains($0.detail.task.id) }
-                let partial = try await store.labeling.partialLabels(
-                    of: download.format == .table ? tasks.map(\.detail) : [], in: project)
+                let partial = try await store.review.partialLabels(
+                    of: download.format == .table ? tasks.map(\.detail) : [], in: project, for: context.user.viewer)
                 pending += try await blocking { try download.lines(of: tasks, partialLabels: partial, names: names) }
                 if !pending.isEmpty { try await writer.write(ByteBuffer(bytes: pending)) }
                 (pending, cursor) = ([], page.next)

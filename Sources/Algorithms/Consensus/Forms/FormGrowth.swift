@@ -33,15 +33,15 @@ extension FormAnswer {
         return rest
     }
 
-    /// This answer with what a later one says to the questions that it does not cover.
-    package func amended(by later: FormAnswer, in form: Form) -> FormAnswer {
-        var amended = self
-        let covered = form.questions.filter { covers($0, of: form) || later.covers($0, of: form) }
-        for question in covered where !covers(question, of: form) {
-            amended.members[question.name] = later.members[question.name]
-        }
-        amended.mark(asked: covered, of: form)
-        return amended
+    /// This answer together with its author's answer to other questions.
+    package func joined(with other: FormAnswer, in form: Form) -> FormAnswer {
+        var joined = self
+        joined.members.merge(other.members) { own, _ in own }
+        joined.blanks.formUnion(other.blanks)
+        // Sorted, so that a frozen vote reads the same after questions were moved.
+        let covered = form.questions.filter { covers($0, of: form) || other.covers($0, of: form) }
+        joined.mark(asked: covered.sorted { $0.name < $1.name }, of: form)
+        return joined
     }
 }
 
@@ -61,18 +61,9 @@ extension Form {
         questions.filter { $0.name == question.each || $0.name == question.on || question.when[$0.name] != nil }
     }
 
-    /// The names of the questions that its author last answered and that are still asked, or nil unless the form has grown.
-    package func lastQuestions(of answer: String, submittedAt: Timestamp?) -> [String]? {
-        guard hasGrown else { return nil }
-        let (added, answer) = (submittedAt.map { amendment(of: answer, submittedAt: $0) } ?? [], FormAnswer(answer))
-        return (added.isEmpty ? questions.filter { !$0.isRetired && answer.covers($0, of: self) } : added).map(\.name)
-    }
-
-    /// The questions that last joined an answer after it was submitted.
-    package func amendment(of answer: String, submittedAt: Timestamp) -> [QuestionSettings] {
-        let later = followUps.filter { $0.addedAt ?? submittedAt > submittedAt && FormAnswer(answer).mentions($0) }
-        let latest = later.compactMap(\.addedAt).max()
-        return later.filter { $0.addedAt == latest }
+    /// The names of the questions that an answer covers and that are still asked, or nil unless the form has grown.
+    package func askedQuestions(in answer: String) -> [String]? {
+        hasGrown ? questions(in: set(coveredBy: answer)).filter { !$0.isRetired }.map(\.name) : nil
     }
 
     /// What a key says to the questions that every task was asked, or nil if it answers only added ones.
@@ -88,7 +79,8 @@ extension Form {
 
     /// How many answers a task may get beyond its limit, so that each question has that limit to itself.
     package func extraSlots(after answers: [FormAnswer]) -> Int {
-        let asked = questions.filter { $0.earlierTasks != .blank }
+        let asked =
+            questions.filter { $0.earlierTasks != .blank } + neededQuestions(after: answers.first).filter(\.isVoted)
         guard asked.contains(where: { $0.earlierTasks != nil }) else { return 0 }
         return asked.map { question in answers.count { !$0.covers(question, of: self) } }.max() ?? 0
     }
@@ -99,49 +91,45 @@ extension QuestionSettings {
 }
 
 extension FormQuestion {
-    /// The questions that an open task is served for.
-    ///
-    /// A task that has always had all of them is asked as a whole. Otherwise the follow-ups that were added together are one
-    /// round, and so are the other questions. A round is asked while one of its questions is open.
-    ///
-    /// - Parameters:
-    ///   - begunAt: The time of the task's first answer.
-    ///   - decided: The label that experts have given the task.
-    package func openQuestions(
-        after answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy
-    )
-        -> [QuestionSettings]
-    {
-        let needed = form.neededQuestions(after: answers.first.map { FormAnswer($0.answer) })
-        let ballots = voteInRounds(answers, begunAt: begunAt, decided: decided, policy: policy)?.ballots ?? []
-        let rounds = Set(ballots.filter { $0.decision.outcome.state == .open }.map(\.settings.round))
-        return rounds.isEmpty ? needed : needed.filter { rounds.contains($0.round) }
+    /// How far the rounds of a task without a label have come.
+    package struct Rounds {
+        /// The questions that it is served for, or would be if it got more votes.
+        package let open: [QuestionSettings]
+        /// The values of the rounds that nobody is asked again.
+        package let settled: FormAnswer?
     }
 
-    /// The values of the rounds that have settled, which nobody is asked again. See `openQuestions`.
-    package func settledRounds(
-        after answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy
-    ) -> FormAnswer? {
-        guard let quorum = voteInRounds(answers, begunAt: begunAt, decided: decided, policy: policy) else { return nil }
-        let unsettled = Set(quorum.ballots.filter { $0.decision.outcome.state != .settled }.map(\.settings.round))
-        return quorum.label.without(form.questions.filter { unsettled.contains($0.round) })
+    /// Whether one of the questions needs more answers.
+    package func isOpen(_ questions: QuestionSet, after answers: [KeyedAnswer], policy: QuorumPolicy) -> Bool {
+        let open = FormQuorum(self, answers: answers, policy: policy).ballots.filter {
+            $0.decision.outcome.state == .open
+        }
+        return !form.set(of: open.map(\.settings)).isDisjoint(with: questions)
     }
 
-    /// Returns nil for a task that is asked as a whole.
-    private func voteInRounds(_ answers: [KeyedAnswer], begunAt: Timestamp?, decided: String?, policy: QuorumPolicy)
-        -> FormQuorum?
+    /// A task that has always had all questions is asked as a whole. Otherwise the follow-ups that were added together are
+    /// one round, and so are the other questions. A round is asked while one of its questions is open.
+    ///
+    /// - Parameter begunAt: The time of the task's first answer.
+    package func rounds(after answers: [KeyedAnswer], begunAt: Timestamp?, settled: SettledPart?, policy: QuorumPolicy)
+        -> Rounds
     {
         let given = answers.map { FormAnswer($0.answer) }
         let needed = form.neededQuestions(after: given.first)
         let isEarlier = form.followUps.compactMap(\.addedAt).contains { $0 > begunAt ?? $0 }
         let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
-        guard !form.followUps.isEmpty, decided != nil || isEarlier || !isUniform else { return nil }
-        return FormQuorum(self, answers: answers, policy: policy, decided: decided.map { ($0, key(of: $0)) })
-    }
-
-    /// The vote on the follow-ups that an expert's label lacks, or nil if it lacks none.
-    func completing(_ decided: KeyedAnswer, with answers: [KeyedAnswer], policy: QuorumPolicy) -> QuorumDecision? {
-        guard !form.followUps(missingFrom: FormAnswer(decided.answer)).isEmpty else { return nil }
-        return FormQuorum(self, answers: answers, policy: policy, decided: decided).decision
+        guard !form.followUps.isEmpty, settled != nil || isEarlier || !isUniform else {
+            return Rounds(open: needed, settled: nil)
+        }
+        let quorum = FormQuorum(self, answers: answers, policy: policy, settled: settled)
+        func rounds(in state: TaskState) -> Set<Timestamp?> {
+            Set(quorum.ballots.filter { $0.decision.outcome.state == state }.map(\.settings.round))
+        }
+        let unsettled = rounds(in: .open).union(rounds(in: .contested))
+        let asked = rounds(in: .open).isEmpty ? unsettled : rounds(in: .open)
+        let open = needed.filter { asked.contains($0.round) && settled?.questions.contains(form.set(of: [$0])) != true }
+        return Rounds(
+            open: open.isEmpty ? needed : open,
+            settled: quorum.label.without(form.questions.filter { unsettled.contains($0.round) }))
     }
 }

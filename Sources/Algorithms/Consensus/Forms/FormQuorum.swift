@@ -15,8 +15,7 @@ struct FormQuorum {
     private let form: Form
     private let answers: [Vote]
 
-    /// - Parameter decided: An expert's label. Only the follow-ups that it lacks are voted on.
-    init(_ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy, decided: KeyedAnswer? = nil) {
+    init(_ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy, settled: SettledPart? = nil) {
         let form = question.form
         self.form = form
         self.answers = answers.prefix(policy.max).map {
@@ -28,9 +27,10 @@ struct FormQuorum {
             asked = form.neededQuestions(after: self.answers.first?.answer) + form.questions.filter(\.isRetired)
             limit -= form.extraSlots(after: self.answers.map(\.answer))
         }
-        if let decided {
-            (label, key) = (FormAnswer(decided.answer), FormAnswer(decided.key))
-            asked = form.followUps(missingFrom: label)
+        if let settled {
+            label = settled.values
+            key = settled.keys
+            asked.removeAll { settled.questions.contains(form.set(of: [$0])) }
         }
         for var settings in asked where settings.isVoted {
             let name = settings.name

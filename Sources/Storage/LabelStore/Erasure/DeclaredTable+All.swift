@@ -256,6 +256,7 @@ extension DeclaredTable {
         DeclaredTable("acceptance_task", [.nothingPersonal: "outcome"], deleteWithTasks),
         DeclaredTable("gold_answer", [:], deleteWithTasks(through: "annotation")),
         DeclaredTable("gold", [.item: "answer answer_key"], deleteWithTasks),
+        DeclaredTable("settled_part", [.item: "label answer_key", .nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable("consensus", [.item: "label answer_key", .nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable(
             "uncounted_answer", [.item: "answer", .nothingPersonal: "reason"], deleteWithTasks,

@@ -128,6 +128,9 @@ enum PersonalDataQueries {
             "replaced label", "r.task r.label r.method r.decided_at",
             "\(tasks) JOIN replaced_label r ON r.task = t.id \(isSpeaker) ORDER BY r.correction"),
         Query(
+            "earlier label", "r.task r.label r.method r.decided_at",
+            "\(tasks) JOIN settled_part r ON r.task = t.id \(isSpeaker) ORDER BY r.task"),
+        Query(
             "label", "l.task l.label l.method l.decided_at",
             "\(tasks) JOIN consensus l ON l.task = t.id \(isSpeaker) ORDER BY l.task"),
         Query(

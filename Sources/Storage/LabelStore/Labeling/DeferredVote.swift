@@ -17,7 +17,7 @@ final class DeferredVote: Sendable {
         }
 
         func isSame(as other: Ballot) -> Bool {
-            project == other.project && policy == other.policy
+            project == other.project && policy == other.policy && history.settledPart == other.history.settledPart
                 && history.answers.elementsEqual(other.history.answers, by: ==)
         }
     }

@@ -1,8 +1,9 @@
+internal import Consensus
 internal import QuorumCore
 
 /// The one rule for whether a person may answer a task.
 ///
-/// Searches for a task filter by its SQL. Whatever is about one task asks `obstacle(to:for:isHeld:at:)`, which adds
+/// Searches for a task filter by its SQL. Whatever is about one task asks `obstacle(to:asking:for:isHeld:at:)`, which adds
 /// what SQL cannot or need not say for each row. The conditions are about `task t` and an expression for an account.
 enum Eligibility {
     /// Why a person may not answer a task.
@@ -33,18 +34,19 @@ enum Eligibility {
                 WHERE c.id = t.chunk AND \(VersionExample.hasContent) \(Dialect.perRow))
         """
 
-    /// SQL condition: the account has been shown other people's answers to the task, or its label.
-    static func hasSeenAnswers(_ account: String) -> String {
+    /// SQL condition: the account has been shown the task's answers or label for one of the questions.
+    static func hasSeenAnswers(_ account: String, to questions: String = "t.questions") -> String {
         """
-        (EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = \(account) AND r.task = t.id \(Dialect.perRow))
+        (EXISTS (SELECT 1 FROM answer_reader r
+                 WHERE r.account = \(account) AND r.task = t.id AND (r.questions & \(questions)) <> 0 \(Dialect.perRow))
          OR EXISTS (SELECT 1 FROM version_reader r JOIN version_example e ON e.version = r.version AND e.task = t.id
-                    WHERE r.account = \(account) AND r.version > t.reopened_after))
+                    WHERE r.account = \(account) AND (e.questions & \(questions)) <> 0))
         """
     }
 
-    /// SQL condition: the account knows too much to vote on the task, and has not asked for a second look at it.
-    static func isInformed(_ account: String) -> String {
-        "(\(hasSeenAnswers(account)) AND COALESCE(t.second_look, 0) <> \(account))"
+    /// SQL condition: the account knows too much to vote on the questions, and has not asked for a second look at them.
+    static func isInformed(_ account: String, about questions: String = "t.questions") -> String {
+        "(\(hasSeenAnswers(account, to: questions)) AND COALESCE(t.second_look, 0) <> \(account))"
     }
 
     /// SQL condition: the task permanently requires a skill that the account lacks.
@@ -68,17 +70,23 @@ enum Eligibility {
         """
     }
 
-    /// SQL condition: the account does not hold the task, and has neither answered nor skipped it.
-    private static func isNew(to account: String) -> String {
-        // A subquery instead of a join forces a single index lookup per task.
+    /// SQL condition: the account does not hold the task, has skipped none of its open questions, and has not answered
+    /// all of them.
+    static func isNew(to account: String) -> String {
+        // A person's answers cover different questions, so their sum is their union.
         """
-        COALESCE((SELECT a.state FROM assignment a WHERE a.task = t.id AND a.annotator = \(account)), 'expired')
-            = 'expired'
+        (t.second_look IS NOT NULL AND t.second_look = \(account) AND t.state = 'open' OR t.questions <> (
+            SELECT COALESCE(SUM(n.questions & t.questions), 0) FROM annotation n
+            WHERE n.task = t.id AND n.annotator = \(account)))
+        AND NOT EXISTS (
+            SELECT 1 FROM assignment a WHERE a.task = t.id AND a.annotator = \(account)
+            AND (a.state = 'live' OR a.state = 'skipped' AND (a.questions & t.questions) <> 0) \(Dialect.perRow))
         """
     }
 
-    /// A query for the obstacle to user `$2` keeping task `$1`.
-    fileprivate static let toKeeping = "SELECT \(obstacle(for: "$2")) FROM task t WHERE t.id = $1"
+    /// A query for the obstacle to user `$2` keeping task `$1` for the questions `$3`.
+    fileprivate static let toKeeping =
+        "SELECT \(obstacle(for: "$2", informedIf: isInformed("$2", about: "$3"))) FROM task t WHERE t.id = $1"
 
     /// Like `toKeeping`, for a user who has been shown the task's answers.
     fileprivate static let toCorrecting =
@@ -90,9 +98,9 @@ enum Eligibility {
                 UNION ALL SELECT 1 FROM adjudication WHERE task = $1 AND expert <> $2)
         """
 
-    /// A query for the obstacle to user `$2` taking task `$1` at the time `$3`.
+    /// A query for the obstacle to user `$2` taking task `$1` at the time `$3`, for the questions `$4`.
     fileprivate static let toTaking = """
-        SELECT COALESCE(\(obstacle(for: "$2")),
+        SELECT COALESCE(\(obstacle(for: "$2", informedIf: isInformed("$2", about: "$4"))),
             CASE WHEN t.gold = 0 AND \(Allocation.reservesTaskForOthers) THEN '\(Obstacle.allocatedToOthers)' END)
         FROM task t WHERE t.id = $1
         """
@@ -139,8 +147,12 @@ extension LockedAnnotator {
 
 extension Leasing {
     /// Whether nothing keeps the author from a task that they have answered, except having seen their own answer.
-    func mayCorrect(_ task: LockedTask, _ author: LockedAnnotator, at: Timestamp) throws(StoreError) -> Bool {
-        guard let obstacle = try obstacle(to: task, for: author, isHeld: true, at: at) else { return true }
+    func mayCorrect(_ questions: QuestionSet, of task: LockedTask, _ author: LockedAnnotator, at: Timestamp)
+        throws(StoreError) -> Bool
+    {
+        guard let obstacle = try obstacle(to: task, asking: questions, for: author, isHeld: true, at: at) else {
+            return true
+        }
         guard obstacle == .sawAnswers, !task.isGold else { return false }
         return try one(Eligibility.toCorrecting, task.id, author.id).decode(Eligibility.Obstacle?.self) == nil
     }
@@ -148,14 +160,19 @@ extension Leasing {
     /// Returns why the annotator may not answer the task, or nil if they may. Whether the task has room for another
     /// answer is a separate question.
     ///
-    /// - Parameter isHeld: Whether they already have the task, which a later allocation does not take from them.
+    /// - Parameters:
+    ///   - questions: nil for those that the task is asking now.
+    ///   - isHeld: Whether they already have the task, which a later allocation does not take from them.
     func obstacle(
-        to task: LockedTask, for annotator: LockedAnnotator, isHeld: Bool, at: Timestamp
+        to task: LockedTask, asking questions: QuestionSet? = nil, for annotator: LockedAnnotator, isHeld: Bool,
+        at: Timestamp
     ) throws(StoreError) -> Eligibility.Obstacle? {
         if let obstacle = annotator.obstacle { return obstacle }
+        let questions = questions ?? task.questions
         let row =
             try isHeld
-            ? one(Eligibility.toKeeping, task.id, annotator.id) : one(Eligibility.toTaking, task.id, annotator.id, at)
+            ? one(Eligibility.toKeeping, task.id, annotator.id, questions)
+            : one(Eligibility.toTaking, task.id, annotator.id, at, questions)
         if let obstacle = try row.decode(Eligibility.Obstacle?.self) { return obstacle }
         guard task.isGold, annotator.hasLabels else { return nil }
         let gold: String = try fetchOne("SELECT \(LabelingTask.goldAnswer) FROM task t WHERE t.id = $1", task.id)

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension LabelingStore {
@@ -15,7 +16,7 @@ extension LabelingStore {
             let held: [AssignmentID: TaskID] = try db.fetchDictionary(
                 "SELECT id, task FROM assignment WHERE project = $1 AND annotator = $2 AND state = 'live'", project,
                 annotator)
-            let released = held.filter { !kept.contains($0.key) && returned[$0.value] == nil }
+            let released = held.filter { !kept.contains($0.key) && returned[$0.key] == nil }
             // Lock order: all tasks come before the turn counter.
             _ = try db.lockTasks(Array(released.values))
             for id in released.keys.sorted() {
@@ -42,9 +43,16 @@ extension LabelingStore.Transaction {
                 AssignmentID.self, TaskID.self, AssignmentState.self, Timestamp.self)
             guard let task = try lockTask(taskID, dialect.forUpdateSkippingLocked) else { continue }
             try run("UPDATE assignment SET released = 0 WHERE id = $1", id)
-            guard state == .expired else { continue }
+            guard state == .expired, !tasks.contains(where: { $0.id == taskID }) else { continue }
             if expiresAt > at {
                 guard task.isGold || task.counters.isAvailable else { continue }
+                // The task may have gone on to other questions.
+                if annotator.form.hasGrown,
+                    try !exists(
+                        "SELECT 1 FROM task t WHERE t.id = $1 AND \(Eligibility.isNew(to: "$2"))", taskID, annotator.id)
+                {
+                    continue
+                }
                 if try obstacle(to: task, for: annotator, isHeld: false, at: at) == nil { tasks.append(task) }
             } else if task.isGold {
                 // A gold task is only drawn once per annotator, and they never got to this one.

@@ -24,7 +24,8 @@ extension LabelingStore {
             let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
             let answer = try db.canonicalAnswer(
-                answer, to: locked.task.id, in: project, asked: db.requiredQuestions(of: locked, in: project))
+                db.inPresentForm(answer, to: locked, in: project), to: locked.task.id, in: project,
+                asked: db.requiredQuestions(of: locked, in: project))
             if locked.state != .answered {
                 try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
                 try db.requireAsCommitted(answer, to: locked, in: project)
@@ -54,6 +55,11 @@ extension LabelingStore {
         }
         return submission
     }
+}
+
+extension StoreError {
+    fileprivate static let alreadyAnswered = StoreError(
+        .conflict, "You already have a different answer to this task, so this one is kept but does not count.")
 }
 
 extension Project {
@@ -105,10 +111,8 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> (Annotation, TaskState) {
         if locked.state == .answered { return try replay(answer, to: locked, in: project.form) }
         if locked.isSecondLook { return try addSecondAnswer(answer, to: locked, in: project, at: at) }
-        if project.form.hasGrown, let earlier = try annotation(of: locked.assignment.id) {
-            return try amend(earlier, by: answer, to: locked, in: project, answeredAt: at, at: at)
-        }
-        return try add(answer, to: locked, in: project, submittedAt: at, at: at)
+        guard let own = try ownPart(of: answer, to: locked, in: project.form) else { throw .alreadyAnswered }
+        return try add(own, to: locked, in: project, submittedAt: at, at: at)
     }
 
     /// Returns the original result for a repeated submission.
@@ -121,11 +125,12 @@ extension LabelingStore.Transaction {
         if try secondAnswer(to: locked.task, by: annotation.annotator)?.answer == answer {
             return (annotation.saying(answer), locked.task.state)
         }
-        // A follow-up has become a part of the answer.
-        var isPart: Bool { FormAnswer(answer).isPart(of: FormAnswer(annotation.answer)) }
-        guard annotation.answer == answer || form.hasGrown && isPart else {
-            throw StoreError(
-                .conflict, "You already have a different answer to this task, so this one is kept but does not count.")
+        if annotation.answer != answer {
+            // The stored answer also marks the questions that were left blank.
+            let own = try ownPart(of: answer, to: locked, in: form) ?? answer
+            guard form.hasGrown,
+                FormAnswer(own).isPart(of: FormAnswer(annotation.answer))
+            else { throw .alreadyAnswered }
         }
         return (annotation, locked.task.isGold ? .open : locked.task.state)
     }
@@ -169,14 +174,16 @@ extension LabelingStore.Transaction {
         _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
     ) throws(StoreError) -> Annotation {
         let key = try voteKey(of: answer, in: project)
+        let questions = project.form.set(coveredBy: answer)
         let (id, isSecondAttempt) = try one(
             """
-            INSERT INTO annotation (task, annotator, assignment, answer, answer_key, submitted_at, prediction)
-            VALUES ($1, $2, $3, $4, $5, $6, (SELECT prediction FROM assignment WHERE id = $3))
-            RETURNING id, CASE WHEN \(UncountedAnswer.exists(task: "$1", annotator: "$2")) THEN 1 ELSE 0 END
-            """, locked.task.id, locked.assignment.annotator, locked.assignment.id, answer, key, at
+            INSERT INTO annotation (task, annotator, assignment, answer, answer_key, submitted_at, questions, prediction)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, (SELECT prediction FROM assignment WHERE id = $3))
+            RETURNING id, CASE WHEN \(UncountedAnswer.exists(task: "$1", annotator: "$2", questions: "$7")) THEN 1 ELSE 0 END
+            """, locked.task.id, locked.assignment.annotator, locked.assignment.id, answer, key, at, questions
         ).decode(AnnotationID.self, Bool.self)
         if isSecondAttempt { try markIfNotBlind(id, of: locked) }
+        if !locked.questions.contains(questions) { try markIfInformed(id) }
         return Annotation(
             id: id, task: locked.task.id, annotator: locked.assignment.annotator, answer: answer, key: key,
             submittedAt: at)

@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 enum AssignmentState: String {
@@ -16,6 +17,8 @@ struct LockedAssignment {
     let state: AssignmentState
     /// Its place among the tasks that the annotator was served. nil if it came back to them.
     let slot: Int?
+    /// Its round.
+    let questions: QuestionSet
     let task: LockedTask
 
     /// The error to report if the task has no slot for the answer.
@@ -49,10 +52,11 @@ extension Leasing {
         // The task's lock also protects its assignments.
         let row = try one(
             """
-            SELECT a.annotator, \(Lease.columns), \(LockedTask.columns)
+            SELECT a.annotator, a.questions, \(Lease.columns), \(LockedTask.columns)
             FROM assignment a JOIN task t ON t.id = a.task WHERE a.id = $1 \(dialect.forUpdate(of: "t"))
             """, id, or: StoreError(.notFound, "There is no assignment \(id)."))
-        let (owner, joined, task) = try row.decode(UserID.self, Lease.self, LockedTask.self)
+        let (owner, questions, joined, task) = try row.decode(
+            UserID.self, QuestionSet.self, Lease.self, LockedTask.self)
         guard owner == annotator else {
             throw StoreError(.forbidden, "This assignment belongs to another annotator; take a new task.")
         }
@@ -68,7 +72,7 @@ extension Leasing {
             ? joined : one("SELECT \(Lease.columns) FROM assignment a WHERE a.id = $1", id).decode(Lease.self)
         return LockedAssignment(
             assignment: Assignment(id: id, task: task.id, annotator: annotator, expiresAt: lease.expiresAt),
-            state: lease.state, slot: lease.slot, task: task)
+            state: lease.state, slot: lease.slot, questions: questions, task: task)
     }
 
     func set(_ id: AssignmentID, to state: AssignmentState) throws(StoreError) {
@@ -82,7 +86,11 @@ extension LabelingStore.Transaction {
         _ locked: LockedAssignment, by annotator: LockedAnnotator, at: Timestamp
     ) throws(StoreError) {
         let isHeld = try locked.state == .live ? true : isWithdrawnFromSettledTask(locked)
-        if let obstacle = try obstacle(to: locked.task, for: annotator, isHeld: isHeld, at: at) { throw obstacle.error }
+        if let obstacle = try obstacle(
+            to: locked.task, asking: locked.questions, for: annotator, isHeld: isHeld, at: at)
+        {
+            throw obstacle.error
+        }
         guard isHeld || locked.task.hasFreeSlot else { throw locked.closedError }
     }
 }

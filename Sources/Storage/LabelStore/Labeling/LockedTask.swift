@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 /// A task's counters, locked until the transaction ends.
@@ -18,6 +19,8 @@ struct LockedTask {
     let extraAgree: Int
     /// The expert who sent the task back to themselves (see `allowsSecondLook`).
     let secondLook: UserID?
+    /// What it is asking, or would ask if it got more votes.
+    let questions: QuestionSet
 
     var counters: TaskCounters {
         TaskCounters(state: state, answers: answers, leases: leases, wanted: wanted, maxAnswers: maxAnswers)
@@ -41,14 +44,14 @@ extension LockedTask: RowRecord {
     /// Columns of `task t`.
     static let columns: ColumnList = """
         t.id, t.project, \(LabelingTask.stateColumn), t.answers, t.leases, t.wanted, t.max_answers, t.turn, t.gold,
-        t.extra_agree, t.second_look
+        t.extra_agree, t.second_look, t.questions
         """
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
             id: row.next(), project: row.next(), state: row.next(), answers: row.next(), leases: row.next(),
             wanted: row.next(), maxAnswers: row.next(), isStarted: row.next(Int64?.self) != nil, isGold: row.next(),
-            extraAgree: row.next(), secondLook: row.next())
+            extraAgree: row.next(), secondLook: row.next(), questions: row.next())
     }
 }
 

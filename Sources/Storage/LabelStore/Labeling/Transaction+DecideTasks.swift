@@ -25,12 +25,14 @@ extension TaskDeciding {
         let previousStates = Dictionary(tasks.map { ($0.id, $0.state) }, uniquingKeysWith: { first, _ in first })
         var states: [TaskID: TaskState] = [:]
         for ids in previousStates.keys.sorted().batches(of: batchSize) {
-            let current = try lockTasks(ids)
-            // A label that lacks an added question does not stay, also if an undo has brought it back.
-            _ = try query(tasksWithPartialLabels(among: ids, in: project.form)) {
-                "DELETE FROM consensus WHERE task IN \($0)"
+            var current = try lockTasks(ids)
+            try convertPendingAnswers(to: ids, in: project)
+            if !project.form.followUps.isEmpty {
+                // An undo may also have brought back a label that lacks one.
+                try reopenForFollowUps(ids, in: project.form)
+                current = try lockTasks(ids)
             }
-            let records = try records(of: current, in: project.id)
+            let records = try records(of: current, in: project)
             for id in ids {
                 guard let task = current[id], let record = records[id] else { continue }
                 let state = try decide(task, by: record, in: project, at: at)
@@ -71,10 +73,11 @@ extension TaskDeciding {
             } else {
                 counters.leases = max(counters.leases - (try endSecondLook(at: task.id)), 0)
             }
-        } else if project.form.hasGrown, !task.isGold {
-            let open = try verdict.state == .open ? openQuestions(of: task.id, in: project, policy: policy) : []
-            let ended = try offer(open, of: task.id, in: project.form)
-            counters.leases = max(counters.leases - ended, 0)
+        }
+        if project.form.hasGrown {
+            let isUndecided = verdict.state == .open || verdict.state == .contested
+            let open = try isUndecided ? rounds(of: task.id, in: project, policy: policy).open : project.questions
+            try setOpenQuestions(open, of: task, in: project.form)
         }
         try endLeases(of: task.id, &counters)
         try set(task, to: counters, requeues: true)
@@ -96,12 +99,6 @@ extension TaskDeciding {
                 task: task, text: label.text, key: label.key, support: label.support, votes: label.votes,
                 method: label.method, decidedAt: at))
     }
-
-    /// Returns the answers that are not set aside, oldest first.
-    func countedAnswers(to task: TaskID) throws(StoreError) -> [(answer: String, key: String)] {
-        try all("SELECT answer, answer_key FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id", task)
-            .decodeAll(String.self, String.self)
-    }
 }
 
 /// The stored inputs for deciding a task.
@@ -112,8 +109,11 @@ private struct TaskRecord {
 }
 
 extension TaskDeciding {
-    /// Sets aside the answers of paused annotators and restores those of resumed ones.
-    private func setAsideAnswersOfPaused(to tasks: [TaskID], in project: ProjectID) throws(StoreError) {
+    /// Sets aside the answers of paused annotators and restores those of resumed ones. Answers to questions that have
+    /// settled stay as they are.
+    private func setAsideAnswersOfPaused(
+        to tasks: [TaskID], in project: ProjectID, sparing settled: [TaskID: SettledPart]
+    ) throws(StoreError) {
         guard try exists("SELECT 1 FROM pause WHERE project = $1 LIMIT 1", project) else { return }
         let pause = """
             (SELECT z.id FROM pause z
@@ -123,14 +123,15 @@ extension TaskDeciding {
             try run(
                 """
                 UPDATE annotation SET pause = \(pause) WHERE task = $2 AND COALESCE(pause, 0) <> COALESCE(\(pause), 0)
-                """, project, task)
+                    AND (questions & $3) <> questions
+                """, project, task, settled[task]?.questions ?? QuestionSet())
         }
     }
 
     /// Loads the inputs for deciding the tasks. This also writes: it updates which answers to undecided tasks are set
     /// aside because their annotator is paused.
     private func records(
-        of tasks: [TaskID: LockedTask], in project: ProjectID
+        of tasks: [TaskID: LockedTask], in project: Project
     ) throws(StoreError) -> [TaskID: TaskRecord] {
         let ids = tasks.keys.sorted()
         var records: [TaskID: TaskRecord] = [:]
@@ -146,17 +147,11 @@ extension TaskDeciding {
             records[id]?.history.retainedState = .discarded
         }
         let undecided = ids.filter { records[$0]?.history.retainedState == nil }
-        try setAsideAnswersOfPaused(to: undecided.filter { tasks[$0]?.isGold == false }, in: project)
-        let answerRows = try query(ids) {
-            """
-            SELECT a.task, a.answer, a.answer_key FROM annotation a
-            WHERE a.task IN \($0) AND a.pause IS NULL ORDER BY a.id
-            """
-        }
-        for row in answerRows {
-            let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
-            records[task]?.history.answers.append((answer, key))
-        }
+        let settled = try settledParts(of: undecided, in: project.form)
+        for (id, part) in settled { records[id]?.history.settledPart = part }
+        try setAsideAnswersOfPaused(
+            to: undecided.filter { tasks[$0]?.isGold == false }, in: project.id, sparing: settled)
+        for vote in try countedVotes(on: ids) { records[vote.task]?.history.answers.append((vote.answer, vote.key)) }
         try readDecisions(of: undecided, into: &records)
         let withoutContent = try query(undecided) {
             """

@@ -20,10 +20,13 @@ extension LabelingStore.Transaction {
             guard let task else { break }
             held.append((try assign(task, to: annotator, slot: slot, until: expiresAt, at: at), slot))
         }
+        if annotator.form.encoding == .object, try conversion(in: annotator.project) != nil {
+            try convertPendingAnswers(to: held.map(\.assignment.task), in: project(annotator.project))
+        }
         let returns = try leasedReturns(of: annotator)
         var served: [ServedTask] = []
         for (assignment, _) in held.prefix(options.taskCount) {
-            let returned = returns[assignment.task]
+            let returned = returns[assignment.id]
             if let returned {
                 try run("UPDATE answer_return SET served_at = $2 WHERE id = $1 AND served_at IS NULL", returned.id, at)
             }
@@ -33,9 +36,9 @@ extension LabelingStore.Transaction {
     }
 
     /// Returns the returned answers whose tasks the annotator holds.
-    func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [TaskID: AnswerReturn] {
+    func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [AssignmentID: AnswerReturn] {
         try fetchDictionary(
-            "SELECT r.task, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
+            "SELECT s.id, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
             annotator.id)
     }
 
@@ -47,7 +50,7 @@ extension LabelingStore.Transaction {
         // `place` is the lease slot. Gold tasks are stored as settled but can always be answered.
         let rows = try all(
             """
-            SELECT a.id, a.place, \(LockedTask.columns) FROM assignment a JOIN task t ON t.id = a.task
+            SELECT a.id, a.place, a.questions, \(LockedTask.columns) FROM assignment a JOIN task t ON t.id = a.task
             WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live'
             ORDER BY a.place IS NOT NULL, a.created_at, a.id
             """, annotator.project, annotator.id)
@@ -55,8 +58,14 @@ extension LabelingStore.Transaction {
         try extendLeases(of: annotator.id, in: annotator.project, until: expiresAt)
         var held: [(assignment: Assignment, slot: Int?)] = []
         for row in rows {
-            let (id, slot, task) = try row.decode(AssignmentID.self, Int?.self, LockedTask.self)
-            if task.state == .open || task.isGold, try obstacle(to: task, for: annotator, isHeld: true, at: at) == nil {
+            let (id, slot, round, task) = try row.decode(
+                AssignmentID.self, Int?.self, QuestionSet.self, LockedTask.self)
+            var isWanted = task.state == .open || task.isGold
+            if isWanted, annotator.form.hasGrown, task.secondLook != annotator.id {
+                isWanted = try unanswered(round, of: task.id, by: annotator.id, in: annotator.form).contains(
+                    where: \.isVoted)
+            }
+            if isWanted, try obstacle(to: task, asking: round, for: annotator, isHeld: true, at: at) == nil {
                 held.append((Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt), slot))
             } else {
                 try release(id, of: annotator.id, as: .expired, at: at)
@@ -76,15 +85,15 @@ extension LabelingStore.Transaction {
         return Assignment(id: id, task: task.id, annotator: annotator.id, expiresAt: expiresAt)
     }
 
-    /// Leases an answered task for a second look or a follow-up. The assignment keeps the time and suggestion of the first answer.
+    /// Leases an answered task for a second look. The assignment keeps the time and suggestion of the first answer.
     private func reassign(
         _ task: LockedTask, to annotator: LockedAnnotator, slot: Int, until expiresAt: Timestamp
     ) throws(StoreError) -> AssignmentID? {
-        guard task.secondLook == annotator.id || annotator.form.hasGrown else { return nil }
+        guard task.secondLook == annotator.id else { return nil }
         return try first(
             """
             UPDATE assignment SET state = 'live', expires_at = $3, place = $4
-            WHERE id = (SELECT a.assignment FROM annotation a WHERE a.task = $1 AND a.annotator = $2) RETURNING id
+            WHERE id = \(Annotation.firstAssignment) RETURNING id
             """, task.id, annotator.id, expiresAt, slot
         )?.decode(AssignmentID.self)
     }
@@ -96,14 +105,14 @@ extension LabelingStore.Transaction {
         return try fetchOne(
             """
             INSERT INTO assignment (project, task, annotator, state, created_at, expires_at, place, prediction,
-                withheld, holdout)
-            VALUES ($1, $2, $3, 'live', $4, $5, $6, $7, $8, $9)
-            ON CONFLICT (task, annotator) DO UPDATE SET state = 'live', created_at = excluded.created_at,
+                withheld, holdout, questions)
+            VALUES ($1, $2, $3, 'live', $4, $5, $6, $7, $8, $9, $10)
+            ON CONFLICT (task, annotator, questions) DO UPDATE SET state = 'live', created_at = excluded.created_at,
                 expires_at = excluded.expires_at, place = excluded.place, prediction = excluded.prediction,
                 withheld = excluded.withheld, holdout = excluded.holdout
             RETURNING id
             """, annotator.project, task.id, annotator.id, at, expiresAt, slot, draw?.shown, draw?.withheld,
-            draw?.share)
+            draw?.share, startRound(of: task, for: annotator))
     }
 
     private func served(
@@ -123,7 +132,7 @@ extension LabelingStore.Transaction {
             suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
             returned: returned, drafts: try drafts(with: assignment, for: annotator, suggestion: suggestion),
             questions: try annotator.form.hasGrown
-                ? questions(for: assignment, in: project(annotator.project)).map(\.name) : nil)
+                ? shownQuestions(of: assignment, in: project(annotator.project)).map(\.name) : nil)
     }
 
 }

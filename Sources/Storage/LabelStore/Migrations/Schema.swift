@@ -36,6 +36,7 @@ enum Schema {
         sql(v74RandomSample), sql(v75Offers), sql(v76BuiltInModel), sql(v77UnsettledVotes),
         sql(v78FormerLanguages), sql(v79Timings), sql(v80AudioStream), sql(v81AllocationTallyPlan),
         sql(v82StoredDraw),
+        Migration { (db) throws(StoreError) in try v83Rounds(db) },
     ]
 
     /// A migration that only runs statements.

@@ -30,12 +30,12 @@ package struct OperationStore: Store {
 
     /// Runs the operations that a project has now to their end.
     ///
-    /// - Parameter kind: Stops after the last one of this kind.
-    package func finish(in project: ProjectID, through kind: ProjectOperation.Kind? = nil, at: Timestamp)
+    /// - Parameter kinds: If there are any, it stops after the last operation of one of them.
+    package func finish(in project: ProjectID, through kinds: ProjectOperation.Kind..., at: Timestamp)
         async throws(StoreError)
     {
         var waiting = try await unfinished(in: project)
-        guard let last = waiting.last(where: { $0.kind == kind ?? $0.kind }) else { return }
+        guard let last = waiting.last(where: { kinds.isEmpty || kinds.contains($0.kind) }) else { return }
         while let next = waiting.first, next.id <= last.id {
             guard !Task.isCancelled else {
                 throw StoreError(.unavailable, "The server is stopping; try again in a moment.")
@@ -58,6 +58,8 @@ package struct OperationStore: Store {
             case .relabeling: try await store.projects.relabelNextTasks(of: operation, at: at)
             case .copy: try await store.projects.copyNextTasks(of: operation)
             case .erasure: try await store.erasure.eraseNextTasks(of: operation, at: at)
+            case .conversion: try await store.projects.convertNextTasks(of: operation)
+            case .deciding: try await store.projects.decideNextTasks(of: operation, at: at)
             case .sampling, .ordering: try await store.projects.placeNextTasks(of: operation)
             }
         }
@@ -73,12 +75,17 @@ package struct ProjectOperation: Sendable {
         /// Drawing the random sample, which also reorders the tasks.
         case sampling
         case ordering
+        /// Storing the answers of a project of one kind as those to a form.
+        case conversion
+        /// Deciding the tasks under a changed form.
+        case deciding
     }
 
     let id: Int64
     let project: ProjectID
     let kind: Kind
-    /// The ID of the action, the relabeling, the project that is copied, or the erasure. Otherwise 0.
+    /// The ID of the action, the relabeling, the project that is copied, the erasure, or the last task to convert.
+    /// Otherwise 0.
     let subject: Int64
 
     /// The number of tasks in a batch. `QUORUM_MAX_BATCH` lowers it, so that answers wait less on a slow machine.

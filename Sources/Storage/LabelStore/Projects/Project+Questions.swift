@@ -29,6 +29,18 @@ extension Form {
         return answer.json
     }
 
+    /// An answer or a label, with what the one that it replaces says to the retired questions that it does not mention.
+    func withRetiredValues(_ new: String, from replaced: String) -> String {
+        let retired = questions.filter(\.isRetired)
+        guard !retired.isEmpty, var members = JSONTree(new)?.members else { return new }
+        let old = FormAnswer(replaced).members
+        for question in retired where members[question.name] == nil {
+            guard parents(of: question).allSatisfy({ members[$0.name] == old[$0.name] }) else { continue }
+            members[question.name] = old[question.name]
+        }
+        return JSONTree.object(members).json
+    }
+
     /// The names of the questions to which two keys say something different.
     ///
     /// - Parameter skippingOmitted: Whether to compare only those that both have.
@@ -63,11 +75,8 @@ extension ProjectReading {
                 String?.self, String?.self, Int?.self, TextPair?.self)
         }
         if purpose == .label, let form = (question as? FormQuestion)?.form, form.hasGrown {
-            let first: String? = try fetchOne(
-                """
-                SELECT COALESCE((SELECT answer FROM annotation WHERE task = $1 AND pause IS NULL ORDER BY id LIMIT 1),
-                    (SELECT label FROM consensus WHERE task = $1))
-                """, task)
+            var first = try countedAnswers(to: task).first?.answer
+            if first == nil { first = try fetchFirst("SELECT label FROM consensus WHERE task = $1", task) }
             context.asked = Set(form.neededQuestions(after: first.map(FormAnswer.init)).map(\.name))
         }
         return context

@@ -5,6 +5,7 @@ extension ProjectStore {
     ///
     /// Changing the quorum or the number of experts decides unlabeled tasks again; settled tasks are not affected.
     /// A question that is added for the earlier tasks too reopens those that people have settled.
+    /// Operations apply a changed form, and this waits for them.
     /// Changing the order repositions unstarted tasks.
     ///
     /// - Parameters:
@@ -27,14 +28,15 @@ extension ProjectStore {
             after.form = try db.form(after.form, growing: before.form, of: before.id, hasAnswers: hasAnswers, at: at)
             guard after != before || wording.after != stored else { return before }
             try db.checkEdit(from: before, to: after, hasAnswers: hasAnswers)
-            if after.form.encoding != before.form.encoding { try db.convertAnswers(of: before, to: after) }
+            if after.form.encoding != before.form.encoding { try db.startConversion(from: before, to: after) }
             try db.write(after, over: before)
             try db.write(wording.after, over: stored, of: after.id)
             db.audit("project.changed", "project \(after.id)", detail: detail, by: manager, at: at)
             try db.apply(after, after: before, at: at)
             return try db.project(after.id)
         }
-        try await OperationStore(database: database).finish(in: before.id, through: .ordering, at: at)
+        try await OperationStore(database: database).finish(
+            in: before.id, through: .conversion, .deciding, .ordering, at: at)
         return edited
     }
 }
@@ -109,19 +111,17 @@ extension ProjectStore.Transaction {
 
     /// Applies changed settings to the tasks. All tasks are locked before the turn counter (see `nextTurn`).
     fileprivate func apply(_ new: Project, after old: Project, at: Timestamp) throws(StoreError) {
-        let quorumChanged =
-            new.policy != old.policy || new.form.withoutWording.storedJSON != old.form.withoutWording.storedJSON
-        let needsDeciding = quorumChanged || new.adjudication.experts != old.adjudication.experts
+        let formChanged = new.form.withoutWording.storedJSON != old.form.withoutWording.storedJSON
+        let needsDeciding =
+            !formChanged && (new.policy != old.policy || new.adjudication.experts != old.adjudication.experts)
         let ownUploadsChanged = new.dispatch.servesOwnUploads != old.dispatch.servesOwnUploads
         if (new.dispatch.order, new.dispatch.seed) != (old.dispatch.order, old.dispatch.seed) {
             try reorder(new, after: old.dispatch)
         }
-        if quorumChanged { try setQuorumOfFreshTasks(of: new) }
+        if formChanged { try enqueue(.deciding, 0, in: new.id) }
+        if formChanged || new.policy != old.policy { try setQuorumOfFreshTasks(of: new) }
         guard needsDeciding || ownUploadsChanged else { return }
-        var undecided = try lockUndecidedTasks(of: new.id)
-        if new.form.followUps.contains(where: { old.form[question: $0.name]?.isFollowUp != true }) {
-            undecided.merge(try prepareFollowUps(in: new)) { $1 }
-        }
+        let undecided = try lockUndecidedTasks(of: new.id)
         let unrestricted = ownUploadsChanged ? try updateUploaderExclusions(new) : []
         if needsDeciding {
             try decide(undecided.values, in: new, at: at)

@@ -23,7 +23,7 @@ extension ProjectStore.Transaction {
         try run(
             """
             UPDATE task SET max_answers = $2, wanted = $3
-            WHERE project = $1 AND turn IS NULL AND state = 'open' AND gold = 0
+            WHERE project = $1 AND turn IS NULL AND state = 'open' AND gold = 0 AND (max_answers <> $2 OR wanted <> $3)
             """, project.id, project.policy.max, wanted)
     }
 

@@ -19,11 +19,13 @@ extension ProjectStore.Transaction {
         {
             form.formerFields.append(names)
         }
+        // `QuestionSet` numbers the questions by this time, so it must rise even if the clock does not.
+        let addedAt = max(at, old.questions.compactMap(\.addedAt).max()?.advanced(by: .milliseconds(1)) ?? at)
         for (index, question) in new.questions.enumerated() {
             let known = old[question: question.name]
             let isAdded = known == nil ? hasAnswers : known?.earlierTasks != nil
             form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? known?.earlierTasks ?? .blank : nil
-            form.questions[index].addedAt = isAdded ? known?.addedAt ?? at : nil
+            form.questions[index].addedAt = isAdded ? known?.addedAt ?? addedAt : nil
             guard case let added = form.questions[index], added.earlierTasks == .ask else { continue }
             let needsOthers = form.parents(of: added).contains {
                 $0.earlierTasks != .ask || $0.addedAt != added.addedAt
@@ -37,54 +39,40 @@ extension ProjectStore.Transaction {
         }
         return form
     }
+}
 
-    /// Stores the answers of a project of one kind as those to a form. Versions keep what they were frozen with.
-    func convertAnswers(of old: Project, to new: Project) throws(StoreError) {
-        let question = old.questions[0]
-        func converted(_ answer: String) -> String { old.form.values(in: answer).json }
-        var last: Int64 = 0
-        while let range = try taskRange(in: old.id, after: last, limit: 500) {
-            _ = try lockTasks(
-                query("SELECT t.id FROM task t WHERE \(TaskRange.condition)", range.arguments).decodeAll())
-            for column in AnswerColumn.all {
-                for (answer, rows) in try rows(of: column, in: range) {
-                    try replace(answer, by: converted(answer), in: column, rows: rows.ids, of: new, formerly: old)
-                }
-            }
-            last = range.last
+extension ProjectStore {
+    /// Applies a changed form to the next batch of tasks: it decides those without a label again, and reopens those whose
+    /// label lacks a follow-up.
+    func decideNextTasks(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
+        try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
+            let tasks = try db.lockTasks(ids).values
+            let partial = try db.partialLabels(among: ids, in: project.form)
+            try db.decide(tasks.filter { $0.isStarted && $0.isUndecided || partial[$0.id] != nil }, in: project, at: at)
         }
-        try replaceGroupLabels(in: old.id, by: converted)
-        let prefix = new.form[question: question.name]?.qualified("") ?? ""
-        try run(
-            """
-            UPDATE former_label SET label = CAST($2 AS TEXT) || label, successor = CAST($2 AS TEXT) || successor
-            WHERE project = $1
-            """, old.id, prefix)
     }
 
-    /// Lets annotators and experts work again on the tasks whose labels or decisions lack an added question.
-    ///
-    /// - Returns: The settled ones among them, which the caller must decide again.
-    func prepareFollowUps(in project: Project) throws(StoreError) -> [TaskID: LockedTask] {
-        let ids = try tasksWithPartialLabels(
-            among: fetchAll(
-                "SELECT t.id FROM task t JOIN consensus d ON d.task = t.id WHERE t.project = $1", project.id),
-            in: project.form)
-        let tasks = try lockTasks(ids)
-        let partial = try all(
-            "SELECT o.id, o.label FROM adjudication o JOIN task t ON t.id = o.task WHERE t.project = $1 AND o.action = 'decide'",
-            project.id
-        ).decodeAll(AdjudicationID.self, String.self).filter {
-            !project.form.followUps(missingFrom: FormAnswer($1)).isEmpty
+    func convertNextTasks(of operation: ProjectOperation) async throws(StoreError) {
+        try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
+            try db.convertPendingAnswers(to: ids, in: project)
         }
-        _ = try query(partial.map(\.0)) { "UPDATE adjudication SET is_partial = 1 WHERE id IN \($0)" }
+    }
 
-        let version: Int64 = try fetchOne("SELECT COALESCE(MAX(id), 0) FROM version WHERE project = $1", project.id)
-        // Nobody has seen an answer to the new questions, and no other question is asked again.
-        _ = try query(ids) { "DELETE FROM answer_reader WHERE task IN \($0)" }
-        _ = try query(ids, after: [version]) {
-            "UPDATE task SET reopened_after = $1, second_look = NULL WHERE id IN \($0)"
+    private func changeNextTasks(
+        of operation: ProjectOperation,
+        _ change: @escaping @Sendable (Transaction, Project, [TaskID]) throws(StoreError) -> Void
+    ) async throws(StoreError) {
+        let batchSize = ProjectOperation.batchSize(usually: 250)
+        try await writeUnmarked { (db) throws(StoreError) in
+            let project = try db.lockProjectSettings(operation.project)
+            try db.step(operation) { () throws(StoreError) in
+                let after: TaskID = try db.fetchOne("SELECT last_task FROM operation WHERE id = $1", operation.id)
+                let ids = try db.taskIDs(in: project.id, after: after, limit: batchSize)
+                try change(db, project, ids)
+                guard let last = ids.last, ids.count == batchSize else { return false }
+                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last)
+                return true
+            }
         }
-        return tasks
     }
 }

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension ReviewStore {
@@ -28,6 +29,33 @@ extension ReviewStore {
         }
     }
 
+    /// What is already decided in the tasks that wait for a follow-up. It reveals nothing about a question that is still asked.
+    package func partialLabels(of tasks: [TaskDetail], in project: Project, for viewer: Viewer) async throws(StoreError)
+        -> [TaskID: String]
+    {
+        guard !project.form.followUps.isEmpty else { return [:] }
+        let labels = try await read { (db) throws(StoreError) in
+            var labels: [TaskID: String] = [:]
+            for detail in tasks where detail.task.state == .open || detail.task.state == .contested {
+                let task = detail.task
+                // A decision may still need another expert's confirmation.
+                if task.state == .contested, project.adjudication.experts > 1,
+                    try db.exists(
+                        "SELECT 1 FROM adjudication WHERE task = $1 AND action = 'decide' AND undone_at IS NULL",
+                        task.id)
+                {
+                    continue
+                }
+                let policy = project.policy.allowing(task.maxAnswers, extraAgree: detail.extraAgree)
+                let settled = try db.rounds(of: task.id, in: project, policy: policy).settled
+                if let settled, !settled.members.isEmpty { labels[task.id] = settled.json }
+            }
+            return labels
+        }
+        try await recordViewing(of: labels.mapValues(project.form.set(coveredBy:)), by: viewer)
+        return labels
+    }
+
     /// Returns a task's uncounted answers and the remarks on its answers, oldest first.
     package func answerRecord(
         of task: TaskID, for viewer: Viewer
@@ -56,7 +84,7 @@ extension ReviewStore.Transaction {
         let arguments = arguments + [limit]
         let rows = try query(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
-        let annotations = Dictionary(grouping: try rows.decodeAll(Annotation.self), by: \.task)
+        let annotations = Dictionary(grouping: try joiningRounds(rows.decodeAll(Annotation.self)), by: \.task)
         var (details, shown): ([TaskDetail], [TaskID]) = ([], [])
         for var row in try query(
             """

@@ -1,7 +1,9 @@
+internal import Consensus
 package import QuorumCore
 internal import Synchronization
 
-/// A user who is being shown answers or labels. To keep votes blind, they can no longer answer those tasks.
+/// A user who is being shown answers or labels. To keep votes blind, they can no longer answer those questions
+/// of those tasks.
 package struct Viewer: Sendable {
     let id: UserID
     let at: Timestamp
@@ -69,27 +71,32 @@ extension ReviewStore {
         return try result.get()
     }
 
-    /// Records that a user has seen an answer or a label of each of these tasks, which are from one project.
+    /// Records that a user has seen the answers or the label of each of these tasks, which are from one project.
     func recordViewing(of tasks: [TaskID], by viewer: Viewer) async throws(StoreError) {
         guard !tasks.isEmpty else { return }
-        let unrecorded: [TaskID: ProjectID] = try await read { (db) throws(StoreError) in
-            try db.query(tasks, after: [viewer.id]) {
+        try await recordViewing(
+            of: read { (db) throws(StoreError) in try db.questionsWithAnswers(in: tasks) }, by: viewer)
+    }
+
+    func recordViewing(of seen: [TaskID: QuestionSet], by viewer: Viewer) async throws(StoreError) {
+        let known = try await read { (db) throws(StoreError) in
+            try db.query(seen.keys.sorted(), after: [viewer.id]) {
                 """
-                SELECT t.id, t.project FROM task t WHERE t.id IN \($0)
-                AND NOT EXISTS (SELECT 1 FROM answer_reader r WHERE r.account = $1 AND r.task = t.id)
+                SELECT t.id, t.project, COALESCE(r.questions, 0)
+                FROM task t LEFT JOIN answer_reader r ON r.account = $1 AND r.task = t.id WHERE t.id IN \($0)
                 """
-            }.decodeDictionary()
+            }.decodeAll { (row) throws(StoreError) -> (task: TaskID, project: ProjectID, questions: QuestionSet) in
+                try (row.next(), row.next(), row.next())
+            }
         }
-        guard let project = unrecorded.values.first else { return }
+        let unrecorded = known.filter { !$0.questions.contains(seen[$0.task] ?? []) }
+        guard let project = unrecorded.first?.project else { return }
         // This bypasses the request's idempotency key, which a refused request must leave unused.
         try await writeUnmarked { (db) throws(StoreError) in
             // Wait for any submission in progress.
             _ = try db.lockAnnotator(viewer.id, in: project)
-            _ = try db.query(unrecorded.keys.sorted(), after: [viewer.id]) {
-                """
-                INSERT INTO answer_reader (account, task) SELECT $1, t.id FROM task t WHERE t.id IN \($0)
-                ON CONFLICT DO NOTHING
-                """
+            for (questions, tasks) in Dictionary(grouping: unrecorded.map(\.task).sorted(), by: { seen[$0] ?? [] }) {
+                try db.recordReading(of: questions, in: tasks, by: viewer.id)
             }
             try db.releaseRevealedTasks(of: viewer.id, in: project, at: viewer.at)
         }
@@ -111,13 +118,39 @@ extension ReviewStore {
     }
 }
 
+extension Leasing {
+    func recordReading(of questions: QuestionSet, in tasks: [TaskID], by reader: UserID) throws(StoreError) {
+        _ = try query(tasks, after: [reader, questions]) {
+            """
+            INSERT INTO answer_reader (account, questions, task) SELECT $1, $2, t.id FROM task t WHERE t.id IN \($0)
+            ON CONFLICT (account, task) DO UPDATE SET questions = answer_reader.questions | excluded.questions
+            """
+        }
+    }
+}
+
 extension ReviewStore.Transaction {
+    /// The questions about which each task's record says something.
+    fileprivate func questionsWithAnswers(in tasks: [TaskID]) throws(StoreError) -> [TaskID: QuestionSet] {
+        var questions = Dictionary(tasks.map { ($0, QuestionSet.originals) }) { first, _ in first }
+        guard let form = try storedForm(ofTask: tasks[0]), form.hasGrown else { return questions }
+        for column in AnswerColumn.all where column != .predictions {
+            let rows = try query(tasks) {
+                "SELECT task, \(column.name) FROM \(column.table) WHERE task IN \($0) AND \(column.name) IS NOT NULL"
+            }
+            for (task, answer) in try rows.decodeAll(TaskID.self, String.self) {
+                questions[task]?.formUnion(form.set(coveredBy: answer))
+            }
+        }
+        return questions
+    }
+
     /// Releases the user's leases on tasks whose answers they have seen.
     fileprivate func releaseRevealedTasks(of reader: UserID, in project: ProjectID, at: Timestamp) throws(StoreError) {
         for row in try all(
             """
             SELECT a.id FROM assignment a JOIN task t ON t.id = a.task
-            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND \(Eligibility.isInformed("$2"))
+            WHERE a.project = $1 AND a.annotator = $2 AND a.state = 'live' AND \(Eligibility.isInformed("$2", about: "a.questions"))
             """, project, reader)
         {
             try release(row.decode(), of: reader, as: .skipped, at: at)

@@ -50,7 +50,7 @@ extension StatisticsStore {
             try db.fetchAll(
                 """
                 SELECT u.id FROM account u WHERE EXISTS (
-                    SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND \(db.isAnswered("s", in: project)))
+                    SELECT 1 FROM assignment s WHERE s.annotator = u.id AND s.project = $1 AND s.state = 'answered')
                 ORDER BY u.id
                 """, project)
         }
@@ -71,7 +71,7 @@ extension StatisticsStore {
                 FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
                 LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
                 LEFT JOIN gold_answer g ON g.annotation = a.id
-                WHERE s.annotator = $2 AND s.project = $1 AND \(db.isAnswered("s", in: project)) AND s.id > $3
+                WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND s.id > $3
                     AND a.assignment = s.id AND t.id = a.task
                 ORDER BY s.id LIMIT $4
                 """, project, annotator, after?.value ?? 0, limit)

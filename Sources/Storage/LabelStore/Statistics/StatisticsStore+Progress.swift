@@ -48,7 +48,7 @@ extension StatisticsStore {
         try await read { (db) throws(StoreError) in
             _ = try db.project(project)
             return try db.fetchOne(
-                "SELECT COUNT(*) FROM assignment s WHERE annotator = $1 AND project = $2 AND \(db.isAnswered("s", in: project))",
+                "SELECT COUNT(*) FROM assignment s WHERE annotator = $1 AND project = $2 AND s.state = 'answered'",
                 annotator, project)
         }
     }

@@ -96,7 +96,7 @@ extension StatisticsStore.Transaction {
             """
             SELECT \(EvaluatedAnswer.columns), c.end_time - c.start_time
             FROM (SELECT id, annotator, created_at FROM assignment x
-                  WHERE annotator = $2 AND project = $1 AND \(isAnswered("x", in: project)) ORDER BY id DESC LIMIT $3) s
+                  WHERE annotator = $2 AND project = $1 AND x.state = 'answered' ORDER BY id DESC LIMIT $3) s
             CROSS JOIN annotation a CROSS JOIN task t CROSS JOIN chunk c
             LEFT JOIN consensus d ON d.task = a.task AND t.gold = 0
             LEFT JOIN gold_answer g ON g.annotation = a.id
@@ -122,10 +122,8 @@ extension StatisticsStore.Transaction {
         for answer in answers.sorted(by: { $0.id.value > $1.id.value }) where tasks.count < RecentWork.maxTasks {
             tasks.insert(answer.task)
         }
-        return try query(tasks.sorted()) {
-            "SELECT task, annotator, answer_key FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id"
-        }.decodeAll { (row) throws(StoreError) in
-            try RecentWork.Vote(task: row.next(), annotator: row.next(), key: row.next())
+        return try countedVotes(on: tasks.sorted()).map {
+            RecentWork.Vote(task: $0.task, annotator: $0.author, key: $0.key)
         }
     }
 }

@@ -69,7 +69,7 @@ extension StatisticsStore {
                 stuckTasks += try db.one(
                     """
                     SELECT COUNT(*) FROM (
-                        SELECT id, project, chunk, barred, allocation, second_look, reopened_after FROM task
+                        SELECT id, project, chunk, barred, allocation, second_look, state, questions FROM task
                         WHERE state = 'open' AND \(waiting) LIMIT $2
                     ) t WHERE NOT \(isHeld) AND NOT \(Privacy.isWithheld) AND NOT EXISTS (
                         SELECT 1 FROM membership m WHERE \(isWorker) AND \(Eligibility.memberMayTake))

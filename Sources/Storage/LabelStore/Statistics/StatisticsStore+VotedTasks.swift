@@ -16,7 +16,7 @@ extension StatisticsStore {
             let annotations = try db.query(ids) {
                 "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN \($0) ORDER BY a.id"
             }.decodeAll(Annotation.self)
-            let answers = Dictionary(grouping: annotations, by: \.task)
+            let answers = Dictionary(grouping: try db.joiningRounds(annotations), by: \.task)
             let rows = try db.query(ids) {
                 """
                 SELECT t.id, t.max_answers, t.extra_agree, \(StoredLabel.columns)

@@ -179,18 +179,19 @@ extension VersionStore.Transaction {
     fileprivate func insert(_ tasks: [SettledTask], at first: Int, splits: SplitPlan, into version: VersionID)
         throws(StoreError)
     {
+        let form = try tasks.isEmpty ? nil : storedForm(ofTask: tasks[0].label.task)
         try insert(
             tasks.enumerated().map { offset, task in
                 let label = task.label
                 return [
                     version.sql, (first + offset).sql, label.task.sql, task.group.sql, label.text.sql, label.key.sql,
                     label.support.sql, label.votes.sql, label.method.sql, label.decidedAt.sql,
-                    splits.ownSplit(of: task).map(\.rawValue).sql,
+                    splits.ownSplit(of: task).map(\.rawValue).sql, task.revealedQuestions(of: form).sql,
                 ]
             }, into: "version_example",
             [
                 "version", "ordinal", "task", "group_name", "label", "answer_key", "support", "votes", "method",
-                "decided_at", "split",
+                "decided_at", "split", "questions",
             ])
         for (table, column, evidence) in [
             ("version_vote", "annotation", \SettledTask.answers),

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 /// The tasks that go into a version, ordered by source and then by position in the source.
@@ -229,6 +230,12 @@ struct SettledTask: Sendable {
     var answers: [Evidence] = []
     var decisions: [Evidence] = []
     var predictions: [Evidence] = []
+
+    /// The questions on which a reader of its version can no longer vote blind.
+    func revealedQuestions(of form: Form?) -> QuestionSet {
+        guard let form, form.hasGrown else { return .originals }
+        return QuestionSet(([label.text] + answers.map(\.text)).map(form.set(coveredBy:))).union(.originals)
+    }
 
     /// Hashes everything except the decision time, so that identical content gives the same version.
     func add(to digest: inout NetstringDigest, split: Split) {

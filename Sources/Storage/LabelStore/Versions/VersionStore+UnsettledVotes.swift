@@ -5,11 +5,14 @@ package import QuorumCore
 extension VersionStore {
     /// Returns the votes on each task that was not settled when the version was frozen. Their answers are normalised.
     package func unsettledVotes(of version: VersionID) async throws(StoreError) -> [[VersionVote]] {
-        let votes: [VersionVote] = try await readAll(
-            """
-            SELECT annotation, task, annotator, answer_key, answer_key, 0 FROM version_unsettled_vote
-            WHERE version = $1 ORDER BY annotation
-            """, version)
+        let votes: [VersionVote] = try await read { (db) throws(StoreError) in
+            try db.joiningRounds(
+                db.fetchAll(
+                    """
+                    SELECT annotation, task, annotator, answer_key, answer_key, 0 FROM version_unsettled_vote
+                    WHERE version = $1 ORDER BY annotation
+                    """, version))
+        }
         return Dictionary(grouping: votes, by: \.task).sorted { $0.key < $1.key }.map(\.value)
     }
 

@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 extension VersionStore {
@@ -72,11 +73,24 @@ extension VersionStore {
         of version: VersionID, after: AnnotationID?, limit: Int
     ) async throws(StoreError) -> [VersionVote] {
         try await read { (db) throws(StoreError) in
-            try db.votes(
+            let votes =
+                "version_vote o JOIN annotation a ON a.id = o.annotation WHERE o.version = $1 AND o.annotation > $2"
+            let order = "ORDER BY o.annotation LIMIT $3"
+            let arguments: [any SQLConvertible] = [version, after?.value ?? 0, limit]
+            guard try db.hasRounds(version) else { return try db.votes("\(votes) \(order)", arguments) }
+            // A person's later rounds belong to the page of their first.
+            let first = try db.votes(
                 """
-                version_vote o JOIN annotation a ON a.id = o.annotation
-                WHERE o.version = $1 AND o.annotation > $2 ORDER BY o.annotation LIMIT $3
-                """, [version, after?.value ?? 0, limit])
+                \(votes) AND NOT EXISTS (
+                    SELECT 1 FROM annotation e CROSS JOIN version_vote v WHERE e.task = a.task AND e.annotator = a.annotator
+                    AND e.id < a.id AND v.version = $1 AND v.annotation = e.id) \(order)
+                """, arguments)
+            let rows = try db.query(Set(first.map(\.task)).sorted(), after: [version]) {
+                "SELECT \(VersionVote.columns) FROM annotation a \(VersionVote.lookup) AND a.task IN \($0) ORDER BY a.id"
+            }
+            let ids = Set(first.map(\.annotation))
+            return try db.joiningRounds(rows.decodeAll(VersionVote.self)).filter { ids.contains($0.annotation) }
+                .sorted { $0.annotation < $1.annotation }
         }
     }
 
@@ -89,7 +103,7 @@ extension VersionStore {
                 [version] + tasks)
             // The rows are nearly sorted. Swift's sort benefits from that, and the database's does not.
             votes.sort { ($0.task, $0.annotation) < ($1.task, $1.annotation) }
-            return votes
+            return try db.hasRounds(version) ? db.joiningRounds(votes) : votes
         }
     }
 }
@@ -117,7 +131,13 @@ extension VersionStore.Transaction {
             \(VersionVote.lookup) AND e.version = $1 AND e.ordinal >= $2 AND e.ordinal < $3
             ORDER BY a.id
             """, version, ordinals.lowerBound, ordinals.upperBound)
-        return Dictionary(grouping: try rows.decodeAll(Annotation.self), by: \.task)
+        return Dictionary(grouping: try joiningRounds(rows.decodeAll(Annotation.self)), by: \.task)
+    }
+
+    fileprivate func hasRounds(_ version: VersionID) throws(StoreError) -> Bool {
+        let form: String? = try fetchFirst(
+            "SELECT form FROM version_project WHERE version = $1 AND form IS NOT NULL", version)
+        return try Form.stored(form)?.hasGrown ?? false
     }
 
     /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.

@@ -32,7 +32,7 @@ extension AnswerReturn: RowRecord {
 
     /// SQL from `FROM` on: the returns in project `$1` that annotator `$2` has yet to answer again or to read.
     static let pending = """
-        FROM answer_return r JOIN assignment s ON s.task = r.task AND s.annotator = r.annotator
+        FROM answer_return r JOIN assignment s ON s.task = r.task AND s.annotator = r.annotator AND s.questions = r.questions
         WHERE r.project = $1 AND r.annotator = $2 AND r.closed_at IS NULL
             AND (r.reopened = 0 OR r.served_at IS NULL OR s.state IN ('live', 'expired'))
         """
@@ -43,7 +43,7 @@ extension LabelingStore {
     ///
     /// The answer stops counting, the task is decided again, and its slot is reserved for the author. If the answer
     /// must stay (see `isRetractable`) or the other answers decide the task by themselves, the author only gets the
-    /// remark.
+    /// remark. Each round in which the author answered the task is treated so.
     ///
     /// - Throws: `.notFound` if the project has no such answer, or `.conflict` if its author has left the project.
     package func returnAnswer(
@@ -62,36 +62,34 @@ extension LabelingStore {
                 throw StoreError(.conflict, "The author of this answer no longer works in this project.")
             }
             let locked = try db.lockAssignment(assignment, of: author)
-            guard let annotation = try db.annotation(of: assignment), annotation.id == id else { throw missing }
+            let rounds = try db.answers(to: locked.task.id, by: author)
+            guard rounds.contains(where: { $0.annotation.id == id }) else { throw missing }
             let settings = try db.project(project)
-            // A graded answer stays as it is, because the remark may give the gold answer away.
-            var reopens =
-                try db.isRetractable(annotation, to: locked.task, by: lockedAuthor, at: at) && !locked.task.isGold
-            if reopens { reopens = try db.isOpen(locked.task, without: annotation, in: settings) }
-            if reopens {
-                try db.retract(
-                    annotation, of: locked, as: .returned, in: settings, by: reviewer,
-                    until: at.advanced(by: AnswerReturn.reservation), at: at)
-            } else {
-                if locked.task.isGold { try db.recordViewing(ofGold: annotation) }
-                db.audit(
-                    "annotation.remarked", "annotation \(id)", detail: "task \(locked.task.id)", by: reviewer, at: at)
-            }
             try db.run(
                 """
                 UPDATE answer_return SET closed_at = $4
                 WHERE project = $1 AND annotator = $2 AND task = $3 AND closed_at IS NULL
-                """, project, author, annotation.task, at)
+                """, project, author, locked.task.id, at)
             try db.run(
-                "UPDATE assignment SET committed = NULL WHERE task = $1 AND annotator = $2", annotation.task, author)
-            let returnID: AnswerReturn.ID = try db.fetchOne(
-                """
-                INSERT INTO answer_return (project, task, annotator, reviewer, answer, remark, reopened, created_at)
-                VALUES ($1, $2, $3, $4, $5, $6, $7, $8) RETURNING id
-                """, project, annotation.task, author, reviewer, annotation.answer, remark, reopens, at)
-            return AnswerReturn(
-                id: returnID, task: annotation.task, annotator: author, reviewer: reviewer, answer: annotation.answer,
-                remark: remark, isReopened: reopens, createdAt: at)
+                "UPDATE assignment SET committed = NULL WHERE task = $1 AND annotator = $2", locked.task.id, author)
+            var returns: [AnswerReturn] = []
+            // A graded answer stays as it is, because the remark may give the gold answer away.
+            for (assignment, annotation) in rounds where !locked.task.isGold {
+                let round = try db.lockAssignment(assignment, of: author)
+                guard try db.isRetractable(annotation, to: round.task, by: lockedAuthor, at: at),
+                    try db.isOpen(round.task, without: annotation, in: settings)
+                else { continue }
+                try db.retract(
+                    annotation, of: round, as: .returned, in: settings, by: reviewer,
+                    until: at.advanced(by: AnswerReturn.reservation), at: at)
+                returns.append(
+                    try db.insertRemark(remark, on: annotation, of: round, reopens: true, by: reviewer, at: at))
+            }
+            if let first = returns.first { return first }
+            let whole = try db.joiningRounds(rounds.map(\.annotation))[0]
+            if locked.task.isGold { try db.recordViewing(ofGold: whole) }
+            db.audit("annotation.remarked", "annotation \(id)", detail: "task \(locked.task.id)", by: reviewer, at: at)
+            return try db.insertRemark(remark, on: whole, of: locked, reopens: false, by: reviewer, at: at)
         }
         // The result quotes the answer.
         if returned.annotator != reviewer {
@@ -129,6 +127,22 @@ extension Leasing {
 }
 
 extension LabelingStore.Transaction {
+    fileprivate func insertRemark(
+        _ remark: String, on annotation: Annotation, of locked: LockedAssignment, reopens: Bool, by reviewer: UserID,
+        at: Timestamp
+    ) throws(StoreError) -> AnswerReturn {
+        let id: AnswerReturn.ID = try fetchOne(
+            """
+            INSERT INTO answer_return (project, task, annotator, questions, reviewer, answer, remark, reopened, created_at)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) RETURNING id
+            """, locked.task.project, annotation.task, annotation.annotator, locked.questions, reviewer,
+            annotation.answer, remark, reopens, at)
+        return AnswerReturn(
+            id: id, task: annotation.task, annotator: annotation.annotator, reviewer: reviewer,
+            answer: annotation.answer,
+            remark: remark, isReopened: reopens, createdAt: at)
+    }
+
     /// Refuses an answer that was sent back if its author cannot know that yet, as when a client repeats a request.
     func rejectRepeat(ofReturned answer: String, to locked: LockedAssignment) throws(StoreError) {
         // A returned answer's reservation has no slot until it is served anew.

@@ -12,10 +12,11 @@ extension LabelingStore {
             let author = try db.lockAnnotator(annotator, ofAssignment: id)
             try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator)
-            guard locked.state != .live, let annotation = try db.annotation(of: id) else { return }
-            // The task is offered again for an added question.
-            guard locked.state == .answered else { throw StoreError.unchangeable }
             let project = try db.project(locked.task.project)
+            try db.convertPendingAnswers(to: [locked.task.id], in: project)
+            guard locked.state != .live, let annotation = try db.annotation(of: id) else { return }
+            // The task is offered again for a second look.
+            guard locked.state == .answered else { throw StoreError.unchangeable }
             if let second = try db.secondAnswer(to: locked.task, by: annotator) {
                 return try db.withdraw(second, to: locked, in: project, until: at.advanced(by: lease), at: at)
             }
@@ -23,15 +24,6 @@ extension LabelingStore {
             case .nothing: throw StoreError.unchangeable
             case .correction: throw StoreError.onlyCorrectable
             case .correctionOrWithdrawal: break
-            }
-            if case let added = project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt),
-                !added.isEmpty
-            {
-                try db.retract(
-                    added, from: annotation, of: locked, as: .withdrawn, in: project, until: at.advanced(by: lease),
-                    at: at)
-                try db.decide([locked.task], in: project, by: annotator, at: at)
-                return
             }
             try db.retract(
                 annotation, of: locked, as: .withdrawn, in: project, by: annotator, until: at.advanced(by: lease),
@@ -54,11 +46,12 @@ extension LabelingStore {
             try author.requireAtWork()
             let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
+            let given = try db.inPresentForm(answer, to: locked, in: project)
             let own = try db.annotation(of: id)
-            let answer = try db.canonicalAnswer(
-                answer, to: locked.task.id, in: project,
-                asked: own.flatMap { project.form.lastQuestions(of: $0.answer, submittedAt: $0.submittedAt) }.map(
-                    Set.init))
+            var answer = try db.canonicalAnswer(
+                own.map { project.form.withRetiredValues(given, from: $0.answer) } ?? given, to: locked.task.id,
+                in: project,
+                asked: own.flatMap { project.form.askedQuestions(in: $0.answer) }.map(Set.init))
             guard let earlier = own else {
                 throw StoreError(.conflict, "You have no answer to this task that could be corrected.")
             }
@@ -69,24 +62,13 @@ extension LabelingStore {
                 guard again.isSecondLook else { throw StoreError.unchangeable }
                 return try db.addSecondAnswer(answer, to: again, in: project, at: at).0
             }
+            answer = try db.correctedRound(in: answer, to: locked, in: project.form)
             guard earlier.answer != answer else { return earlier }
             let change = try db.allowedChange(of: earlier, to: locked.task, by: author, in: project, at: at)
             guard locked.state == .answered, change != .nothing else { throw StoreError.unchangeable }
             if change == .correction { try db.holdOffFreezing(project.id, at: at) }
             try db.requireAsCommitted(answer, to: locked, in: project)
             try db.recordSides(isSwapped: isSwapped, of: id, in: project)
-            if case let added = project.form.amendment(of: earlier.answer, submittedAt: earlier.submittedAt),
-                !added.isEmpty
-            {
-                let (old, new) = (FormAnswer(earlier.answer), FormAnswer(answer))
-                guard new.without(added).isPart(of: old) else { throw StoreError.unchangeable }
-                guard old.without(added).amended(by: new, in: project.form) != old else { return earlier }
-                try db.retract(added, from: earlier, of: locked, as: .corrected, in: project, until: at, at: at)
-                return try db.amend(
-                    db.annotation(of: id) ?? earlier, by: answer, to: db.lockAssignment(id, of: annotator), in: project,
-                    answeredAt: locked.assignment.expiresAt, at: at
-                ).0
-            }
             if change == .correction {
                 return try db.correctInPlace(earlier, to: answer, of: locked, in: project, at: at)
             }
@@ -95,6 +77,26 @@ extension LabelingStore {
                 answer, to: db.lockAssignment(id, of: annotator), in: project, submittedAt: earlier.submittedAt, at: at)
             return annotation
         }
+    }
+}
+
+extension LabelingStore.Transaction {
+    /// The part of a correction that belongs to the assignment.
+    ///
+    /// - Throws: If it differs from what its author answered in another round.
+    fileprivate func correctedRound(in correction: String, to locked: LockedAssignment, in form: Form)
+        throws(StoreError) -> String
+    {
+        guard form.hasGrown else { return correction }
+        let given = FormAnswer(correction).members
+        for (assignment, other) in try answers(to: locked.task.id, by: locked.assignment.annotator)
+        where assignment != locked.assignment.id {
+            let stored = FormAnswer(other.answer).members
+            let names = form.questions(in: form.set(coveredBy: other.answer)).map(\.name)
+            guard names.allSatisfy({ given[$0] == nil || given[$0] == stored[$0] }) else { throw .unchangeable }
+        }
+        guard let own = try ownPart(of: correction, to: locked, in: form) else { throw .unchangeable }
+        return own
     }
 }
 

@@ -23,28 +23,18 @@ package struct DeskHistory: Sendable {
 }
 
 extension LabelingStore {
-    /// - Complexity: O(`limit` + answers since `start`), regardless of the project's size. With follow-ups,
-    ///   O(the annotator's assignments).
+    /// - Complexity: O(`limit` + answers since `start`), regardless of the project's size.
     package func deskHistory(
         of annotator: UserID, in id: ProjectID, countingSince start: Timestamp, limit: Int, at: Timestamp
     ) async throws(StoreError) -> DeskHistory {
-        try await read { (db) throws(StoreError) in
+        try await convertRecentAnswers(of: annotator, in: id, limit: limit)
+        return try await read { (db) throws(StoreError) in
             let project = try db.project(id)
-            var count: Int = try db.fetchOne(
+            let count: Int = try db.fetchOne(
                 """
                 SELECT COUNT(*) FROM assignment
                 WHERE project = $1 AND annotator = $2 AND state = 'answered' AND expires_at >= $3
                 """, id, annotator, start)
-            if !project.form.followUps.isEmpty {
-                // A follow-up takes over the assignment of its author's earlier answer, which still counts.
-                let earlier: Int = try db.fetchOne(
-                    """
-                    SELECT COUNT(*) FROM assignment s JOIN annotation a ON a.assignment = s.id
-                    WHERE s.project = $1 AND s.annotator = $2 AND s.expires_at >= $3 AND a.submitted_at >= $3
-                        AND (s.state <> 'answered' OR s.expires_at > a.submitted_at)
-                    """, id, annotator, start)
-                count += earlier
-            }
             var answers =
                 try db.countedAnswers(of: annotator, in: project, limit: limit, at: at)
                 + db.lateAnswers(of: annotator, in: id, limit: limit)
@@ -106,6 +96,7 @@ extension LabelingStore.Transaction {
             """
             SELECT s.id, u.task, \(UncountedAnswer.columns)
             FROM uncounted_answer u JOIN assignment s ON s.task = u.task AND s.annotator = u.annotator
+                AND s.questions = u.questions
             WHERE u.project = $1 AND u.annotator = $2 AND u.reason = 'late' ORDER BY u.id DESC LIMIT $3
             """, project, annotator, limit)
         {

@@ -49,8 +49,9 @@ extension LabelingStore.Transaction {
     func isRetractable(
         _ annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, at: Timestamp
     ) throws(StoreError) -> Bool {
+        let questions = author.form.set(coveredBy: annotation.answer)
         guard task.secondLook != author.id else { return false }
-        guard try obstacle(to: task, for: author, isHeld: true, at: at) == nil else { return false }
+        guard try obstacle(to: task, asking: questions, for: author, isHeld: true, at: at) == nil else { return false }
         guard try isUnreviewedVote(annotation) else { return false }
         return try !exists("SELECT 1 FROM version_vote WHERE annotation = $1 LIMIT 1", annotation.id)
     }
@@ -61,7 +62,7 @@ extension LabelingStore.Transaction {
             """
             SELECT 1 FROM annotation a JOIN task t ON t.id = a.task
             WHERE a.id = $1 AND a.pause IS NULL AND t.discarded = 0 AND NOT \(isReviewed)
-            AND (a.knew_others = 0 OR \(UncountedAnswer.exists(task: "a.task", annotator: "a.annotator")))
+            AND (a.knew_others = 0 OR \(UncountedAnswer.exists(task: "a.task", annotator: "a.annotator", questions: "a.questions")))
             """, annotation.id)
     }
 
@@ -73,14 +74,7 @@ extension LabelingStore.Transaction {
         of annotation: Annotation, to task: LockedTask, by author: LockedAnnotator, in project: Project, at: Timestamp
     ) throws(StoreError) -> AnswerChange {
         if task.isGold, project.gold.givesFeedback { return .nothing }
-        // Of an answer that a follow-up has joined, only that can change.
-        let isAmended = !project.form.amendment(of: annotation.answer, submittedAt: annotation.submittedAt).isEmpty
-        let answeredAt: Timestamp =
-            try isAmended
-            ? fetchOne(
-                "SELECT s.expires_at FROM annotation a JOIN assignment s ON s.id = a.assignment WHERE a.id = $1",
-                annotation.id)
-            : annotation.submittedAt
+        let answeredAt = annotation.submittedAt
         let (laterVersions, laterPauses, laterAnswers) = try one(
             """
             SELECT (SELECT COUNT(*) FROM version WHERE project = $1 AND created_at >= $3),
@@ -92,16 +86,12 @@ extension LabelingStore.Transaction {
         ).decode(Int.self, Int.self, Int.self)
         let isRecent = at < answeredAt.advanced(by: undoPeriod) || laterAnswers < changeableCount
         guard isRecent, laterPauses == 0 else { return .nothing }
-        if isAmended {
-            guard answeredAt > annotation.submittedAt, try obstacle(to: task, for: author, isHeld: true, at: at) == nil,
-                try exists("SELECT 1 FROM task t WHERE t.id = $1 AND t.discarded = 0 AND NOT \(isReviewed)", task.id)
-            else { return .nothing }
-            return laterVersions == 0 ? .correctionOrWithdrawal : .correction
-        }
         if laterVersions == 0, try isRetractable(annotation, to: task, by: author, at: at) {
             return .correctionOrWithdrawal
         }
-        guard task.secondLook != author.id, try mayCorrect(task, author, at: at), try isUnreviewedVote(annotation)
+        guard task.secondLook != author.id,
+            try mayCorrect(project.form.set(coveredBy: annotation.answer), of: task, author, at: at),
+            try isUnreviewedVote(annotation)
         else { return .nothing }
         return .correction
     }
@@ -112,17 +102,19 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> Annotation {
         let (task, author) = (locked.task, earlier.annotator)
         _ = try voteKey(of: answer, in: project)
-        try record(
-            UncountedAnswer(
-                annotator: author, answer: earlier.answer, reason: .corrected, submittedAt: earlier.submittedAt,
-                recordedAt: at), to: task)
-        if !task.isGold { try run("DELETE FROM consensus WHERE task = $1", task.id) }
+        try stopCounting(earlier, to: task, as: .corrected, in: project.form, at: at)
         try run(
             """
             UPDATE version_vote SET frozen_knew_others = (SELECT knew_others FROM annotation WHERE id = $1)
             WHERE annotation = $1 AND frozen_knew_others IS NULL
             """, earlier.id)
         try replace(earlier.answer, by: answer, in: .answers, rows: [earlier.id.value], of: project)
+        if case let questions = project.form.set(coveredBy: answer),
+            questions != project.form.set(coveredBy: earlier.answer)
+        {
+            try run("UPDATE annotation SET questions = $2 WHERE id = $1", earlier.id, questions)
+            try markIfInformed(earlier.id)
+        }
         try markIfNotBlind(earlier.id, of: locked)
         audit("annotation.corrected", "annotation \(earlier.id)", detail: "task \(task.id)", by: author, at: at)
         let corrected = try annotation(of: locked.assignment.id) ?? earlier
@@ -143,8 +135,9 @@ extension LabelingStore.Transaction {
         return try exists(
             """
             SELECT 1 FROM task t JOIN uncounted_answer u ON u.task = t.id
-            WHERE t.id = $1 AND u.annotator = $2 AND u.reason = 'withdrawn' AND NOT \(isReviewed)
-            """, task.id, locked.assignment.annotator)
+            WHERE t.id = $1 AND u.annotator = $2 AND u.reason = 'withdrawn' AND (u.questions & $3) <> 0
+                AND NOT \(isReviewed)
+            """, task.id, locked.assignment.annotator, locked.questions)
     }
 
     /// Marks a second answer as not blind if its author could see how the task took the first: they may see results,
@@ -154,8 +147,19 @@ extension LabelingStore.Transaction {
         try run(
             """
             UPDATE annotation SET knew_others = 1
-            WHERE id = $1 AND EXISTS (SELECT 1 FROM annotation o WHERE o.task = $2 AND o.id <> $1)
+            WHERE id = $1 AND EXISTS (
+                SELECT 1 FROM annotation o WHERE o.task = $2 AND o.id <> $1 AND (o.questions & annotation.questions) <> 0)
             """, annotation, locked.task.id)
+    }
+
+    /// Marks an answer that goes beyond its round as not blind, if its author has read the answers to those questions.
+    func markIfInformed(_ annotation: AnnotationID) throws(StoreError) {
+        try run(
+            """
+            UPDATE annotation SET knew_others = 1 WHERE id = $1 AND EXISTS (
+                SELECT 1 FROM task t WHERE t.id = annotation.task
+                AND \(Eligibility.hasSeenAnswers("annotation.annotator", to: "annotation.questions")))
+            """, annotation)
     }
 
     /// Whether the user has a permission in the project, by their role or as an admin.
@@ -164,16 +168,21 @@ extension LabelingStore.Transaction {
         return try exists("SELECT 1 FROM account WHERE id = $1 AND role = 'admin'", user)
     }
 
-    /// Whether the task would need another answer without this one. If not, its author could not answer again.
+    /// Whether the questions of an answer would need another one without it. If not, its author could not answer again.
     func isOpen(_ task: LockedTask, without annotation: Annotation, in project: Project) throws(StoreError) -> Bool {
+        let form = project.form
         var history = TaskHistory()
-        history.answers = try all(
-            "SELECT answer, answer_key FROM annotation WHERE task = $1 AND id <> $2 AND pause IS NULL ORDER BY id",
-            task.id, annotation.id
-        ).decodeAll(String.self, String.self)
-        let policy = project.policy.allowing(max(task.maxAnswers, project.policy.max), extraAgree: task.extraAgree)
-        return TaskVerdict(history, of: project.question, policy: policy, experts: project.adjudication.experts).state
-            == .open
+        history.answers = try joinedAnswers(
+            where: "a.task = $1 AND a.id <> $2 AND a.pause IS NULL", task.id, annotation.id)
+        let extraSlots = form.hasGrown ? form.extraSlots(after: history.answers.map { FormAnswer($0.answer) }) : 0
+        let policy = project.policy.allowing(
+            max(task.maxAnswers, project.policy.max + extraSlots), extraAgree: task.extraAgree)
+        guard form.hasGrown else {
+            return TaskVerdict(history, of: project.question, policy: policy, experts: project.adjudication.experts)
+                .state == .open
+        }
+        return project.formQuestion.isOpen(
+            form.set(coveredBy: annotation.answer), after: history.answers, policy: policy)
     }
 
     /// Moves an answer to the task's record, leases the task to its author again and decides it without the answer.
@@ -186,12 +195,7 @@ extension LabelingStore.Transaction {
         by actor: UserID, until expiresAt: Timestamp, at: Timestamp
     ) throws(StoreError) {
         let task = locked.task
-        try record(
-            UncountedAnswer(
-                annotator: annotation.annotator, answer: annotation.answer, reason: reason,
-                submittedAt: annotation.submittedAt, recordedAt: at), to: task)
-        // The label goes first, because its tally depends on the answers behind it (see `Schema.v33Tallies`).
-        if !task.isGold { try run("DELETE FROM consensus WHERE task = $1", task.id) }
+        try stopCounting(annotation, to: task, as: reason, in: project.form, at: at)
         try run("DELETE FROM gold_answer WHERE annotation = $1", annotation.id)
         try run("DELETE FROM annotation WHERE id = $1", annotation.id)
         try run(
@@ -203,6 +207,21 @@ extension LabelingStore.Transaction {
         guard !task.isGold else { return }
         try run("UPDATE task SET state = 'open', answers = answers - 1, leases = leases + 1 WHERE id = $1", task.id)
         try decideAgain(task, in: project, by: actor, at: at)
+    }
+
+    /// Puts an answer into the task's record, and removes the label that may rest on it.
+    private func stopCounting(
+        _ annotation: Annotation, to task: LockedTask, as reason: UncountedAnswer.Reason, in form: Form, at: Timestamp
+    ) throws(StoreError) {
+        let questions = form.set(coveredBy: annotation.answer)
+        try record(
+            UncountedAnswer(
+                annotator: annotation.annotator, answer: annotation.answer, reason: reason,
+                submittedAt: annotation.submittedAt, recordedAt: at), to: questions, of: task)
+        guard !task.isGold else { return }
+        // The label goes first, because its tally depends on the answers behind it (see `Schema.v33Tallies`).
+        try run("DELETE FROM consensus WHERE task = $1", task.id)
+        if form.hasGrown { try unsettle(questions, of: task.id) }
     }
 
     private func decideAgain(_ task: LockedTask, in project: Project, by actor: UserID, at: Timestamp)

@@ -17,7 +17,8 @@ extension TaskDeciding {
     /// Lets an open task be served to its second looker although they have answered it.
     func offerSecondLook(at task: TaskID, to expert: UserID) throws(StoreError) {
         try run(
-            "UPDATE assignment SET state = 'expired' WHERE task = $1 AND annotator = $2 AND state = 'answered'", task,
+            "UPDATE assignment SET state = 'expired' WHERE id = \(Annotation.firstAssignment) AND state = 'answered'",
+            task,
             expert)
     }
 
@@ -92,12 +93,15 @@ extension LabelingStore.Transaction {
             """, task.id, expert, project.label(from: answer), project.key(ofLabel: answer), at
         )
         audit("task.adjudicated", "task \(task.id)", detail: "adjudication \(id) decide", by: expert, at: at)
-        guard let first = try annotation(of: locked.assignment.id) else {
+        let earlier = try answers(to: task.id, by: expert)
+        guard let first = earlier.first?.annotation else {
             let (annotation, state) = try add(answer, to: locked, in: project, submittedAt: at, at: at)
             try run("UPDATE annotation SET knew_others = 1 WHERE id = $1", annotation.id)
             return (annotation, state)
         }
-        try run("UPDATE assignment SET state = 'answered', expires_at = $2 WHERE id = $1", locked.assignment.id, at)
+        let state: AssignmentState = earlier.contains { $0.assignment == locked.assignment.id } ? .answered : .expired
+        try run(
+            "UPDATE assignment SET state = $3, expires_at = $2 WHERE id = $1", locked.assignment.id, at, state.rawValue)
         if locked.state == .live { try endLease(of: task.id) }
         return (first.saying(answer), try decide([task], in: project, by: expert, at: at)[task.id] ?? task.state)
     }
@@ -132,6 +136,9 @@ extension LockedAssignment {
 }
 
 extension Annotation {
+    /// SQL for the first assignment that user `$2` has answered for task `$1`. A second look uses it again.
+    static let firstAssignment = "(SELECT MIN(a.assignment) FROM annotation a WHERE a.task = $1 AND a.annotator = $2)"
+
     /// A first answer's record with the text of the second, for the reply to its author.
     func saying(_ answer: String) -> Annotation {
         Annotation(id: id, task: task, annotator: annotator, answer: answer, key: key, submittedAt: submittedAt)

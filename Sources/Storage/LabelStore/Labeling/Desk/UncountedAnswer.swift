@@ -1,3 +1,4 @@
+internal import Consensus
 package import QuorumCore
 
 /// The number of late answers that are kept per annotator and task.
@@ -30,11 +31,12 @@ extension UncountedAnswer: RowRecord {
     /// Columns of `uncounted_answer u`.
     static let columns: ColumnList = "u.annotator, u.answer, u.reason, u.submitted_at, u.recorded_at"
 
-    /// SQL condition: an earlier answer of the annotator counted for the task, and was taken back.
-    static func exists(task: String, annotator: String) -> String {
+    /// SQL condition: an earlier answer of the annotator counted for one of the questions, and was taken back.
+    static func exists(task: String, annotator: String, questions: String) -> String {
         """
         EXISTS (SELECT 1 FROM uncounted_answer u
-                WHERE u.task = \(task) AND u.annotator = \(annotator) AND u.reason <> 'late')
+                WHERE u.task = \(task) AND u.annotator = \(annotator) AND u.reason <> 'late'
+                AND (u.questions & \(questions)) <> 0)
         """
     }
 
@@ -68,7 +70,8 @@ extension LabelingStore.Transaction {
     /// Stores a refused answer once, however often it is sent. Beyond `maxLateAnswers`, it replaces the oldest.
     fileprivate func keepLate(_ answer: String, to locked: LockedAssignment, at: Timestamp) throws(StoreError) {
         let (task, annotator) = (locked.task, locked.assignment.annotator)
-        let answer = try canonicalAnswer(answer, to: task.id, in: project(task.project))
+        let project = try project(task.project)
+        let answer = try canonicalAnswer(inPresentForm(answer, to: locked, in: project), to: task.id, in: project)
         let isKept = try exists(
             """
             SELECT 1 FROM uncounted_answer
@@ -77,7 +80,7 @@ extension LabelingStore.Transaction {
         guard !isKept else { return }
         try record(
             UncountedAnswer(annotator: annotator, answer: answer, reason: .late, submittedAt: at, recordedAt: at),
-            to: task)
+            to: locked.questions, of: task)
         let late = "FROM uncounted_answer WHERE task = $1 AND annotator = $2 AND reason = 'late'"
         try run(
             "DELETE \(late) AND id NOT IN (SELECT id \(late) ORDER BY id DESC LIMIT \(maxLateAnswers))", task.id,
@@ -85,12 +88,13 @@ extension LabelingStore.Transaction {
         audit("annotation.late", "task \(task.id)", by: annotator, at: at)
     }
 
-    func record(_ answer: UncountedAnswer, to task: LockedTask) throws(StoreError) {
+    /// - Parameter questions: Those that the answer counted for, or the round for which it came too late.
+    func record(_ answer: UncountedAnswer, to questions: QuestionSet, of task: LockedTask) throws(StoreError) {
         try run(
             """
-            INSERT INTO uncounted_answer (project, task, annotator, answer, reason, submitted_at, recorded_at)
-            VALUES ($1, $2, $3, $4, $5, $6, $7)
+            INSERT INTO uncounted_answer (project, task, annotator, answer, reason, submitted_at, recorded_at, questions)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
             """, task.project, task.id, answer.annotator, answer.answer, answer.reason.rawValue, answer.submittedAt,
-            answer.recordedAt)
+            answer.recordedAt, questions)
     }
 }

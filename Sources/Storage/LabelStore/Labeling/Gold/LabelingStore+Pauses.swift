@@ -125,7 +125,7 @@ extension Pausing {
         let answered = try all(
             """
             SELECT a.task FROM assignment s CROSS JOIN annotation a CROSS JOIN task t
-            WHERE s.annotator = $2 AND s.project = $1 AND \(isAnswered("s", in: project.id)) AND a.assignment = s.id
+            WHERE s.annotator = $2 AND s.project = $1 AND s.state = 'answered' AND a.assignment = s.id
                 AND t.id = a.task AND a.pause IS NULL AND \(LockedTask.isUndecided)
             """, project.id, annotator)
         let leased = try leaseRows.decodeAll(TaskID.self)

@@ -13,11 +13,12 @@ extension TaskDeciding {
     ///   an earlier release may have graded them more leniently.
     func gradeAnswers(to task: TaskID, in project: Project, keepingRight: Bool = false) throws(StoreError) {
         let isRight = "EXISTS (SELECT 1 FROM gold_answer g WHERE g.annotation = a.id AND g.matches = 1)"
-        for row in try all(
-            "SELECT \(Annotation.columns) FROM annotation a WHERE a.task = $1 \(keepingRight ? "AND NOT " + isRight : "")",
-            task)
-        {
-            try recordGrade(row.decode(Annotation.self), in: project)
+        let right: [AnnotationID] =
+            try keepingRight ? fetchAll("SELECT a.id FROM annotation a WHERE a.task = $1 AND \(isRight)", task) : []
+        let answers: [Annotation] = try fetchAll(
+            "SELECT \(Annotation.columns) FROM annotation a WHERE a.task = $1 ORDER BY a.id", task)
+        for answer in try joiningRounds(answers) where !right.contains(answer.id) {
+            try recordGrade(answer, in: project)
         }
     }
 
@@ -61,8 +62,6 @@ extension LabelingStore.Transaction {
 
     /// Records that the author of an answer to a gold task may know the correct one, so that they cannot change theirs.
     func recordViewing(ofGold annotation: Annotation) throws(StoreError) {
-        try run(
-            "INSERT INTO answer_reader (account, task) VALUES ($1, $2) ON CONFLICT DO NOTHING", annotation.annotator,
-            annotation.task)
+        try recordReading(of: .all, in: [annotation.task], by: annotation.annotator)
     }
 }

@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 extension LabelingStore.Transaction {
@@ -13,8 +14,15 @@ extension LabelingStore.Transaction {
             "SELECT served FROM gold_progress WHERE project = $1 AND annotator = $2", annotator.project, annotator.id)
         // The draws are deterministic, so the count of tasks served is what makes each one differ from the last.
         var sampler = GoldSampler(secret: annotator.goldSecret, person: annotator.id, served: served ?? 0)
-        let gold = try annotator.gold.draws(&sampler) ? goldTask(for: annotator, &sampler) : nil
-        let next: LockedTask? = if let gold { gold } else { try availableTask(for: annotator, waits: waits, at: at) }
+        var next = try annotator.gold.draws(&sampler) ? goldTask(for: annotator, &sampler) : nil
+        if next == nil {
+            next = try availableTask(for: annotator, waits: waits, at: at)
+        } else if annotator.form.hasGrown, let regular = try availableTask(for: annotator, waits: waits, at: at),
+            try !asksEverything(regular, of: annotator)
+        {
+            // Gold asks every question, so it would stand out.
+            next = regular
+        }
         guard let task = next else { return nil }
         try run(
             """

@@ -7,6 +7,7 @@ extension PredictionWriting {
     ) throws(StoreError) {
         let predictedItems = items.filter { !$0.predictions.isEmpty }
         guard !predictedItems.isEmpty else { return }
+        try convertPendingAnswers(to: predictedItems.compactMap(\.task), in: project)
         var latest = try lastPredictions(of: predictedItems.filter { !$0.isNew }.compactMap(\.task))
         // Drawing the sample has placed the new tasks as if they had no prediction.
         let hasSample = try randomSample(of: project.id) != nil

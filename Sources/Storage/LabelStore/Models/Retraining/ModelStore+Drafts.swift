@@ -37,7 +37,7 @@ extension ModelStore {
     }
 }
 
-extension TaskDeciding {
+extension ProjectReading {
     /// Keeps the present keys of predictions for the versions that contain their tasks. Call it before relabeling them.
     func preservePredictions(_ ids: [Int64]) throws(StoreError) {
         _ = try query(ids) {

@@ -19,6 +19,7 @@ struct AnswerColumn: Hashable {
 
     static let all = [
         answers, decisions, predictions, gold, labels,
+        AnswerColumn(table: "settled_part", name: "label", id: "task"),
         AnswerColumn(table: "replaced_label", name: "label", id: "correction"),
         AnswerColumn(table: "uncounted_answer", name: "answer", key: nil),
         AnswerColumn(table: "answer_return", name: "answer", key: nil),
@@ -56,17 +57,18 @@ extension ProjectStore.Transaction {
 
 }
 
-extension TaskDeciding {
+extension ProjectReading {
     /// Replaces the answer of some rows. Versions that refer to them keep the answer that they were frozen with.
-    ///
-    /// - Parameter formerly: The project as it was when `old` was stored, if its encoding has changed.
     func replace(
-        _ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64], of project: Project,
-        formerly: Project? = nil
+        _ old: String, by new: String, in column: AnswerColumn, rows ids: [Int64], of project: Project
     ) throws(StoreError) {
-        if column == .answers, case let key = (formerly ?? project).key(of: old), key != old {
-            _ = try query(ids, after: [key]) {
-                "UPDATE version_vote SET frozen_key = $1 WHERE annotation IN \($0) AND frozen_answer IS NULL"
+        if column == .answers {
+            _ = try query(ids) {
+                """
+                UPDATE version_vote SET frozen_key = (
+                    SELECT NULLIF(a.answer_key, a.answer) FROM annotation a WHERE a.id = version_vote.annotation)
+                WHERE annotation IN \($0) AND frozen_answer IS NULL
+                """
             }
         }
         if let versionTable = column.versionTable {

@@ -54,13 +54,9 @@ extension ProjectStore.Transaction {
         of ids: [TaskID], in project: Project, mapping merged: (String) -> String
     ) throws(StoreError) -> [TaskID: TaskHistory] {
         var histories: [TaskID: TaskHistory] = [:]
-        let answerRows = try query(ids) {
-            "SELECT task, answer FROM annotation WHERE task IN \($0) AND pause IS NULL ORDER BY id"
-        }
-        for row in answerRows {
-            let (task, stored) = try row.decode(TaskID.self, String.self)
-            let answer = merged(stored)
-            histories[task, default: TaskHistory()].answers.append((answer, project.key(of: answer)))
+        for vote in try countedVotes(on: ids) {
+            let answer = merged(vote.answer)
+            histories[vote.task, default: TaskHistory()].answers.append((answer, project.key(of: answer)))
         }
         let decisionRows = try query(ids) {
             """

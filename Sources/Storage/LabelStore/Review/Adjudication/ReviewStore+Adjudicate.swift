@@ -30,7 +30,8 @@ extension ReviewStore {
                 switch request.verdict {
                 case .choose(let annotation):
                     try db.recordDecision(
-                        db.answer(annotation, to: task), request, of: expert, to: task, in: project, at: at)
+                        db.label(choosing: annotation, of: locked, in: project), request, of: expert, to: task,
+                        in: project, at: at)
                 case .write(let label):
                     try db.recordDecision(
                         db.canonicalAnswer(label, as: .label, to: task, in: project), request, of: expert, to: task,
@@ -67,11 +68,23 @@ extension Project {
 }
 
 extension ReviewStore.Transaction {
-    fileprivate func answer(_ annotation: AnnotationID, to task: TaskID) throws(StoreError) -> String {
-        guard let row = try first("SELECT answer FROM annotation WHERE id = $1 AND task = $2", annotation, task) else {
+    /// The answer with all its rounds. What its author was not asked must have settled.
+    fileprivate func label(choosing annotation: AnnotationID, of task: LockedTask, in project: Project)
+        throws(StoreError) -> String
+    {
+        let chosen = try joinedAnswers(
+            where: "a.task = $2 AND a.annotator = (SELECT annotator FROM annotation WHERE id = $1 AND task = $2)",
+            annotation, task.id)
+        guard let answer = chosen.first?.answer else {
             throw StoreError(.invalid, "Answer \(annotation) is not one of this task's answers; choose another.")
         }
-        return try row.decode(String.self)
+        let form = project.form
+        guard !form.followUps.isEmpty else { return answer }
+        let policy = project.policy.allowing(task.maxAnswers, extraAgree: task.extraAgree)
+        let settled = try rounds(of: task.id, in: project, policy: policy).settled ?? FormAnswer()
+        let rest = settled.without(form.questions(in: form.set(coveredBy: answer)))
+        return try canonicalAnswer(
+            FormAnswer(answer).joined(with: rest, in: form).json, as: .label, to: task.id, in: project)
     }
 
     /// Records an expert's label for a task.

@@ -119,6 +119,10 @@ extension ReviewStore.Transaction {
                 TaskID.self, String?.self, Adjudication.Action.self, Bool.self)
             switch action {
             case .decide:
+                if isPartial {
+                    try run(
+                        "DELETE FROM settled_part WHERE task = $1 AND method = $2", task, ConsensusLabel.adjudicated)
+                }
                 let label: String? = try fetchFirst(
                     "SELECT answer_key FROM consensus WHERE task = $1 AND method = $2", task, ConsensusLabel.adjudicated
                 )

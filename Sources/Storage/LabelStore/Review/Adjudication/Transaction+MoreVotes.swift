@@ -42,16 +42,20 @@ extension ReviewStore.Transaction {
     ) throws(StoreError) -> Result<ExtraVotes, ExtraVotes.Refusal> {
         guard votes ?? 0 <= QuorumPolicy.answerLimit else { return .failure(.overLimit) }
         // These count once the task is open, whichever counted when it settled.
-        let answers = try all(
-            """
-            SELECT a.answer, a.answer_key FROM annotation a WHERE a.task = $1 AND NOT EXISTS (
-                SELECT 1 FROM pause z WHERE z.project = $2 AND z.annotator = a.annotator AND z.lifted_at IS NULL)
-            ORDER BY a.id
-            """, task.id, project.id
-        ).decodeAll(String.self, String.self)
+        let answers = try joinedAnswers(
+            where: """
+                a.task = $1 AND NOT EXISTS (
+                    SELECT 1 FROM pause z WHERE z.project = $2 AND z.annotator = a.annotator AND z.lifted_at IS NULL)
+                """, task.id, project.id)
+        // The request replaces a label and decisions, and with them their settled part (see `supersede`).
+        let hasDecisions = try exists(
+            "SELECT 1 FROM adjudication WHERE task = $1 AND undone_at IS NULL AND action <> 'more_votes'", task.id)
+        let settled =
+            try task.state == .settled || hasDecisions ? nil : settledParts(of: [task.id], in: project.form)[task.id]
         func verdict(raisedBy agree: Int) -> TaskVerdict {
             var history = TaskHistory()
             history.answers = answers
+            history.settledPart = settled
             let policy = project.policy.allowing(QuorumPolicy.answerLimit, extraAgree: task.extraAgree + agree)
             return TaskVerdict(history, of: project.question, policy: policy, experts: 1)
         }
@@ -64,6 +68,7 @@ extension ReviewStore.Transaction {
                 WHERE task = $1 AND undone_at IS NULL AND action = 'more_votes'
                 """, task.id
             ).decode(Int.self) + project.policy.max
+            + project.form.extraSlots(after: answers.map { FormAnswer($0.answer) })
         var (agree, current) = (0, verdict(raisedBy: 0))
         let limit: Int
         if task.state == .contested {

@@ -1,3 +1,4 @@
+internal import Consensus
 internal import QuorumCore
 
 // A discard or a request for more votes takes the place of a task's label and decisions. Undoing it puts them back.
@@ -34,6 +35,7 @@ extension ReviewStore.Transaction {
         _ withdrawn: [AdjudicationID], andLabelOf task: LockedTask, by id: AdjudicationID
     ) throws(StoreError) {
         for decision in withdrawn { try run("UPDATE adjudication SET taken_back_by = $2 WHERE id = $1", decision, id) }
+        if task.state == .settled || !withdrawn.isEmpty { try unsettle(.all, of: task.id) }
         if task.state == .settled { try removeLabel(of: task.id, replacedBy: id) }
     }
 

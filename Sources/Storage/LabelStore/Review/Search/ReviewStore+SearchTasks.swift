@@ -80,7 +80,7 @@ extension ReviewStore {
                 annotators: db.all(
                     """
                     SELECT u.id, u.name FROM account u WHERE EXISTS (
-                        SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND \(db.isAnswered("a", in: project)))
+                        SELECT 1 FROM assignment a WHERE a.annotator = u.id AND a.project = $1 AND a.state = 'answered')
                     ORDER BY u.name_key
                     """, project
                 ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) },

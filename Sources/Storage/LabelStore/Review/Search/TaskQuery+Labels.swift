@@ -43,11 +43,15 @@ extension TaskQuery {
             require(tests.joined(separator: " OR "), joining: .consensus)
         }
         if let annotator = filter.differingAnnotator {
-            let key = "(SELECT a.answer_key FROM annotation a WHERE a.task = t.id AND a.annotator = \(bind(annotator)))"
             // In a form that has grown, an answer may lack questions that its author was never asked.
             let compared = question.map { [$0] } ?? (project.form.hasGrown ? project.questions : [])
-            let tests = compared.isEmpty ? ["d.answer_key <> \(key)"] : compared.map { differs(key, in: $0) }
-            require(tests.joined(separator: " OR "), joining: .consensus)
+            let tests =
+                compared.isEmpty ? ["d.answer_key <> a.answer_key"] : compared.map { differs("a.answer_key", in: $0) }
+            require(
+                """
+                EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.annotator = \(bind(annotator))
+                        AND (\(tests.joined(separator: " OR "))) \(Dialect.perRow))
+                """, joining: .consensus)
         }
     }
 

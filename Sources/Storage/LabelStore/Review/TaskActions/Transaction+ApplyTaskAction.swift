@@ -96,6 +96,9 @@ extension ReviewStore.Transaction {
                 SELECT COUNT(*) FROM task t CROSS JOIN membership m
                 WHERE t.id = $1 AND m.project = t.project AND m.account <> $2 AND m.role <> 'viewer'
                     AND NOT \(Membership.isPaused) AND \(Eligibility.memberMayTakeOnceReleased)
+                    AND (t.state = 'open' OR NOT EXISTS (
+                        SELECT 1 FROM annotation n
+                        WHERE n.task = t.id AND n.annotator = m.account AND (n.questions & t.questions) <> 0))
                 """, task.id, expert
             ).decode(Int.self)
             - one(
@@ -108,12 +111,14 @@ extension ReviewStore.Transaction {
         // Seeing a task's answers also counts as skipping it, and that is final.
         let people: [UserID] = try fetchAll(
             """
-            SELECT m.annotator FROM assignment m JOIN task t ON t.id = m.task
+            SELECT DISTINCT m.annotator FROM assignment m JOIN task t ON t.id = m.task
             WHERE m.task = $1 AND m.state = 'skipped' AND NOT \(Eligibility.isInformed("m.annotator"))
             """, task.id
         )
         for person in people {
-            try run("UPDATE assignment SET state = 'expired' WHERE task = $1 AND annotator = $2", task.id, person)
+            try run(
+                "UPDATE assignment SET state = 'expired' WHERE task = $1 AND annotator = $2 AND state = 'skipped'",
+                task.id, person)
             try run(
                 "INSERT INTO task_action_skip (task, task_action, annotator) VALUES ($1, $2, $3)", task.id, action,
                 person)

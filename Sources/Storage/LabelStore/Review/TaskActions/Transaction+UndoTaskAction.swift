@@ -60,7 +60,10 @@ extension ReviewStore.Transaction {
     /// - Returns: False if somebody has answered the task, or holds it now.
     private func restoreSkips(of task: LockedTask, endedBy action: TaskActionID) throws(StoreError) -> Bool {
         let skippers =
-            "task = $1 AND annotator IN (SELECT annotator FROM task_action_skip WHERE task = $1 AND task_action = $2)"
+            """
+            task = $1 AND annotator IN (SELECT annotator FROM task_action_skip WHERE task = $1 AND task_action = $2)
+            AND (questions & (SELECT t.questions FROM task t WHERE t.id = $1)) <> 0
+            """
         try run("UPDATE assignment SET state = 'skipped' WHERE \(skippers) AND state = 'expired'", task.id, action)
         return try first("SELECT 1 FROM assignment WHERE \(skippers) AND state <> 'skipped'", task.id, action) == nil
     }

@@ -161,10 +161,12 @@ extension SourceStore.Transaction {
         // Whoever saw the old answers would not answer independently, because most of the audio is the same.
         try run(
             """
-            INSERT INTO answer_reader (account, task)
-            SELECT account, CAST($2 AS BIGINT) FROM answer_reader WHERE task = $1
-            UNION SELECT r.account, CAST($2 AS BIGINT) FROM version_example e
-                JOIN version_reader r ON r.version = e.version WHERE e.task = $1
+            INSERT INTO answer_reader (account, task, questions)
+            SELECT account, CAST($2 AS BIGINT), MAX(questions) | 1 FROM (
+                SELECT account, questions FROM answer_reader WHERE task = $1
+                UNION SELECT r.account, e.questions FROM version_example e
+                    JOIN version_reader r ON r.version = e.version WHERE e.task = $1) seen
+            GROUP BY account
             """, old.task, task)
         try run("UPDATE flag SET task = $2 WHERE task = $1 AND reason <> 'cut'", old.task, task)
         try run("UPDATE flag SET resolved_at = $2 WHERE task = $1 AND resolved_at IS NULL", old.task, at)

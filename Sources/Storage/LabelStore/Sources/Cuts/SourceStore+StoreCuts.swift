@@ -43,7 +43,8 @@ package struct SourceChange: Sendable {
 
 /// The tables with people's work on a task. It would be lost, or be about other audio, if the task were cut anew.
 private let workTables = [
-    "annotation", "uncounted_answer", "answer_return", "adjudication", "consensus", "replaced_label", "gold", "flag",
+    "annotation", "uncounted_answer", "answer_return", "adjudication", "consensus", "settled_part", "replaced_label",
+    "gold", "flag",
     "version_example", "task_group_member", "group_act_move",
 ]
 

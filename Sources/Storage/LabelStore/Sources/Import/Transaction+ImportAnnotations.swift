@@ -4,8 +4,20 @@ internal import QuorumCore
 /// An imported answer that is not stored yet.
 private struct NewAnswer {
     let annotator: UserID
-    let answer: ValidatedItem.Answer
+    let answer: KeyedAnswer
+    let questions: QuestionSet
+    let submittedAt: Timestamp
+    /// Whether its author has no other answer to the task.
+    let isFirst: Bool
     let row: Int
+
+    var round: Round { Round(annotator: annotator, questions: questions) }
+}
+
+/// What tells the assignments of a task apart.
+private struct Round: Hashable {
+    let annotator: UserID
+    let questions: QuestionSet
 }
 
 extension SourceStore.Transaction {
@@ -18,21 +30,18 @@ extension SourceStore.Transaction {
         let annotators = annotatedItems.flatMap { item in item.annotations.map { (name: $0.annotator, row: item.row) } }
         let accounts = try accounts(of: annotators, in: project.id, &counts, at: at)
         let tasks = try lockTasks(annotatedItems.compactMap(\.task))
-        let amended = try amendAnswers(with: annotatedItems, accounts, in: project)
-        var answers = try newAnswers(of: annotatedItems, accounts, in: project.form, &counts)
-        counts.annotations += amended.count
-        counts.annotationsPresent -= amended.count
+        var answers = try newAnswers(of: annotatedItems, accounts, in: project, &counts, at: at)
         for id in answers.keys.sorted() {
             guard let task = tasks[id], let new = answers[id] else { continue }
-            guard task.answers + task.leases + new.count <= QuorumPolicy.answerLimit else {
+            guard task.answers + task.leases + new.count(where: \.isFirst) <= QuorumPolicy.answerLimit else {
                 throw StoreError(
                     .invalid, "A task can have at most \(QuorumPolicy.answerLimit) answers; leave some out.",
                     field: "annotator", row: new[0].row)
             }
         }
         answers = answers.filter { !$0.value.isEmpty }
-        try insert(answers, in: project.id, at: at)
-        let answered = Set(answers.keys).union(amended).compactMap { tasks[$0] }
+        try insert(answers, in: project.id)
+        let answered = answers.keys.compactMap { tasks[$0] }
         for task in answered where task.isGold { try gradeAnswers(to: task.id, in: project, keepingRight: true) }
         let states = try decide(answered.filter { !$0.isGold }, in: project, at: at)
         counts.settled += states.count { $0.value == .settled && tasks[$0.key]?.state != .settled }
@@ -63,55 +72,53 @@ extension SourceStore.Transaction {
         return Dictionary(uniqueKeysWithValues: rivals.map { ($0, $1 >= support[$0] ?? 0) })
     }
 
-    /// Adds to people's stored answers what they say here to questions that those lack.
-    ///
-    /// - Returns: The task of each answer that has changed.
-    private func amendAnswers(
-        with items: [ValidatedItem], _ accounts: [String: UserID], in project: Project
-    ) throws(StoreError) -> [TaskID] {
-        var changed: [TaskID] = []
-        for item in items where project.form.hasGrown {
-            for new in item.annotations {
-                guard let task = item.task, let annotator = accounts[new.annotator],
-                    let row = try first(
-                        "SELECT id, answer FROM annotation WHERE task = $1 AND annotator = $2", task, annotator)
-                else { continue }
-                let (id, stored) = try row.decode(Int64.self, String.self)
-                let amended = FormAnswer(stored).amended(by: FormAnswer(new.answer), in: project.form)
-                guard amended != FormAnswer(stored) else { continue }
-                try replace(stored, by: amended.json, in: .answers, rows: [id], of: project)
-                changed.append(task)
-            }
-        }
-        return changed
-    }
-
-    /// Returns the first answer of each annotator who has not answered the task yet.
+    /// Returns what each annotator says to the questions that they have not answered yet.
     private func newAnswers(
-        of items: [ValidatedItem], _ accounts: [String: UserID], in form: Form, _ counts: inout ImportCounts
+        of items: [ValidatedItem], _ accounts: [String: UserID], in project: Project, _ counts: inout ImportCounts,
+        at: Timestamp
     ) throws(StoreError) -> [TaskID: [NewAnswer]] {
-        var answered: [TaskID: [UserID: String]] = [:]
+        let form = project.form
+        var answered: [TaskID: [UserID: (key: String, questions: QuestionSet)]] = [:]
+        func remember(_ key: String, _ questions: QuestionSet, by annotator: UserID, to task: TaskID) {
+            let earlier = answered[task]?[annotator]
+            let joined = earlier.map { FormAnswer($0.key).joined(with: FormAnswer(key), in: form).json }
+            answered[task, default: [:]][annotator] = (joined ?? key, questions.union(earlier?.questions ?? []))
+        }
         let rows = try query(Set(items.compactMap(\.task)).sorted()) {
-            "SELECT a.task, a.annotator, a.answer_key FROM annotation a WHERE a.task IN \($0)"
+            "SELECT a.task, a.annotator, a.answer_key, a.questions FROM annotation a WHERE a.task IN \($0)"
         }
         for row in rows {
-            let (task, annotator, key) = try row.decode(TaskID.self, UserID.self, String.self)
-            answered[task, default: [:]][annotator] = key
+            let (task, annotator, key, questions) = try row.decode(
+                TaskID.self, UserID.self, String.self, QuestionSet.self)
+            remember(key, questions, by: annotator, to: task)
         }
         var new: [TaskID: [NewAnswer]] = [:]
         for item in items {
             guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }
-            for answer in item.annotations {
-                guard let annotator = accounts[answer.annotator] else { continue }
-                if let key = answered[task]?[annotator] {
-                    counts.annotationsPresent += 1
-                    let isPart = form.hasGrown && FormAnswer(answer.key).isPart(of: FormAnswer(key))
-                    if key != answer.key, !isPart { counts.annotationsDiffering += 1 }
-                } else {
-                    answered[task, default: [:]][annotator] = answer.key
-                    new[task, default: []].append(NewAnswer(annotator: annotator, answer: answer, row: item.row))
-                    counts.annotations += 1
+            for given in item.annotations {
+                guard let annotator = accounts[given.annotator] else { continue }
+                let earlier = answered[task]?[annotator]
+                let questions = form.set(coveredBy: given.answer).subtracting(earlier?.questions ?? [])
+                var answer: KeyedAnswer = (given.answer, given.key)
+                if let earlier {
+                    let isPart =
+                        form.hasGrown
+                        && FormAnswer(given.key).without(form.questions(in: questions)).isPart(
+                            of: FormAnswer(earlier.key))
+                    if earlier.key != given.key, !isPart { counts.annotationsDiffering += 1 }
+                    guard !questions.isEmpty else {
+                        counts.annotationsPresent += 1
+                        continue
+                    }
+                    let rest = FormAnswer(given.answer).without(form.questions(in: earlier.questions)).json
+                    answer = (rest, project.key(of: rest))
                 }
+                remember(answer.key, questions, by: annotator, to: task)
+                new[task, default: []].append(
+                    NewAnswer(
+                        annotator: annotator, answer: answer, questions: questions, submittedAt: given.at ?? at,
+                        isFirst: earlier == nil, row: item.row))
+                counts.annotations += 1
             }
         }
         return new
@@ -119,69 +126,72 @@ extension SourceStore.Transaction {
 
     /// Inserts the answers, each with its own assignment. `knew_others` is set, because an imported answer's annotator
     /// may have seen the other answers.
-    private func insert(_ answers: [TaskID: [NewAnswer]], in project: ProjectID, at: Timestamp) throws(StoreError) {
+    private func insert(_ answers: [TaskID: [NewAnswer]], in project: ProjectID) throws(StoreError) {
         let tasks = answers.keys.sorted()
-        let assigned = try closeUnansweredAssignments(tasks, answers, at: at)
+        let assigned = try closeUnansweredAssignments(tasks, answers)
         try insert(
             tasks.flatMap { task in
-                (answers[task] ?? []).filter { assigned[task]?.contains($0.annotator) != true }.map { new in
-                    let time = new.answer.at ?? at
+                (answers[task] ?? []).filter { assigned[task]?.contains($0.round) != true }.map { new in
+                    let time = new.submittedAt
                     return [
                         project.sql, task.sql, new.annotator.sql, "answered".sql, time.sql, time.sql, 0.sql,
+                        new.questions.sql,
                     ]
                 }
-            }, into: "assignment", ["project", "task", "annotator", "state", "created_at", "expires_at", "place"])
-        var assignments: [TaskID: [UserID: AssignmentID]] = [:]
+            }, into: "assignment",
+            ["project", "task", "annotator", "state", "created_at", "expires_at", "place", "questions"])
+        var assignments: [TaskID: [Round: AssignmentID]] = [:]
         let assignmentRows = try query(tasks) {
-            "SELECT a.task, a.annotator, a.id FROM assignment a WHERE a.task IN \($0)"
+            "SELECT a.task, a.annotator, a.questions, a.id FROM assignment a WHERE a.task IN \($0)"
         }
         for row in assignmentRows {
-            let (task, annotator, assignment) = try row.decode(TaskID.self, UserID.self, AssignmentID.self)
-            assignments[task, default: [:]][annotator] = assignment
+            let (task, annotator, questions, assignment) = try row.decode(
+                TaskID.self, UserID.self, QuestionSet.self, AssignmentID.self)
+            assignments[task, default: [:]][Round(annotator: annotator, questions: questions)] = assignment
         }
         var rows: [[SQLValue]] = []
         for task in tasks {
             for new in answers[task] ?? [] {
-                guard let assignment = assignments[task]?[new.annotator] else {
+                guard let assignment = assignments[task]?[new.round] else {
                     throw StoreError(.corrupt, "A row that was just added is missing.")
                 }
                 rows.append([
                     task.sql, new.annotator.sql, assignment.sql, new.answer.answer.sql, new.answer.key.sql,
-                    (new.answer.at ?? at).sql, 1.sql,
+                    new.submittedAt.sql, 1.sql, new.questions.sql,
                 ])
             }
         }
         try insert(
             rows, into: "annotation",
-            ["task", "annotator", "assignment", "answer", "answer_key", "submitted_at", "knew_others"])
+            ["task", "annotator", "assignment", "answer", "answer_key", "submitted_at", "knew_others", "questions"])
     }
 
     /// Gives imported answers the unanswered assignments that their annotators have, so that an answer which is still
     /// on its way finds its task and is kept as late.
     ///
-    /// - Returns: The annotators of those assignments.
+    /// - Returns: The rounds of those assignments.
     private func closeUnansweredAssignments(
-        _ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]], at: Timestamp
-    ) throws(StoreError) -> [TaskID: Set<UserID>] {
-        var closed: [TaskID: Set<UserID>] = [:]
+        _ tasks: [TaskID], _ answers: [TaskID: [NewAnswer]]
+    ) throws(StoreError) -> [TaskID: Set<Round>] {
+        var closed: [TaskID: Set<Round>] = [:]
         let rows = try query(tasks) {
             """
-            SELECT a.id, a.task, a.annotator, a.state FROM assignment a
+            SELECT a.annotator, a.questions, a.id, a.task, a.state FROM assignment a
             WHERE a.task IN \($0) AND a.state <> 'answered'
             """
         }
-        for row in rows {
-            let (id, task, annotator, state) = try row.decode(
-                AssignmentID.self, TaskID.self, UserID.self, AssignmentState.self)
-            guard let new = answers[task]?.first(where: { $0.annotator == annotator }) else { continue }
+        for var row in rows {
+            let round = try Round(annotator: row.next(), questions: row.next())
+            let (id, task, state) = try row.decode(AssignmentID.self, TaskID.self, AssignmentState.self)
+            guard let new = answers[task]?.first(where: { $0.round == round }) else { continue }
             try run(
                 """
                 UPDATE assignment SET state = 'answered', created_at = $2, expires_at = $2, released = 0, swapped = 0,
                     prediction = NULL, withheld = NULL, holdout = NULL
                 WHERE id = $1
-                """, id, new.answer.at ?? at)
+                """, id, new.submittedAt)
             if state == .live { try endLease(of: task) }
-            closed[task, default: []].insert(annotator)
+            closed[task, default: []].insert(round)
         }
         return closed
     }

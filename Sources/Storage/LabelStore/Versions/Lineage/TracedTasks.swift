@@ -55,7 +55,7 @@ extension VersionStore.Transaction {
         for case let user? in [named, pseudonymous] {
             let rows = try all(
                 """
-                SELECT task FROM assignment s WHERE project = $1 AND annotator = $2 AND \(isAnswered("s", in: project))
+                SELECT task FROM assignment s WHERE project = $1 AND annotator = $2 AND s.state = 'answered'
                 UNION
                 SELECT t.id FROM adjudication d JOIN task t ON t.id = d.task WHERE t.project = $1 AND d.expert = $2
                 """, project, user)

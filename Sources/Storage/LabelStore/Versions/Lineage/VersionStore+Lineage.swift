@@ -59,7 +59,7 @@ extension VersionStore.Transaction {
             """
             \(select) AND e.version IN (
                 SELECT o.version FROM version_vote o WHERE o.version = e.version
-                AND o.annotation = (SELECT a.id FROM annotation a WHERE a.task = e.task AND a.annotator = $3)
+                AND o.annotation IN (SELECT a.id FROM annotation a WHERE a.task = e.task AND a.annotator = $3)
                 UNION ALL
                 SELECT o.version FROM adjudication d JOIN version_adjudication o ON o.adjudication = d.id
                 WHERE d.task = e.task AND d.expert = $3)
