@@ -40,10 +40,10 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
 
 
 @pytest.mark.parametrize("name, count, reason, verdict", [
-    ("extra.csv", 1, "no_split", "pass"), ("extra.json", 30, "no_split", "fail"),
+    ("extra.csv", 1, "same_columns", "warn"), ("extra.json", 30, "same_columns", "fail"),
     ("dev.xml", 30, "unsupported", "fail"), ("dev.pkl", 1, "unsupported", "warn"),
     ("train.tsv", 30, "other_format", "pass"), ("train.tsv", 60, "larger", "fail"),
-    ("train_unlabeled.csv", 60, "larger", "fail"), ("submissions.csv", 30, "no_split", "fail"),
+    ("train_unlabeled.csv", 60, "larger", "fail"), ("submissions.csv", 30, "same_columns", "fail"),
     ("train.txt", 30, "other_format", "pass"), ("test.tok.csv", 15, "other_version", "warn"),
     ("sample_submission.csv", 30, "auxiliary", "pass"), ("evaluate.pl", 90, "not_data", "pass"),
 ])
@@ -96,6 +96,7 @@ def test_a_report_beside_the_data_is_not_unread_data(data):
 
 @pytest.mark.parametrize("names, verdict", [
     (["train-1", "train-2"], "pass"), (["train/art", "train/law"], "pass"),
+    (["train/art", "train/art_subset"], "warn"),
     (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"), (["train", "training_hours"], "warn"),
 ])
 def test_files_of_one_split_that_are_not_shards_warn(tmp_path, names, verdict):
@@ -114,9 +115,15 @@ OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"
     ("train_more.csv", rows(0, 60), "larger", "fail"),
     ("train_codes.csv", OTHER_TABLE, "other_columns", "fail"),
     ("all.csv", pd.concat([TRAIN, rows(100, 30)]), "repeated", "pass"),
-    ("all.csv", pd.concat([TRAIN, rows(100, 31)]), "more_rows", "fail"),
-    ("gold.csv", rows(200, 2), "more_rows", "warn"),
-    ("holdout.csv", rows(0, 20), "no_split", "fail"),
+    ("all.csv", pd.concat([TRAIN, rows(100, 31)]), "same_columns", "fail"),
+    ("gold.csv", rows(200, 2), "same_columns", "warn"),
+    ("holdout.csv", rows(0, 20), "same_columns", "fail"),
+    ("benchmark.csv", pd.concat([rows(0, 20), rows(100, 1)]), "same_columns", "fail"),
+    ("train_full.csv", pd.concat([TRAIN, rows(100, 30)]), "larger", "fail"),
+    ("train.tsv", pd.concat([rows(0, 29), rows(100, 1)]), "other_rows", "fail"),
+    ("train.synthetic.csv", rows(120, 30), "other_rows", "fail"),
+    ("train.tok.csv", rows(300, 30), "other_version", "warn"),
+    ("train_v2.csv", rows(10, 30), None, "warn"),
 ])
 def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, verdict):
     put(rows(100, 30), data / "test.csv")
@@ -129,11 +136,13 @@ def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, ver
 
 @pytest.mark.parametrize("test, expected, verdict", [
     ("8\n9\n", {"train": 8, "test": 2}, "pass"), ("7\n8\n9\n", {"train": 8, "test": 3}, "fail"),
-    ("8\nlost\n", {"data": 10}, "fail"),
+    ("8\n9\nlost\n", {"train": 8, "test": 2}, "warn"), ("8.png 0\n9.png 1\n", {"train": 8, "test": 2}, "warn"),
+    ("8\nlost\ngone\n", {"data": 10}, "fail"),
 ])
-def test_lists_divide_images_into_splits(tmp_path, test, expected, verdict):
+@pytest.mark.parametrize("train", ["train.txt", "trainval.txt"])
+def test_lists_divide_images_into_splits(tmp_path, train, test, expected, verdict):
     write_folder(tmp_path, {f"images/{n}.png": png(n) for n in range(10)})
-    write_folder(tmp_path, {"train.txt": "".join(f"/old/images/{n}.png\n" for n in range(8)), "test.txt": test})
+    write_folder(tmp_path, {train: "".join(f"/old/images/{n}.png\n" for n in range(8)), "test.txt": test})
     assert inputs(tmp_path) == expected
     assert measure(tmp_path, "--checks", "leakage.exact_overlap")["verdict"] == verdict
 

@@ -76,7 +76,7 @@ enum ReadingCheck: String, CaseIterable, Check {
         // A test set is often less than a tenth of the data.
         let ofSplits = account.unread.filter { file in
             let name = String(file.path.split(separator: "/").last ?? "")
-            return [.larger, .moreRows, .otherColumns].contains(file.reason)
+            return [.larger, .otherRows, .sameColumns, .otherColumns].contains(file.reason)
                 || file.reason == .unsupported && SplitName.of(name) != nil
         }
         if !ofSplits.isEmpty, !account.rowsAreFiles, unreadData(outline).isEmpty {

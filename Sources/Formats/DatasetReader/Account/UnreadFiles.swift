@@ -3,7 +3,8 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
     package enum Reason: String, Codable, CaseIterable, Sendable {
         case noSplit = "no_split"
         case unsupported, unlisted, larger, repeated
-        case moreRows = "more_rows"
+        case sameColumns = "same_columns"
+        case otherRows = "other_rows"
         case otherColumns = "other_columns"
         case splitList = "split_list"
         case otherVersion = "other_version"
@@ -19,7 +20,7 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
 
         /// Whether nothing suggests that the dataset is complete without such files.
         package var mayHoldExamples: Bool {
-            [.noSplit, .unsupported, .unlisted, .larger, .moreRows, .otherColumns].contains(self)
+            [.noSplit, .unsupported, .unlisted, .larger, .otherRows, .sameColumns, .otherColumns].contains(self)
         }
 
         package var phrase: String {
@@ -29,7 +30,8 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
             case .unlisted: "without a transcript or an entry in a list"
             case .larger: "named like what was read, but larger"
             case .repeated: "its rows are in the files that were read"
-            case .moreRows: "not named for a split, but with further rows of the same columns"
+            case .otherRows: "named like what was read, but with other rows"
+            case .sameColumns: "not named for a split, but with the same columns"
             case .otherColumns: "with other columns than what was read"
             case .splitList: "used to assign the splits"
             case .otherVersion: "another version of a file that was read"

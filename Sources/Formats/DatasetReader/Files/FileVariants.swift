@@ -49,11 +49,21 @@ enum FileVariants {
         let signatures = paths.map { path in
             path.split(separator: "/").filter { !$0.contains("=") }.flatMap { component in
                 component.split { !$0.isLetter && !$0.isNumber }.filter { !$0.allSatisfy(\.isHexDigit) }
-                    .map { String($0.filter(\.isLetter)) }.filter { $0.utf8.count > 1 }
+                    .map { String(isVersion($0) ? $0 : $0.filter(\.isLetter)) }.filter { $0.utf8.count > 1 }
             }
         }
         return Set(signatures).count == 1
     }
+
+    /// Whether one name is another with a further word, like `shop_subset_train.csv` beside `shop_train.csv`.
+    static func includeQualifiedName(_ paths: [String]) -> Bool {
+        let names = Set(paths.map { $0.split { !$0.isLetter && !$0.isNumber } })
+        return names.contains { words in
+            words.indices.contains { names.contains(Array(words[..<$0] + words[($0 + 1)...])) }
+        }
+    }
+
+    private static func isVersion(_ word: Substring) -> Bool { word.first == "v" && Int(word.dropFirst()) != nil }
 
     private static func stem(_ file: String) -> String {
         guard let dot = file.lastIndex(of: "."), !file[dot...].contains("/") else { return file }

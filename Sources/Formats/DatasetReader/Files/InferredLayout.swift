@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import TableIO
 
 /// The splits of a folder that has no manifest or card. Names decide, and the files' rows where names do not.
 struct InferredLayout {
@@ -7,16 +8,19 @@ struct InferredLayout {
     private var filesBySplit: [String: [String]] = [:]
     private var unread: [String: UnreadFiles.Reason]
     private var notes: [String] = []
+    private var doubtsAboutLists: [String] = []
+    private var comparison: FileComparison
 
     init(_ folder: String, configuration: String?) throws(DatasetError) {
         self.folder = folder
+        comparison = FileComparison(in: folder)
         let contents = try FolderContents(folder)
         unread = contents.unread
         try assignByNames(contents, configuration: configuration)
         separateParallelSets()
         for name in names { try Self.checkShards(filesBySplit[name]!, folder) }
         if contents.data.contains(where: ClassFolders.isMedia) { applySplitLists() } else { compareRows() }
-        findOversizedCopies()
+        findFalseCopies()
     }
 
     var layout: DataLayout {
@@ -24,7 +28,8 @@ struct InferredLayout {
             names.compactMap { Self.doubt(joining: filesBySplit[$0]!, as: $0) }
             + ClassFolders.doubts(about: Set(filesBySplit.values.joined().filter(ClassFolders.isMedia)).sorted())
         let account = ReadingAccount(
-            unread: UnreadFiles.list(unread, in: folder), doubts: doubts + Self.doubts(aboutSynonyms: names))
+            unread: UnreadFiles.list(unread, in: folder),
+            doubts: doubts + doubtsAboutLists + Self.doubts(aboutSynonyms: names))
         let splits = names.map { name in
             let files = filesBySplit[name]!.map { folder + "/" + $0 }
             return DataLayout.Split(name: name, files: files, origin: files.count == 1 ? files[0] : folder)
@@ -87,33 +92,45 @@ struct InferredLayout {
         else { return }
         filesBySplit = lists.filesBySplit
         unread.merge(lists.unread) { $1 }
+        doubtsAboutLists = lists.doubts
     }
 
     private mutating func compareRows() {
-        var comparison = FileComparison(in: folder)
         for name in names {
             guard let files = filesBySplit[name], Self.mayBeAlternatives(files) else { continue }
             let alternatives = comparison.alternatives(among: files, isNamedSplit: name != DataLayout.unnamed)
             filesBySplit[name] = files.filter { alternatives[$0] == nil }
             unread.merge(alternatives) { $1 }
         }
-        let splits = names.compactMap { filesBySplit[$0] }
+        let read = Array(filesBySplit.values.joined())
         for file in unread.filter({ $0.value == .noSplit || $0.value == .larger }).keys.sorted() {
-            if comparison.combines(splits, in: file) {
+            // A file such as `trainval.csv` is meant to be trained on.
+            let mayHoldTest = SplitName.of(file) == nil && !file.lowercased().contains("train")
+            let splits = names.filter { mayHoldTest || QuorumCore.Split(name: $0) != .test }
+            if comparison.combines(splits.compactMap { filesBySplit[$0] }, in: file) {
                 unread[file] = .repeated
-            } else if unread[file] == .noSplit, comparison.extends(Array(splits.joined()), with: file) {
-                unread[file] = .moreRows
+            } else if unread[file] == .noSplit, comparison.hasColumns(of: read, file) {
+                unread[file] = .sameColumns
             }
         }
     }
 
-    private mutating func findOversizedCopies() {
-        let read = Dictionary(
-            grouping: filesBySplit.values.joined().filter { !ClassFolders.isMedia($0) }, by: FileVariants.base)
-        for (file, reason) in unread where reason == .otherFormat || reason == .unlabeledCopy {
-            let originals = read[FileVariants.base(of: file)] ?? SplitName.of(file).flatMap { filesBySplit[$0] }
-            if let originals, FileVariants.exceeds(folder + "/" + file, originals.map { folder + "/" + $0 }) {
+    /// Checks the files that only their names show to be copies.
+    private mutating func findFalseCopies() {
+        let read = filesBySplit.values.joined().filter { !ClassFolders.isMedia($0) }
+        let byBase = Dictionary(grouping: read, by: FileVariants.base)
+        let copies = unread.filter { [.otherFormat, .unlabeledCopy, .otherVersion].contains($0.value) }
+        for (file, reason) in copies.sorted(by: { $0.key < $1.key }) {
+            guard
+                let originals = byBase[FileVariants.base(of: file)] ?? SplitName.of(file).flatMap({ filesBySplit[$0] })
+            else { continue }
+            let isVersion = reason == .otherVersion
+            if !isVersion, FileVariants.exceeds(folder + "/" + file, originals.map { folder + "/" + $0 }) {
                 unread[file] = .larger
+            } else if !ClassFolders.isMedia(originals[0]), Archive.fileExtension(of: file) == nil,
+                comparison.differs(file, from: originals, among: read, mayBeRewritten: isVersion)
+            {
+                unread[file] = .otherRows
             }
         }
     }
@@ -131,7 +148,7 @@ struct InferredLayout {
         guard !ClassFolders.isMedia(files[0]), !files.allSatisfy(ClassFolders.mayBeText),
             !ParallelFiles.areParallel(files), LabelFile.pair(in: files) == nil, !FileVariants.areShards(files)
         else { return false }
-        if files.contains(where: SplitName.isWholeName) { return true }
+        if files.contains(where: SplitName.isWholeName) || FileVariants.includeQualifiedName(files) { return true }
         let parents = files.map { $0.split(separator: "/").prefix { SplitName.of(String($0)) == nil }.count + 1 }
         return Set(zip(files, parents).map { $0.split(separator: "/").prefix($1) }).count > 1
     }
