@@ -32,7 +32,9 @@ extension Form {
             form.fields[index].turnKeys = nil
         }
         for index in questions.indices {
-            (form.questions[index].wording, form.questions[index].addedAt) = (QuestionWording(), nil)
+            form.questions[index].wording = QuestionWording()
+            form.questions[index].addedAt = nil
+            form.questions[index].restoredAt = nil
         }
         return form
     }
@@ -81,6 +83,7 @@ extension QuestionSettings {
         if matching.similarity > 0 { members["similarity"] = .number("\(matching.similarity)") }
         if matching.match == .frame { members["collar"] = JSONTree(integer: matching.collar) }
         members["earlier_tasks"] = earlierTasks.map { .string($0.rawValue) }
+        members["restored_at"] = restoredAt.map { JSONTree(integer: Int($0.milliseconds)) }
         members["added_at"] = addedAt.map { JSONTree(integer: Int($0.milliseconds)) }
         members["retired"] = .bool(isRetired)
         members["leaves"] = .bool(matching.needsLeaves)
@@ -126,6 +129,7 @@ extension QuestionSettings {
         self.each = tree["each"]?.text
         role = tree["role"]?.text
         earlierTasks = tree["earlier_tasks"]?.text.flatMap(EarlierTasks.init)
+        restoredAt = tree["restored_at"]?.integer.map { Timestamp(milliseconds: Int64($0)) }
         addedAt = tree["added_at"]?.integer.map { Timestamp(milliseconds: Int64($0)) }
         isRetired = tree["retired"] == .bool(true)
     }

@@ -33,6 +33,8 @@ package struct QuestionSettings: Sendable, Hashable {
     package var addedAt: Timestamp?
     /// Whether it is no longer asked. The values that it has got remain.
     package var isRetired = false
+    /// When it last ceased to be retired.
+    package var restoredAt: Timestamp?
     var qualifiesLabels = true
 
     package init(name: String, kind: TaskKind, labels: [String], scale: RatingScale?, matching: Matching) {

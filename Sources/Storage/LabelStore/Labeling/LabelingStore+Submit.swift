@@ -23,9 +23,7 @@ extension LabelingStore {
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
             let locked = try db.lockAssignment(id, of: annotator, task: task)
             let project = try db.project(locked.task.project)
-            let answer = try db.canonicalAnswer(
-                db.inPresentForm(answer, to: locked, in: project), to: locked.task.id, in: project,
-                asked: db.requiredQuestions(of: locked, in: project))
+            let answer = try db.canonicalAnswer(answer, to: locked, in: project)
             if locked.state != .answered {
                 try db.requireAnswerable(locked, by: lockedAnnotator, at: at)
                 try db.requireAsCommitted(answer, to: locked, in: project)
@@ -129,7 +127,7 @@ extension LabelingStore.Transaction {
             // The stored answer also marks the questions that were left blank.
             let own = try ownPart(of: answer, to: locked, in: form) ?? answer
             guard form.hasGrown,
-                FormAnswer(own).isPart(of: FormAnswer(annotation.answer))
+                FormAnswer(own).members == FormAnswer(annotation.answer).members
             else { throw .alreadyAnswered }
         }
         return (annotation, locked.task.isGold ? .open : locked.task.state)

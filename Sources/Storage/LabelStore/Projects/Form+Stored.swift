@@ -25,7 +25,9 @@ extension Form {
     var withoutHistory: Form {
         var form = self
         for index in questions.indices {
-            (form.questions[index].earlierTasks, form.questions[index].addedAt) = (nil, nil)
+            form.questions[index].earlierTasks = nil
+            form.questions[index].addedAt = nil
+            form.questions[index].restoredAt = nil
         }
         return form
     }

@@ -26,6 +26,7 @@ extension ProjectStore.Transaction {
             let isAdded = known == nil ? hasAnswers : known?.earlierTasks != nil
             form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? known?.earlierTasks ?? .blank : nil
             form.questions[index].addedAt = isAdded ? known?.addedAt ?? addedAt : nil
+            form.questions[index].restoredAt = known?.isRetired == true && !question.isRetired ? at : known?.restoredAt
             guard case let added = form.questions[index], added.earlierTasks == .ask else { continue }
             let needsOthers = form.parents(of: added).contains {
                 $0.earlierTasks != .ask || $0.addedAt != added.addedAt
@@ -55,24 +56,6 @@ extension ProjectStore {
     func convertNextTasks(of operation: ProjectOperation) async throws(StoreError) {
         try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
             try db.convertPendingAnswers(to: ids, in: project)
-        }
-    }
-
-    private func changeNextTasks(
-        of operation: ProjectOperation,
-        _ change: @escaping @Sendable (Transaction, Project, [TaskID]) throws(StoreError) -> Void
-    ) async throws(StoreError) {
-        let batchSize = ProjectOperation.batchSize(usually: 250)
-        try await writeUnmarked { (db) throws(StoreError) in
-            let project = try db.lockProjectSettings(operation.project)
-            try db.step(operation) { () throws(StoreError) in
-                let after: TaskID = try db.fetchOne("SELECT last_task FROM operation WHERE id = $1", operation.id)
-                let ids = try db.taskIDs(in: project.id, after: after, limit: batchSize)
-                try change(db, project, ids)
-                guard let last = ids.last, ids.count == batchSize else { return false }
-                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last)
-                return true
-            }
         }
     }
 }

@@ -67,6 +67,23 @@ extension LabelingStore.Transaction {
         return try unanswered(round.union(added), of: task.id, by: assignment.annotator, in: project.form)
     }
 
+    /// Validates an answer by the form as it was served.
+    func canonicalAnswer(_ answer: String, to locked: LockedAssignment, in project: Project) throws(StoreError)
+        -> String
+    {
+        var served = project
+        for (index, question) in project.questions.enumerated() {
+            guard let restoredAt = question.restoredAt,
+                try exists(
+                    "SELECT 1 FROM assignment WHERE id = $1 AND created_at < $2", locked.assignment.id, restoredAt)
+            else { continue }
+            served.form.questions[index].isRetired = true
+        }
+        return try canonicalAnswer(
+            inPresentForm(answer, to: locked, in: project), to: locked.task.id, in: served,
+            asked: requiredQuestions(of: locked, in: served))
+    }
+
     /// The names of the questions that an answer to the assignment must have, or nil for all.
     func requiredQuestions(of locked: LockedAssignment, in project: Project) throws(StoreError) -> Set<String>? {
         let form = project.form

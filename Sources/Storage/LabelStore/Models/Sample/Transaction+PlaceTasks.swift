@@ -1,8 +1,6 @@
 internal import QuorumCore
 
 /// The number of tasks that an operation places per transaction. Each may change another page of an index.
-private let batchSize = ProjectOperation.batchSize(usually: 256)
-
 /// How tasks get their standing in the sample. It is the subject of a `sampling` operation.
 enum SampleDrawing: Int64 {
     /// The share or the unit has changed. What has happened to tasks since the first draw must not decide.
@@ -59,25 +57,18 @@ private struct PlacedTask: RowRecord {
 extension ProjectStore {
     /// Places the next batch of tasks, after the sample or the order has changed.
     func placeNextTasks(of operation: ProjectOperation) async throws(StoreError) {
-        try await writeUnmarked { (db) throws(StoreError) in
-            let project = try db.lockProjectSettings(operation.project)
-            try db.step(operation) { () throws(StoreError) in
-                let after: TaskID = try db.fetchOne("SELECT last_task FROM operation WHERE id = $1", operation.id)
-                let ids = try db.taskIDs(in: project.id, after: after, limit: batchSize)
-                let drawing = operation.kind == .sampling ? SampleDrawing(rawValue: operation.subject) : nil
-                if drawing == .first, after == TaskID(0) {
-                    try db.run(
-                        """
-                        UPDATE random_sample
-                        SET deleted_drawn = 0, deleted_drawn_units = 0, deleted_units = 0, is_draw_known = 1
-                        WHERE project = $1
-                        """, project.id)
-                }
-                try db.place(ids, in: project, drawing: drawing)
-                guard let last = ids.last, ids.count == batchSize else { return false }
-                try db.run("UPDATE operation SET last_task = $2 WHERE id = $1", operation.id, last)
-                return true
+        try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
+            let drawing = operation.kind == .sampling ? SampleDrawing(rawValue: operation.subject) : nil
+            if drawing == .first, try db.exists("SELECT 1 FROM operation WHERE id = $1 AND last_task = 0", operation.id)
+            {
+                try db.run(
+                    """
+                    UPDATE random_sample
+                    SET deleted_drawn = 0, deleted_drawn_units = 0, deleted_units = 0, is_draw_known = 1
+                    WHERE project = $1
+                    """, project.id)
             }
+            try db.place(ids, in: project, drawing: drawing)
         }
     }
 }

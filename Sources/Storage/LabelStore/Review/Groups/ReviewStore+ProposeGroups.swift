@@ -105,16 +105,15 @@ extension ReviewStore.Transaction {
     {
         var answers: [TaskID: [(answer: String, key: String)]] = [:]
         // `a.pause IS NULL` leaves out the answers that were set aside when their annotator was paused.
-        for row in try all(
+        let votes: [StoredVote] = try fetchAll(
             """
-            SELECT a.task, a.answer, a.answer_key FROM annotation a
+            SELECT \(StoredVote.columns) FROM annotation a
             WHERE a.pause IS NULL AND a.task IN (
                 SELECT t.id FROM task t WHERE t.project = $1 AND \(isGroupable) AND t.answers > 0 ORDER BY t.id LIMIT $2)
             ORDER BY a.task, a.id
             """, project, limit)
-        {
-            let (task, answer, key) = try row.decode(TaskID.self, String.self, String.self)
-            answers[task, default: []].append((answer, key))
+        for vote in try joiningRounds(votes) {
+            answers[vote.task, default: []].append((vote.answer, vote.key))
         }
         return answers.sorted { $0.key < $1.key }.compactMap { task, answers in
             Self.mostFrequent(answers).map { GroupCandidate(task: task, text: $0) }
