@@ -213,6 +213,31 @@ def test_a_follow_up_is_withdrawn_and_corrected_without_the_earlier_vote(pilot):
     assert labels(pilot)[0] == YES | {"stars": 3}
 
 
+def test_an_earlier_round_is_corrected_without_its_follow_up(pilot):
+    first = pilot.answer("ann", YES)
+    pilot.change_form(questions=[SAFE, ASKED])
+    for served in pilot.take("ann", 2):
+        assert served["assignment"]["id"] != first["assignment"]["id"]
+        pilot.send("ann", "POST", served, {"stars": 1})
+    pilot.send("ann", "PUT", first, NO)
+    assert pilot.votes()[1] == ['{"safe":"no","stars":1}']
+
+
+def test_only_the_same_answer_is_a_retry(pilot):
+    pilot.change_form(questions=[SAFE, NOTE])
+    served = pilot.answer("ann", NO | {"note": "Rude"})
+    pilot.send("ann", "POST", served, NO | {"note": "Rude"})
+    with refusal(409):
+        pilot.send("ann", "POST", served, NO)
+
+
+def test_a_held_task_ends_when_its_answer_is_imported(pilot):
+    [held] = pilot.take("ann")
+    pilot.change_form(questions=[SAFE, STARS])
+    pilot.import_rows([{"task": held["task"]["id"], "annotator": "ann", "safe": "no", "stars": 1}], "&as=annotations")
+    assert pilot.take("ann") == []
+
+
 def test_a_question_that_nobody_was_asked_lowers_no_figure(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     assert {each["name"] for each in pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]} == {"ann", "bob"}

@@ -44,7 +44,7 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
     ("dev.xml", 30, "unsupported", "fail"), ("dev.pkl", 1, "unsupported", "warn"),
     ("train.tsv", 30, "other_format", "pass"), ("train.tsv", 60, "larger", "fail"),
     ("train_unlabeled.csv", 60, "larger", "fail"), ("submissions.csv", 30, "same_columns", "fail"),
-    ("train.txt", 30, "other_format", "pass"), ("test.tok.csv", 15, "other_version", "warn"),
+    ("train.txt", 30, "other_format", "pass"), ("train.tok.csv", 15, "other_version", "warn"),
     ("sample_submission.csv", 30, "auxiliary", "pass"), ("evaluate.pl", 90, "not_data", "pass"),
 ])
 def test_why_a_file_is_left_out_decides_the_verdict(data, name, count, reason, verdict):
@@ -96,7 +96,7 @@ def test_a_report_beside_the_data_is_not_unread_data(data):
 
 @pytest.mark.parametrize("names, verdict", [
     (["train-1", "train-2"], "pass"), (["train/art", "train/law"], "pass"),
-    (["train/art", "train/art_subset"], "warn"),
+    (["train/art", "train/art_subset", "train/law"], "warn"),
     (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"), (["train", "training_hours"], "warn"),
 ])
 def test_files_of_one_split_that_are_not_shards_warn(tmp_path, names, verdict):
@@ -137,7 +137,7 @@ def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, ver
 @pytest.mark.parametrize("test, expected, verdict", [
     ("8\n9\n", {"train": 8, "test": 2}, "pass"), ("7\n8\n9\n", {"train": 8, "test": 3}, "fail"),
     ("8\n9\nlost\n", {"train": 8, "test": 2}, "warn"), ("8.png 0\n9.png 1\n", {"train": 8, "test": 2}, "warn"),
-    ("8\nlost\ngone\n", {"data": 10}, "fail"),
+    ("8\n" + "lost\n" * 100, {"data": 10}, "fail"),
 ])
 @pytest.mark.parametrize("train", ["train.txt", "trainval.txt"])
 def test_lists_divide_images_into_splits(tmp_path, train, test, expected, verdict):

@@ -3,7 +3,9 @@
 With batches of one task, a request leaves most of its operation unfinished.
 """
 
+import json
 import os
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -99,6 +101,29 @@ def test_an_undo_that_came_too_early_can_be_repeated(project):
     assert project.results() == ["open"] * TASKS
     with pytest.raises(AssertionError, match=": 409 "):
         project.call("DELETE", f"/task-actions/{first}")
+
+
+def test_a_form_goes_on_growing_after_a_crash_while_people_label(service):
+    root = service.project("Growing", {"ann": "annotator"})
+    service.load(root, [{"id": n, "text": f"row {n}"} for n in range(101)])
+    service.load(root, [{"id": n, "annotator": "x", "label": "cat"} for n in range(100)], "x.jsonl", "annotations")
+    held = service.call("POST", f"{root}/assignments", by="ann")
+    form = service.call("GET", root)["form"]
+    form["questions"].append({"name": "size", "kind": "rating", "earlier_tasks": "ask"})
+    with ThreadPoolExecutor(1) as pool:
+        request = pool.submit(service.call, "PATCH", root, {"form": form})
+        while not request.done() and not service.sql("SELECT 1 FROM operation WHERE kind = 'deciding'"):
+            pass
+        service.kill()
+    assert service.sql("SELECT 1 FROM operation WHERE kind = 'deciding'")
+    service.start()
+    service.call("POST", f"/assignments/{held['assignment']['id']}/annotation", {"answer": "dog"}, by="ann")
+    wait_for(lambda: not service.sql("SELECT 1 FROM operation"), "the operations")
+    while service.answer(root, "ann", '{"size": 2}'):
+        pass
+    tasks = service.call("GET", f"{root}/task-search", limit=500)["tasks"]
+    assert [json.loads(task["consensus"]["label"]) for task in tasks] == [
+        {"label": label, "size": 2} for label in ["cat"] * 100 + ["dog"]]
 
 
 def test_an_interrupted_erasure_withholds_its_tasks_and_finishes_by_itself(service):
