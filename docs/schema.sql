@@ -130,7 +130,7 @@ CREATE TRIGGER answer_tally_delete AFTER DELETE ON annotation BEGIN INSERT INTO 
 CREATE TRIGGER answer_tally_insert AFTER INSERT ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
 CREATE TRIGGER answer_tally_update AFTER UPDATE OF task, annotator, submitted_at ON annotation BEGIN INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, OLD.annotator, OLD.submitted_at / 900000, -(1) FROM task t WHERE t.id = OLD.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; INSERT INTO answer_tally (project, annotator, period, answers) SELECT t.project, NEW.annotator, NEW.submitted_at / 900000, +(1) FROM task t WHERE t.id = NEW.task AND 1 = 1 ON CONFLICT (project, annotator, period) DO UPDATE SET answers = answer_tally.answers + excluded.answers; END;
 
--- A person's answer to a task. It is a vote unless a pause has set it aside.
+-- A person's answer to a round of a task's questions, which are the bits of `questions`. It is a vote unless a pause has set it aside.
 CREATE TABLE annotation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     task INTEGER NOT NULL REFERENCES task (id),
@@ -142,15 +142,17 @@ CREATE TABLE annotation (
     prediction INTEGER REFERENCES prediction (id),
     pause INTEGER REFERENCES pause (id),
     knew_others INTEGER NOT NULL DEFAULT 0 CHECK (knew_others IN (0, 1)),
-    UNIQUE (task, annotator)
+    questions INTEGER NOT NULL DEFAULT 1,
+    UNIQUE (task, annotator, questions)
 );
 CREATE INDEX annotation_pause ON annotation (pause) WHERE pause IS NOT NULL;
 CREATE INDEX annotation_prediction ON annotation (prediction) WHERE prediction IS NOT NULL;
 
--- Who has been shown a task's answers or label, and so may no longer answer it.
+-- Who has been shown a task's answers or label, and so may no longer answer those questions.
 CREATE TABLE answer_reader (
     account INTEGER NOT NULL REFERENCES account (id),
     task INTEGER NOT NULL REFERENCES task (id),
+    questions INTEGER NOT NULL DEFAULT 1,
     PRIMARY KEY (account, task)
 );
 CREATE INDEX answer_reader_task ON answer_reader (task);
@@ -167,9 +169,10 @@ CREATE TABLE answer_return (
     reopened INTEGER NOT NULL CHECK (reopened IN (0, 1)),
     created_at INTEGER NOT NULL,
     closed_at INTEGER,
-    served_at INTEGER
+    served_at INTEGER,
+    questions INTEGER NOT NULL DEFAULT 1
 );
-CREATE UNIQUE INDEX answer_return_open ON answer_return (project, annotator, task) WHERE closed_at IS NULL;
+CREATE UNIQUE INDEX answer_return_open ON answer_return (project, annotator, task, questions) WHERE closed_at IS NULL;
 CREATE INDEX answer_return_task ON answer_return (task, id);
 
 -- Answers per person and quarter of an hour. Triggers keep it.
@@ -211,7 +214,8 @@ CREATE TABLE assignment (
     holdout REAL CHECK (holdout >= 0 AND holdout <= 1),
     withheld INTEGER REFERENCES prediction (id) CHECK (withheld IS NULL OR (prediction IS NULL AND holdout IS NOT NULL)),
     committed TEXT,
-    UNIQUE (task, annotator)
+    questions INTEGER NOT NULL DEFAULT 1,
+    UNIQUE (task, annotator, questions)
 );
 CREATE INDEX assignment_annotator ON assignment (annotator, project, state);
 CREATE INDEX assignment_answered ON assignment (project, annotator, expires_at) WHERE state = 'answered';
@@ -804,7 +808,7 @@ CREATE INDEX offer_prediction_prediction ON offer_prediction (prediction);
 CREATE TABLE operation (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
-    kind TEXT NOT NULL CHECK (kind IN ('action', 'relabeling', 'copy', 'erasure', 'sampling', 'ordering')),
+    kind TEXT NOT NULL CHECK (kind IN ('action', 'relabeling', 'copy', 'erasure', 'sampling', 'ordering', 'conversion', 'deciding')),
     subject INTEGER NOT NULL,
     speaker TEXT,
     source INTEGER,
@@ -1020,6 +1024,18 @@ CREATE TABLE session (
 );
 CREATE INDEX session_expiry ON session (expires_at);
 
+-- The label that a task had before it was opened again for added questions. It stands for `questions`.
+CREATE TABLE settled_part (
+    task INTEGER PRIMARY KEY REFERENCES task (id),
+    questions INTEGER NOT NULL,
+    label TEXT NOT NULL,
+    answer_key TEXT NOT NULL,
+    support INTEGER NOT NULL,
+    votes INTEGER NOT NULL,
+    method TEXT NOT NULL,
+    decided_at INTEGER NOT NULL
+);
+
 -- An uploaded file or an imported table.
 CREATE TABLE source (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -1170,8 +1186,9 @@ CREATE TABLE task (
     answered_at INTEGER,
     extra_agree INTEGER NOT NULL DEFAULT 0,
     second_look INTEGER,
-    reopened_after INTEGER NOT NULL DEFAULT 0,
     sample INTEGER NOT NULL DEFAULT 0,
+    questions INTEGER NOT NULL DEFAULT 1,
+    conversion INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)
@@ -1303,7 +1320,8 @@ CREATE TABLE uncounted_answer (
     answer TEXT NOT NULL,
     reason TEXT NOT NULL CHECK (reason IN ('late', 'corrected', 'withdrawn', 'returned')),
     submitted_at INTEGER NOT NULL,
-    recorded_at INTEGER NOT NULL
+    recorded_at INTEGER NOT NULL,
+    questions INTEGER NOT NULL DEFAULT 1
 );
 CREATE INDEX uncounted_answer_author ON uncounted_answer (project, annotator, reason, id);
 CREATE INDEX uncounted_answer_task ON uncounted_answer (task, id);
@@ -1394,6 +1412,7 @@ CREATE TABLE version_example (
     method TEXT NOT NULL,
     decided_at INTEGER NOT NULL,
     split TEXT CHECK (split IN ('train', 'validation', 'test')),
+    questions INTEGER NOT NULL DEFAULT 1,
     PRIMARY KEY (version, ordinal),
     UNIQUE (version, task),
     FOREIGN KEY (version, group_name) REFERENCES version_group (version, group_name)

@@ -46,11 +46,19 @@ def marked(source: str, difference: Difference, number: int) -> str:
     indent = " " * node.col_offset
     opening = f'{indent}with __import__("accepted_differences").excused({number}):'
     body = textwrap.indent("\n".join(lines[node.lineno - 1 : node.end_lineno]), "    ")
+    if isinstance(node, ast.Assign):
+        names, value = node.targets[0], ast.unparse(node.value)
+        count = len(names.elts)
+        body = (
+            f"{indent}    assert len({value}) == {count}\n"
+            f"{indent}{ast.unparse(names)} = [*{value}, *[None] * {count}][:{count}]")
     return "\n".join([*lines[: node.lineno - 1], opening, body, *lines[node.end_lineno :], ""])
 
 
 def _is_assertion(node: ast.AST) -> bool:
-    """An `assert`, or a block of one statement that has to fail."""
+    """An `assert`, a block of one statement that has to fail, or an unpacking, which asserts a length."""
+    if isinstance(node, ast.Assign):
+        return isinstance(node.targets[0], ast.Tuple) and isinstance(node.value, (ast.Name, ast.Subscript))
     if isinstance(node, ast.With) and len(node.body) == 1:
         return ast.unparse(node.items[0].context_expr).startswith(("pytest.raises(", "refusal("))
     return isinstance(node, ast.Assert)

@@ -216,11 +216,19 @@ def test_a_follow_up_is_withdrawn_and_corrected_without_the_earlier_vote(pilot):
 def test_an_earlier_round_is_corrected_without_its_follow_up(pilot):
     first = pilot.answer("ann", YES)
     pilot.change_form(questions=[SAFE, ASKED])
-    for served in pilot.take("ann", 2):
-        assert served["assignment"]["id"] != first["assignment"]["id"]
-        pilot.send("ann", "POST", served, {"stars": 1})
+    for _ in ROWS:
+        assert pilot.answer("ann", {"stars": 1})["assignment"]["id"] != first["assignment"]["id"]
     pilot.send("ann", "PUT", first, NO)
     assert pilot.votes()[1] == ['{"safe":"no","stars":1}']
+
+
+def test_a_label_that_nobody_voted_on_is_not_asked_again(site):
+    team = FormTeam(site, [SAFE], ROWS[:1], [{"name": "text"}])
+    team.call("lead", "POST", f"{team.path}/task-actions", {"action": "label", "label": json.dumps(NO), "filter": {}})
+    team.change_form(questions=[SAFE, ASKED])
+    assert asked(team, "ann") == [("First", ["stars"])]
+    team.change_form(questions=[SAFE, ASKED | {"retired": True}])
+    assert labels(team) == [NO]
 
 
 def test_only_the_same_answer_is_a_retry(pilot):

@@ -49,7 +49,13 @@ extension ProjectStore {
         try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
             let tasks = try db.lockTasks(ids).values
             let partial = try db.partialLabels(among: ids, in: project.form)
-            try db.decide(tasks.filter { $0.isStarted && $0.isUndecided || partial[$0.id] != nil }, in: project, at: at)
+            // An expert may have labeled a task that nobody was served.
+            let decided = try Set(
+                db.query(ids) { "SELECT task FROM adjudication WHERE task IN \($0)" }.decodeAll(TaskID.self))
+            let affected = tasks.filter {
+                $0.isUndecided && ($0.isStarted || decided.contains($0.id)) || partial[$0.id] != nil
+            }
+            try db.decide(affected, in: project, at: at)
         }
     }
 

@@ -157,7 +157,12 @@ class Model:
         # An answer of theirs to some of its questions may have been imported meanwhile.
         answer = forms.without(_answered(key, event, besides=assignment), event.body["answer"])
         if earlier and (retired := forms.retired(event.before.form)):
-            kept = {name: value for name, value in forms.values_in(earlier).items() if name in retired}
+            old, new = forms.values_in(earlier), forms.values_in(answer)
+            conditions = {question["name"]: question.get("when", {}) for question in event.before.form["questions"]}
+            kept = {
+                name: value for name, value in old.items()
+                if name in retired and all(self.values(earlier).get(parent) == new.get(parent)
+                                           for parent in conditions[name])}
             answer = json.dumps(kept | forms.values_in(answer))
         if event.operation == "correct_answer" and self.meaning(earlier) != self.meaning(answer):
             self._retract(key, assignment)

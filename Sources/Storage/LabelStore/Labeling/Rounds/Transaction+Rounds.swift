@@ -136,7 +136,7 @@ extension LabelingStore.Transaction {
     }
 
     private func openQuestions(of task: LockedTask, in project: Project) throws(StoreError) -> [QuestionSettings] {
-        guard task.isStarted, !task.isGold else { return project.form.neededQuestions(after: nil) }
+        guard !task.isGold else { return project.form.neededQuestions(after: nil) }
         return try rounds(
             of: task.id, in: project, policy: project.policy.allowing(task.maxAnswers, extraAgree: task.extraAgree)
         ).open
