@@ -125,8 +125,8 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
     let isAccepted: Bool
     /// Whether it is accepted, but `max_errors` is no longer promised.
     let isBoundLost: Bool
-    /// Up to 100 tasks of the sample whose labels caused that. Empty if it is an earlier release's bound that cannot be
-    /// verified.
+    /// Up to 100 tasks of the sample whose labels caused that. Empty if they were erased, or if it is an earlier
+    /// release's bound that cannot be verified.
     let changedTasks: [TaskID]
     let createdAt: DateTime
 

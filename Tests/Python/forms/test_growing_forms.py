@@ -231,6 +231,26 @@ def test_a_label_that_nobody_voted_on_is_not_asked_again(site):
     assert labels(team) == [NO]
 
 
+def test_a_task_whose_question_is_replaced_does_not_settle_on_nothing(pilot):
+    pilot.answer("ann", NO)
+    pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
+    assert labels(pilot) == [YES, None]
+    for name in ("ann", "bob"):
+        pilot.answer(name, {"stars": 2})
+    assert labels(pilot) == [YES, {"stars": 2}]
+
+
+def test_the_lineage_keeps_a_decision_that_annotators_have_completed(pilot, tmp_path):
+    action = {"action": "label", "label": json.dumps(NO), "tasks": [pilot.tasks()[0]["id"]]}
+    pilot.call("lead", "POST", f"{pilot.path}/task-actions", action)
+    pilot.change_form(questions=[SAFE, ASKED])
+    for name in ("ann", "bob"):
+        follow_up(pilot, name, {"stars": 2})
+    freeze(pilot)
+    exported(pilot, "v1", tmp_path / "out")
+    assert len(json.loads((tmp_path / "out/lineage.jsonl").read_text())["adjudications"]) == 1
+
+
 def test_only_the_same_answer_is_a_retry(pilot):
     pilot.change_form(questions=[SAFE, NOTE])
     served = pilot.answer("ann", NO | {"note": "Rude"})

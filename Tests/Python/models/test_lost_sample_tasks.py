@@ -170,3 +170,16 @@ def test_the_bound_holds_if_exactly_the_models_errors_leave(sqlite_team):
         offered += 1
         exceeded += sum(row.is_wrong for row in taken) > offer["max_errors"]
     assert offered > projects / 2 and exceeded <= quick_or_whole(1, 10)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("lose", [discard, erase])
+def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(team, lose):
+    desk = drawn_desk(team, tickets(300, lambda *_: 0))
+    drawn = desk.complete_sample()
+    desk.accept(desk.offer(0.1))
+    lose(desk, drawn[-8:])
+    assert not desk.call("GET", "offers")["offers"][0]["is_bound_lost"]
+    desk.call("POST", "task-actions", {"action": "label", "label": "refund", "tasks": drawn[:8]})
+    lose(desk, drawn[:8])
+    assert desk.call("GET", "offers")["offers"][0]["is_bound_lost"]

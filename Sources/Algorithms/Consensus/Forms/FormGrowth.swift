@@ -53,7 +53,10 @@ extension Form {
     ///
     /// - Parameter first: The task's first answer.
     package func neededQuestions(after first: FormAnswer?) -> [QuestionSettings] {
-        questions.filter { !$0.isRetired && ($0.earlierTasks != .blank || first?.covers($0, of: self) ?? true) }
+        let asked = questions.filter { !$0.isRetired }
+        let needed = asked.filter { $0.earlierTasks != .blank || first?.covers($0, of: self) ?? true }
+        // If all of its own questions are retired, the task would otherwise settle on nothing.
+        return needed.contains(where: \.isVoted) ? needed : asked
     }
 
     /// The questions whose values decide whether this one is asked, or what about.

@@ -167,15 +167,20 @@ struct SettledTasks {
         let adjudicated = ids.filter { tasks[$0]?.label.method == ConsensusLabel.adjudicated }
         let decisionRows = try db.query(adjudicated) {
             """
-            SELECT o.task, o.id, o.expert, o.label FROM adjudication o JOIN consensus d ON d.task = o.task
-            WHERE o.task IN \($0) AND o.undone_at IS NULL AND o.action = 'decide' AND o.answer_key = d.answer_key
+            SELECT o.answer_key, o.task, o.id, o.expert, o.label FROM adjudication o JOIN consensus d ON d.task = o.task
+            WHERE o.task IN \($0) AND o.undone_at IS NULL AND o.action = 'decide'
+                AND (o.answer_key = d.answer_key OR o.is_partial = 1)
                 AND NOT EXISTS (SELECT 1 FROM adjudication l WHERE l.task = o.task AND l.id > o.id
                                 AND l.is_correction = 1 AND l.undone_at IS NULL)
             ORDER BY o.id
             """
         }
-        for row in decisionRows {
+        for var row in decisionRows {
+            let key: String = try row.next()
             let (task, id, expert, label) = try row.decode(TaskID.self, Int64.self, UserID.self, String.self)
+            // Annotators may have completed the decision with added questions.
+            guard let whole = tasks[task]?.label.key, key == whole || FormAnswer(key).isPart(of: FormAnswer(whole))
+            else { continue }
             tasks[task]?.decisions.append(.init(id: id, author: expert.description, text: label))
         }
         let predicted = ids.filter { tasks[$0]?.label.method == ConsensusLabel.predicted }

@@ -16,15 +16,25 @@ package struct BoundSupport: Sendable {
 
 /// Why the bound of an accepted offer no longer holds.
 package enum LostBound: Sendable, Hashable {
-    /// The labels of these tasks no longer confirm the model.
+    /// The labels of these tasks no longer confirm the model. Erased ones are not listed.
     case labelsChanged([TaskID])
     /// An earlier release made it, and it cannot be shown to have counted every drawn task.
     case unverified
 }
 
+extension LostBound {
+    /// SQL for the key of the label that `task t` has, or had when it was discarded.
+    static let lastLabel = """
+        COALESCE((SELECT d.answer_key FROM consensus d WHERE d.task = t.id), (
+            SELECT r.answer_key FROM adjudication o JOIN replaced_label r ON r.correction = o.id
+            WHERE o.task = t.id AND t.discarded = 1 AND o.action = 'discard' AND o.undone_at IS NULL
+            ORDER BY o.id DESC LIMIT 1))
+        """
+}
+
 extension ProjectReading {
-    /// Checks the accepted offers against the present labels. A task that was discarded or erased since does not count,
-    /// because that does not contradict the label that it had.
+    /// Checks the accepted offers against the present labels. A task that was discarded or erased since counts with the
+    /// last label that it had (see `countDeletedTasks`).
     func lostBounds(in project: Project) throws(StoreError) -> [OfferID: LostBound] {
         var lost: [OfferID: LostBound] = [:]
         let question = project.question
@@ -39,9 +49,9 @@ extension ProjectReading {
             var changed: [TaskID] = []
             for row in try all(
                 """
-                SELECT t.id, p.answer_key, d.answer_key
-                FROM offer_prediction x CROSS JOIN prediction p CROSS JOIN task t LEFT JOIN consensus d ON d.task = t.id
-                WHERE x.offer = $1 AND p.id = x.prediction AND t.id = p.task AND t.discarded = 0 ORDER BY t.id
+                SELECT t.id, p.answer_key, \(LostBound.lastLabel)
+                FROM offer_prediction x CROSS JOIN prediction p CROSS JOIN task t
+                WHERE x.offer = $1 AND p.id = x.prediction AND t.id = p.task ORDER BY t.id
                 """, offer)
             {
                 let (task, predicted, label) = try row.decode(TaskID.self, String.self, String?.self)

@@ -26,12 +26,21 @@ extension RandomSample.Unit {
 }
 
 extension SampleReading {
-    /// Adds tasks that are about to be deleted to their sample's counts.
+    /// Adds tasks that are about to be deleted to their sample's counts, and to the errors of the offers that they no longer
+    /// confirm exactly.
     ///
     /// - Parameter condition: SQL about `chunk c`, which gets `subject` as `$1`.
     func countDeletedTasks(
         where condition: String, _ subject: any SQLConvertible, in project: ProjectID
     ) throws(StoreError) {
+        try run(
+            """
+            UPDATE offer SET spare_errors = spare_errors - (
+                SELECT COUNT(*) FROM offer_prediction x CROSS JOIN prediction p CROSS JOIN task t CROSS JOIN chunk c
+                WHERE x.offer = offer.id AND p.id = x.prediction AND t.id = p.task AND c.id = t.chunk AND \(condition)
+                    AND COALESCE(\(LostBound.lastLabel), '') <> p.answer_key)
+            WHERE project = $2
+            """, subject, project)
         guard let unit = try randomSample(of: project)?.unit else { return }
         let losses: [String: Int] = try fetchDictionary(
             """
