@@ -171,7 +171,7 @@ def fill_in(service: Deployment) -> str:
 
 
 def disagree(service: Deployment) -> str:
-    """A version that is frozen while the speaker's task is contested."""
+    """A version that is frozen while the speaker's task is contested, and a question that is added once it has a label."""
     form = {"fields": [{"name": "text"}], "questions": [{"name": "who", "kind": "text", "match": "answer"}]}
     people = {"ann": "annotator", "bob": "annotator"}
     root = service.project(f"{PROJECT} names", people, kind="form", labels=[], form=form, policy="2/2")
@@ -180,6 +180,10 @@ def disagree(service: Deployment) -> str:
         service.answer(root, name, {"who": f"{SPEAKER} says {name}"})
         service.answer(root, name, {"who": "nobody"})
     service.freeze(root)
+    label = {"action": "label", "label": f'{{"who": "{SPEAKER}"}}', "filter": {"group": SPEAKER}}
+    service.call("POST", f"{root}/task-actions", label)
+    form["questions"].append({"name": "sure", "kind": "rating", "earlier_tasks": "ask"})
+    service.call("PATCH", root, {"form": form})
     return root
 
 
