@@ -171,7 +171,7 @@ def fill_in(service: Deployment) -> str:
 
 
 def disagree(service: Deployment) -> str:
-    """A version that is frozen while the speaker's task is contested, and a question that is added once it has a label."""
+    """A version that is frozen while the speaker's task is contested, and a question that reopens it later."""
     form = {"fields": [{"name": "text"}], "questions": [{"name": "who", "kind": "text", "match": "answer"}]}
     people = {"ann": "annotator", "bob": "annotator"}
     root = service.project(f"{PROJECT} names", people, kind="form", labels=[], form=form, policy="2/2")
