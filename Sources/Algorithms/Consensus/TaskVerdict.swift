@@ -35,7 +35,7 @@ package struct TaskHistory: Sendable {
 /// A task that ends up without a label and has no content is discarded.
 package struct TaskVerdict: Sendable {
     /// A newly decided label.
-    package struct Label: Sendable, Equatable {
+    package struct Label: Sendable, Hashable {
         package let text: String
         package let key: String
         /// How many of the `votes` match it.

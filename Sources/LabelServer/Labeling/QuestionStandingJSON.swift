@@ -43,8 +43,10 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
 
     static func all(of question: FormQuestion, in detail: TaskDetail, policy: QuorumPolicy) -> [String: Self] {
         let answers = detail.annotations.filter { !$0.isSetAside }.map { ($0.answer, $0.key) }
+        let settled = detail.earlierLabel?.part(of: question.form)
         let standings = Dictionary(
-            grouping: question.standings(of: answers, policy: policy, label: detail.consensus), by: \.name)
+            grouping: question.standings(of: answers, policy: policy, label: detail.consensus, settled: settled),
+            by: \.name)
         let label = detail.consensus.map { FormAnswer($0.label) }
         return question.form.questions.reduce(into: [:]) {
             $0[$1.name] = Self($1, standings[$1.name] ?? [], label: label)

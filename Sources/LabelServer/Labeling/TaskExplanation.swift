@@ -31,6 +31,11 @@ struct TaskExplanation: Sendable {
         // Explain only the answers that took part in the vote.
         let voteCount = detail.consensus?.votes ?? policy.max
         let answers = detail.annotations.filter { !$0.isSetAside }.prefix(voteCount)
+        if let question = question as? FormQuestion, let settled = detail.earlierLabel?.part(of: question.form) {
+            reason = question.reason(for: answers.map { ($0.answer, $0.key) }, policy: policy, settled: settled)
+            words = nil
+            return
+        }
         // `quorum` is the method of a label on which enough whole answers agreed.
         if policy.match != .word || detail.consensus?.method == QuorumDecision.Method.quorum.rawValue {
             (reason, words) = (question.reason(for: answers.map { ($0.answer, $0.key) }, policy: policy), nil)

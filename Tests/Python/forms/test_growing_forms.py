@@ -388,3 +388,34 @@ def test_a_vote_against_an_added_question_still_lowers_agreement(pilot):
         follow_up(pilot, name, {"stars": stars})
     label = pilot.tasks()[0]["consensus"]
     assert (label["support"], label["votes"]) == (4, 5)
+
+
+def test_what_has_settled_is_shown_as_settled_under_a_higher_quorum(pilot):
+    pilot.change({"policy": "3/5"})
+    pilot.change_form(questions=[SAFE, ASKED])
+    task = pilot.tasks()[0]
+    assert {name: each["state"] for name, each in task["questions"].items()} == {"safe": "settled", "stars": "open"}
+    assert task["reason"] == "These questions need more answers: stars."
+    for name in ["cy", "dee", "eve"]:
+        follow_up(pilot, name, {"stars": 5})
+    assert pilot.tasks()[0]["reason"] == "Every question has reached its quorum."
+
+
+def test_answers_are_compared_with_a_reviewer_only_on_what_the_reviewer_decided(pilot):
+    def compared():
+        people = pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]
+        return sorted(person["experts"]["compared"] for person in people if person["answers"])
+
+    correction = {"action": "label", "label": json.dumps(NO), "tasks": [pilot.tasks()[0]["id"]]}
+    pilot.call("lead", "POST", f"{pilot.path}/task-actions", correction)
+    pilot.change_form(questions=[SAFE, ASKED])
+    assert compared() == [1, 1]
+    for name in ["cy", "dee"]:
+        follow_up(pilot, name, {"stars": 5})
+    assert compared() == [0, 0, 1, 1]
+
+
+def test_a_restored_original_question_cannot_be_asked_on_its_own(pilot):
+    pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
+    with refusal(422, "original questions"):
+        pilot.change_form(questions=[SAFE | {"earlier_tasks": "ask"}, STARS])

@@ -35,6 +35,8 @@ class FormTeam(Team):
 
     def change_form(self, **changes) -> dict:
         """Replaces the form's `fields` or `questions`, and returns the project."""
-        patch = {"form": self.call("lead", "GET", self.path)["form"] | changes}
+        return self.change({"form": self.call("lead", "GET", self.path)["form"] | changes})
+
+    def change(self, patch: dict) -> dict:
         return self.site.lead.call(
             "PATCH", "/api/v1" + self.path, patch, "application/merge-patch+json", {"If-Match": "*"})

@@ -38,7 +38,11 @@ package struct FormQuestion: Question {
     }
 
     package func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
-        FormQuorum(self, answers: answers, policy: policy).reason
+        reason(for: answers, policy: policy, settled: nil)
+    }
+
+    package func reason(for answers: [KeyedAnswer], policy: QuorumPolicy, settled: SettledPart?) -> String {
+        FormQuorum(self, answers: answers, policy: policy, settled: settled).reason
     }
 
     package func labels(in answer: String) -> Set<String> {

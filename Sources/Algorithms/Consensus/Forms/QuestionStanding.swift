@@ -24,15 +24,30 @@ extension FormQuestion {
     /// The standing of each active question. It follows from the task's answers and label, so it is not stored.
     ///
     /// A question whose label is the one that its quorum gives keeps that vote. Any other has the method of the task.
-    package func standings(of answers: [KeyedAnswer], policy: QuorumPolicy, label: ConsensusLabel?)
+    package func standings(
+        of answers: [KeyedAnswer], policy: QuorumPolicy, label: ConsensusLabel?, settled: SettledPart? = nil
+    )
         -> [QuestionStanding]
     {
         let answers = Array(answers.prefix(label?.votes ?? policy.max))
         let quorum = FormQuorum(self, answers: answers, policy: policy)
-        guard let label else {
-            return quorum.ballots.map { QuestionStanding($0, element: $0.element, label: $0.label?.answer) }
+        if let label {
+            return standings(
+                behind: form.values(in: label.label), keys: form.values(in: label.key), method: label.method,
+                answers: answers, quorum: quorum)
         }
-        let (values, keys) = (form.values(in: label.label), form.values(in: label.key))
+        let rest = settled.map { FormQuorum(self, answers: answers, policy: policy, settled: $0) } ?? quorum
+        let voted = rest.ballots.map { QuestionStanding($0, element: $0.element, label: $0.label?.answer) }
+        guard let settled else { return voted }
+        let names = form.questions(in: settled.questions).map(\.name)
+        let kept = standings(
+            behind: settled.values, keys: settled.keys, method: settled.label.method, answers: answers, quorum: quorum)
+        return kept.filter { names.contains($0.name) } + voted
+    }
+
+    private func standings(
+        behind values: FormAnswer, keys: FormAnswer, method: String, answers: [KeyedAnswer], quorum: FormQuorum
+    ) -> [QuestionStanding] {
         let given = answers.map { form.values(in: $0.key) }
         var standings: [QuestionStanding] = []
         for settings in form.questions where settings.isVoted {
@@ -59,7 +74,7 @@ extension FormQuestion {
                 standings.append(
                     QuestionStanding(
                         name: settings.name, element: element, state: .settled, label: values[settings, element],
-                        support: votes.count(where: \.isSupport), votes: votes.count, method: label.method, ballot: nil)
+                        support: votes.count(where: \.isSupport), votes: votes.count, method: method, ballot: nil)
                 )
             }
         }

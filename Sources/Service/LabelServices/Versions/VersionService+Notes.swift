@@ -14,12 +14,20 @@ extension VersionService {
         if version.testOrigin == .sample {
             notes.append("Validation and test are the random sample, so their sizes may differ from the ratios.")
         }
-        if draft.keepSplits != true, try await store.versions.lacksEvaluationForAcceptedLabels(version) {
+        let caveats = try await store.versions.versionHistory(of: version.project).caveats(of: version)
+        let missing = caveats.sampleGaps.reduce(0) { $0 + $1.count }
+        var lacksEvaluation = false
+        if draft.keepSplits != true {
+            lacksEvaluation = try await store.versions.lacksEvaluationForAcceptedLabels(version)
+        }
+        if missing > 0, lacksEvaluation || version.testOrigin == .chosen {
+            notes.append("Tasks of the sample that are not in validation and test: \(missing).")
+        } else if lacksEvaluation {
             notes.append(
                 "Validation and test are empty, because every group has a model's label; undo the acceptance, freeze "
                     + "with another seed to set groups aside, and accept an offer then.")
         }
-        notes += try await caveatNotes(on: version)
+        notes += Self.notes(on: caveats)
         let withheld = try await store.versions.withheldCount(
             in: version.project, matching: filter, includingGold: includesGold)
         if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }
@@ -28,13 +36,8 @@ extension VersionService {
         return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]
     }
 
-    private func caveatNotes(on version: DatasetVersion) async throws -> [Message] {
-        let caveats = try await store.versions.versionHistory(of: version.project).caveats(of: version)
-        let missing = caveats.sampleGaps.reduce(0) { $0 + $1.count }
+    private static func notes(on caveats: VersionCaveats) -> [Message] {
         var notes: [Message] = []
-        if missing > 0, version.testOrigin == .chosen {
-            notes.append("Tasks of the sample that are not in validation and test: \(missing).")
-        }
         if caveats.omittedModelLabels > 0 {
             notes.append(
                 "Tasks that were left out because they have a model's label and belong to validation or test: "

@@ -85,6 +85,11 @@ extension TaskDeciding {
         return verdict.state
     }
 
+    /// Takes a task out of those that were never assigned, to which changed settings apply without deciding them.
+    func markStarted(_ task: TaskID) throws(StoreError) {
+        try run("UPDATE task SET turn = 0 WHERE id = $1 AND turn IS NULL", task)
+    }
+
     /// Expires the remaining leases of a settled or discarded task.
     func endLeases(of task: TaskID, _ counters: inout TaskCounters) throws(StoreError) {
         guard counters.leases > 0, counters.state == .settled || counters.state == .discarded else { return }

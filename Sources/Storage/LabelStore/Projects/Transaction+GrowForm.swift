@@ -26,7 +26,14 @@ extension ProjectStore.Transaction {
             let isAdded = known == nil ? hasAnswers : known?.earlierTasks != nil
             form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? known?.earlierTasks ?? .blank : nil
             form.questions[index].addedAt = isAdded ? known?.addedAt ?? addedAt : nil
-            form.questions[index].restoredAt = known?.isRetired == true && !question.isRetired ? at : known?.restoredAt
+            let isRestored = known?.isRetired == true && !question.isRetired
+            form.questions[index].restoredAt = isRestored ? at : known?.restoredAt
+            if isRestored, hasAnswers, !isAdded, question.earlierTasks == .ask {
+                throw StoreError(
+                    .invalid,
+                    "One of the original questions cannot be asked on its own; restore it without this setting, and send "
+                        + "the tasks that lack it to people again.", field: "form.questions.\(index).earlier_tasks")
+            }
             guard case let added = form.questions[index], added.earlierTasks == .ask else { continue }
             let needsOthers = form.parents(of: added).contains {
                 $0.earlierTasks != .ask || $0.addedAt != added.addedAt
@@ -49,12 +56,7 @@ extension ProjectStore {
         try await changeNextTasks(of: operation) { (db, project, ids) throws(StoreError) in
             let tasks = try db.lockTasks(ids).values
             let partial = try db.partialLabels(among: ids, in: project.form)
-            // An expert may have labeled a task that nobody was served.
-            let decided = try Set(
-                db.query(ids) { "SELECT task FROM adjudication WHERE task IN \($0)" }.decodeAll(TaskID.self))
-            let affected = tasks.filter {
-                $0.isUndecided && ($0.isStarted || decided.contains($0.id)) || partial[$0.id] != nil
-            }
+            let affected = tasks.filter { $0.isUndecided && $0.isStarted || partial[$0.id] != nil }
             try db.decide(affected, in: project, at: at)
         }
     }

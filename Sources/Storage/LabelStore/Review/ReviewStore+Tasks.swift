@@ -85,6 +85,8 @@ extension ReviewStore.Transaction {
         let rows = try query(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
         let annotations = Dictionary(grouping: try joiningRounds(rows.decodeAll(Annotation.self)), by: \.task)
+        let reopened = try query("SELECT task FROM settled_part WHERE task IN (\(page))", arguments)
+        let earlierLabels = try earlierLabels(of: reopened.decodeAll())
         var (details, shown): ([TaskDetail], [TaskID]) = ([], [])
         for var row in try query(
             """
@@ -101,7 +103,8 @@ extension ReviewStore.Transaction {
             let answers = annotations[task.id] ?? []
             let detail = TaskDetail(
                 task: task, chunk: chunk, source: source, annotations: answers,
-                consensus: label?.consensus(among: answers), isReplaced: isReplaced, extraAgree: extraAgree)
+                consensus: label?.consensus(among: answers), earlierLabel: earlierLabels[task.id],
+                isReplaced: isReplaced, extraAgree: extraAgree)
             let isConcealed = detail.showsAnswers && hides(detail)
             if detail.showsAnswers, !isConcealed { shown.append(task.id) }
             details.append(isConcealed ? detail.hidden(from: viewing?.viewer) : detail)

@@ -8,6 +8,8 @@ package struct TaskDetail: Sendable, Hashable {
     /// Oldest first.
     package let annotations: [Annotation]
     package let consensus: ConsensusLabel?
+    /// What had settled before the task was opened again for added questions.
+    package internal(set) var earlierLabel: EarlierLabel?
     /// For a comparison, the answers whose authors saw `b` first. Otherwise nil.
     package internal(set) var swappedAnswers: Set<AnnotationID>?
     /// Whether the task was discarded because a cut of its chunk was moved.
@@ -17,7 +19,7 @@ package struct TaskDetail: Sendable, Hashable {
     /// Whether it has a label or others' answers that the viewer is not shown. Those answers' texts are then empty.
     package var isHidden = false
 
-    var showsAnswers: Bool { !annotations.isEmpty || consensus != nil }
+    var showsAnswers: Bool { !annotations.isEmpty || consensus != nil || earlierLabel != nil }
 
     /// A copy that says who answered and when, but not what. The viewer's own answer stays.
     func hidden(from viewer: UserID?) -> TaskDetail {

@@ -11,9 +11,9 @@ package struct EvaluatedAnswer: Sendable, Hashable {
     /// When the task was assigned.
     package let assignedAt: Timestamp
     package let submittedAt: Timestamp
-    /// The task's normalised label. nil for undecided tasks and gold tasks.
+    /// The task's normalised label. nil while the answer's questions are undecided, and for gold tasks.
     package let label: String?
-    /// Whether experts gave the label.
+    /// Whether experts decided the answer's questions.
     package let isAdjudicated: Bool
     /// Whether an answer to a gold task is correct. nil for other tasks.
     package let isCorrect: Bool?
@@ -24,7 +24,14 @@ package struct EvaluatedAnswer: Sendable, Hashable {
 extension EvaluatedAnswer: RowRecord {
     /// Columns of `assignment s`, `annotation a`, `consensus d` and `gold_answer g`.
     static let columns: ColumnList = """
-        a.id, s.id, a.task, s.annotator, a.answer_key, s.created_at, a.submitted_at, d.answer_key, d.method, \
+        a.id, s.id, a.task, s.annotator, a.answer_key, s.created_at, a.submitted_at, \
+        COALESCE(d.answer_key, ( \
+            SELECT k.answer_key FROM settled_part k JOIN task kt ON kt.id = k.task \
+            WHERE k.task = a.task AND kt.gold = 0 AND kt.discarded = 0 AND (k.questions & a.questions) = a.questions)), \
+        CASE WHEN EXISTS ( \
+            SELECT 1 FROM adjudication o WHERE o.task = a.task AND o.action = 'decide' AND o.undone_at IS NULL \
+                AND (o.is_partial = 0 OR o.created_at >= a.submitted_at)) \
+            THEN COALESCE(d.method, (SELECT k.method FROM settled_part k WHERE k.task = a.task)) END, \
         g.matches, a.pause
         """
 

@@ -1,8 +1,16 @@
-internal import Consensus
-internal import QuorumCore
+package import Consensus
+package import QuorumCore
 
 // A task that is opened again for an added question keeps its label in `settled_part`. Like any label, it outlasts pauses
 // and changes of the quorum, and ends when something that it rests on is taken back.
+
+/// A row of `settled_part`.
+package struct EarlierLabel: Sendable, Hashable {
+    let label: TaskVerdict.Label
+    let questions: QuestionSet
+
+    package func part(of form: Form) -> SettledPart { SettledPart(label, for: questions, of: form) }
+}
 
 extension TaskDeciding {
     /// The tasks whose label lacks a follow-up, with the questions that it settles. Gold answers and accepted predictions
@@ -42,6 +50,8 @@ extension TaskDeciding {
             let (id, task, label) = try row.decode(AdjudicationID.self, TaskID.self, String.self)
             guard !form.followUps(missingFrom: FormAnswer(label)).isEmpty else { continue }
             try run("UPDATE adjudication SET is_partial = 1 WHERE id = $1", id)
+            // An expert may have labeled a task that nobody was served.
+            try markStarted(task)
             try run(
                 "UPDATE task SET second_look = NULL, leases = leases - $2 WHERE id = $1", task, endSecondLook(at: task))
         }
@@ -49,6 +59,10 @@ extension TaskDeciding {
 
     func settledParts(of tasks: [TaskID], in form: Form) throws(StoreError) -> [TaskID: SettledPart] {
         guard form.hasGrown else { return [:] }
+        return try earlierLabels(of: tasks).mapValues { $0.part(of: form) }
+    }
+
+    func earlierLabels(of tasks: [TaskID]) throws(StoreError) -> [TaskID: EarlierLabel] {
         let rows = try query(tasks) {
             "SELECT d.questions, \(StoredLabel.columns) FROM settled_part d WHERE d.task IN \($0)"
         }
@@ -56,7 +70,7 @@ extension TaskDeciding {
             let (questions, stored) = row
             let label = TaskVerdict.Label(
                 text: stored.text, key: stored.key, support: stored.support, votes: stored.votes, method: stored.method)
-            parts[stored.task] = SettledPart(label, for: questions, of: form)
+            parts[stored.task] = EarlierLabel(label: label, questions: questions)
         }
     }
 

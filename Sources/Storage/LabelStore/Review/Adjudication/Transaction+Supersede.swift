@@ -50,11 +50,6 @@ extension ReviewStore.Transaction {
         try run("DELETE FROM consensus WHERE task = $1", task)
     }
 
-    /// Takes a task out of those that were never assigned, to which changed settings apply without deciding them.
-    func markStarted(_ task: TaskID) throws(StoreError) {
-        try run("UPDATE task SET turn = 0 WHERE id = $1 AND turn IS NULL", task)
-    }
-
     /// Discarding a task decides the flags that withhold it.
     func resolvePrivateFlags(of task: TaskID, at: Timestamp) throws(StoreError) {
         try run(
