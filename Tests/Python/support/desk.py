@@ -31,6 +31,10 @@ class Team:
         client = self.site.lead if name == "lead" else self.site.people[name]
         return client.call(method, "/api/v1" + path, body)
 
+    def change(self, patch: dict) -> dict:
+        return self.site.lead.call(
+            "PATCH", "/api/v1" + self.path, patch, "application/merge-patch+json", {"If-Match": "*"})
+
     def import_table(self, table: str, query: str = "filename=items.csv") -> None:
         self.site.lead.call("POST", f"/api/v1{self.path}/imports?{query}", table.encode(), "application/octet-stream")
 

@@ -36,7 +36,3 @@ class FormTeam(Team):
     def change_form(self, **changes) -> dict:
         """Replaces the form's `fields` or `questions`, and returns the project."""
         return self.change({"form": self.call("lead", "GET", self.path)["form"] | changes})
-
-    def change(self, patch: dict) -> dict:
-        return self.site.lead.call(
-            "PATCH", "/api/v1" + self.path, patch, "application/merge-patch+json", {"If-Match": "*"})
