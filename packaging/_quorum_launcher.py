@@ -1,4 +1,4 @@
-"""The `quorum` command. It is outside `quorum_data` so that it starts without importing that package."""
+"""`quorum-python`, the fallback of launcher.c. It is outside `quorum_data`, so as not to import that package."""
 
 import os
 import signal

@@ -14,7 +14,7 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 # Hatchling loads this file by its path, so its folder is not importable yet.
 sys.path.insert(0, str(Path(__file__).parent))
 
-from bundle import components, inputs, licenses, manylinux, native, prerequisites, sbom, spdx
+from bundle import components, inputs, launcher, licenses, manylinux, native, prerequisites, sbom, spdx
 from bundle.archive import Archive
 from bundle.tools import BuildError
 
@@ -33,12 +33,14 @@ class NativeBuildHook(BuildHookInterface[Any]):
             spdx.check_declared(declared_license, [each for component in bundled for each in component.licenses])
             licenses.write(bundled, license_folder)
             sbom.write(bundled, self.metadata.name, self.metadata.version, declared_license, sbom_file)
-            platform = manylinux.platform_tag(native.binaries(native_folder))
+            command = launcher.build(staging)
+            platform = manylinux.platform_tag([command, *native.binaries(native_folder)])
         except BuildError as error:
             sys.exit(f"error: {error}")
 
         build_data["pure_python"] = False
         build_data["tag"] = f"py3-none-{platform}"
+        build_data["shared_scripts"][str(command)] = command.name
         dist_info = f"quorum_data-{self.metadata.version}.dist-info"
         build_data["force_include"] |= {
             str(native_folder): "quorum_data/_native",

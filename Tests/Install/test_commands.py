@@ -100,6 +100,10 @@ def test_versions_agree(system, wheel):
     assert system.run("python -c 'import quorum_data; print(quorum_data.__version__)'").strip() == version
 
 
+def test_the_command_starts_no_python(system):
+    assert "import time" not in system.run("PYTHONPROFILEIMPORTTIME=1 quorum --version 2>&1")
+
+
 def test_an_unrelated_static_folder_is_not_served(system):
     system.run("mkdir static; echo unrelated | tee static/index.html static/login.html")
     with system.server("quorum serve --port 0") as server, urllib.request.urlopen(f"{server.url}/login") as page:
@@ -130,7 +134,7 @@ def test_ctrl_c_stops_the_program_without_a_traceback(system):
     # A shell starts background jobs, perhaps this test, with SIGINT ignored.
     command = system.command("exec env --default-signal=INT quorum measure -")
     with subprocess.Popen(command, stdin=subprocess.PIPE, stderr=subprocess.PIPE) as process:
-        wait_for(lambda: Path(f"/proc/{process.pid}/exe").readlink().name == "quorum", "the program to start")
+        wait_for(lambda: Path(f"/proc/{process.pid}/exe").readlink().match("_native/bin/quorum"), "the program")
         process.send_signal(signal.SIGINT)
         assert process.wait(timeout=30) in (-signal.SIGINT, 128 + signal.SIGINT)
         assert process.stderr.read() == b""
