@@ -1,7 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test test-full check test-all test-races test-readers test-spark test-install screenshots serve build
 .PHONY: package image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
-.PHONY: bench-pages bench-rules bench-scale bench-server bench-spark chaos docs
+.PHONY: bench-pages bench-ratios bench-rules bench-scale bench-server bench-spark chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -59,6 +59,12 @@ bench: ## Speed and memory: chunking, labeling, measures, consensus, and the ser
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@scripts/bench.sh
+
+bench-ratios: ## CPU time against DuckDB, polars, pandera and SQLite, with targets (WORKLOADS=some, PROGRAM=another quorum)
+	@scripts/setup.sh
+	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
+	@$(if $(PROGRAM),,scripts/build.sh release)
+	@.venv/bin/python Benchmarks/ratios.py $(if $(PROGRAM),--program "$(PROGRAM)") $(WORKLOADS)
 
 bench-audio: ## Pauses found in an hour of speech, compared with ffmpeg, pydub, auditok, webrtcvad and silero-vad
 	@scripts/setup.sh

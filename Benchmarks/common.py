@@ -17,6 +17,10 @@ QUORUM = Path(os.environ.get("QUORUM_BIN", ROOT / ".build/release/quorum"))
 Command = Sequence[str | Path]
 
 
+class CommandFailed(SystemExit):
+    """Ends the benchmark with its message, unless it is caught."""
+
+
 @dataclass(frozen=True)
 class Run:
     """One child process: wall and CPU seconds, peak resident memory in MB, what it printed."""
@@ -50,7 +54,7 @@ def timed(command: Command) -> Run:
         )
         output = child.stdout.decode(errors="replace")
         if child.returncode:
-            sys.exit(f"{' '.join(parts)} failed:\n{output}")
+            raise CommandFailed(f"{' '.join(parts)} failed:\n{output}")
         wall, cpu, peak_mb = json.loads(os.read(reader, 4096))
         return Run(wall, cpu, peak_mb, output)
     finally:

@@ -20,7 +20,7 @@ IDLE_SECONDS = 5
 ANSWERS_PER_LOGIN = 10
 
 
-def post(path: str, body: dict[str, str], token: str = "") -> Any:
+def post(path: str, body: dict[str, Any], token: str = "") -> Any:
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
     request = urllib.request.Request(f"http://127.0.0.1:{PORT}/api/v1/{path}", json.dumps(body).encode(), headers)
     with urllib.request.urlopen(request) as response:
