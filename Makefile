@@ -55,7 +55,7 @@ docs: ## The manual as a site with search, in .build/site
 serve: build ## The server on http://127.0.0.1:8080, data in quorum-data/
 	@.build/release/quorum serve --data quorum-data
 
-bench: ## Speed and memory: chunking, labeling, measures, consensus, and the service itself
+bench: ## Speed and memory: chunking, labeling, measures, consensus, and the server's start
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@scripts/bench.sh
@@ -78,7 +78,7 @@ bench-export: ## Features, tar and Parquet, compared with transformers, webdatas
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/export.py --memory-gb $(or $(EXPORT_GB),20)
 
-bench-rules: ## Rules compared with pandera, and baselines on changed and fresh samples of public datasets
+bench-rules: ## The rows that rules flag, compared with pandera's, and baselines on changed and fresh samples of public datasets
 	@scripts/setup.sh
 	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
 	@scripts/build.sh release
@@ -101,7 +101,7 @@ bench-limits: ## How long /healthz and another project's answer take while each 
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/limits.py
 
-bench-measures: ## Duplicates, words and a profile, compared with rensa, datasketch, text-dedup, polars, duckdb and ydata-profiling
+bench-measures: ## Near duplicates, words and a profile, compared with rensa, datasketch, text-dedup, polars and ydata-profiling
 	@scripts/setup.sh
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/measure_peers.py

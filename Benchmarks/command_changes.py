@@ -12,7 +12,7 @@ import soundfile
 import chunking
 from common import Command, report, require_binary, timed
 from consensus import write_votes
-from planted import generate, table
+from planted import generate
 
 RECORDING_SECONDS = 900
 
@@ -26,12 +26,10 @@ def workloads(folder: Path, out: Path) -> Iterator[tuple[str, Command]]:
         return ["--train", train, "--test", test]
 
     texts = [*splits("texts", 120_000, "jsonl"), "--text", "text"]
-    yield "exact duplicates", [*measure, "duplicates.exact,leakage.exact_overlap", *texts]
+    yield "exact overlap", [*measure, "leakage.exact_overlap", *texts]
     yield "near duplicates", [*measure, "duplicates.near", *texts]
     yield "words", [*measure, "stats.text", *texts]
     yield "nearby numbers", [*measure, "leakage.exact_overlap", *splits("numbers", 1_000_000, "parquet")]
-    table(folder / "table.parquet", 1_000_000)
-    yield "columns", [*measure, "stats.columns,stats.labels,integrity.values", folder / "table.parquet"]
     write_votes(folder / "votes.csv")
     yield "consensus", ["consensus", folder / "votes.csv", "--out", out / "labels.csv", "--method", "dawid-skene"]
     soundfile.write(folder / "talk.wav", np.clip(chunking.recording(RECORDING_SECONDS), -1, 1), chunking.RATE)

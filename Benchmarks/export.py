@@ -44,7 +44,7 @@ def measure_shards(work: Path, out: Path, pool: ClipPool, gigabytes: float, roun
                    before=partial(remove, out))
         results[title] = (float(run.output.split()[-1]), "", run.peak_mb)
     floor = results[PEERS["floor"]][0]
-    report(f"{clips:,} clips of {pool.seconds} s ({gigabytes:g} GB) in the page cache (target 1,000 MB/s)",
+    report(f"{clips:,} clips of {pool.seconds} s ({gigabytes:g} GB) in the page cache",
            ["writer", "MB/s of audio", "of floor", "CPU seconds per GB", "peak MB"],
            [[name, f"{gigabytes * 1000 / seconds:,.0f}", floor / seconds, cpu, round(peak)]
             for name, (seconds, cpu, peak) in results.items()])

@@ -1,4 +1,4 @@
-"""Quorum's measures beside the tools people use for them, in one run: near and exact duplicates, words, a profile.
+"""Quorum's measures beside the tools people use for them, in one run: near duplicates, words, a profile.
 
     measure_peers.py [--documents 100000] [--rows 1000000] [--install]
 
@@ -21,7 +21,7 @@ from planted import Corpus, table
 # By environment.
 PACKAGES = {
     "quorum-measure-peers": [
-        "pyarrow", "rensa==0.5.0", "datasketch==2.0.0", "polars", "duckdb", "ydata-profiling", "setuptools<81"],
+        "pyarrow", "rensa==0.5.0", "datasketch==2.0.0", "polars", "ydata-profiling", "setuptools<81"],
     "quorum-measure-text-dedup": ["text-dedup==0.4.0"],
 }
 
@@ -75,18 +75,6 @@ pairs = [pair for each in clusters.values() for pair in itertools.combinations(s
 json.dump(pairs, open(sys.argv[2], "w"))
 """,
     },
-    "exact": {
-        "polars": """
-import polars, sys
-print(polars.read_ndjson(sys.argv[1]).filter(polars.col("text").is_duplicated()).height)
-""",
-        "duckdb": """
-import duckdb, sys
-duckdb.execute("set threads=2")
-texts = f"read_json('{sys.argv[1]}', format='newline_delimited')"
-print(duckdb.sql(f"select sum(n) from (select count(*) n from {texts} group by text having n > 1)").fetchall())
-""",
-    },
     "words": {
         "polars": """
 import polars, sys
@@ -96,24 +84,12 @@ print(words.group_by("w").len().height)
 pairs = words.with_columns(polars.col("w").shift(-1).over("index").alias("next")).drop_nulls()
 print(pairs.group_by("w", "next").len().height)
 """,
-        "duckdb (no pairs)": """
-import duckdb, sys
-duckdb.execute("set threads=2")
-texts = f"read_json('{sys.argv[1]}', format='newline_delimited')"
-words = f"select unnest(regexp_extract_all(lower(text), '[\\\\p{{L}}\\\\p{{N}}_]+')) w from {texts}"
-print(duckdb.sql(f"select count(distinct w) from ({words})").fetchall())
-""",
     },
     "profile": {
         "ydata-profiling, minimal": """
 import pandas, sys
 from ydata_profiling import ProfileReport
 ProfileReport(pandas.read_parquet(sys.argv[1]), minimal=True, progress_bar=False).to_file(sys.argv[2] + ".html")
-""",
-        "polars describe": """
-import polars, sys
-frame = polars.read_parquet(sys.argv[1])
-print(frame.describe(), [frame[c].value_counts().height for c in frame.columns])
 """,
     },
 }
@@ -192,14 +168,11 @@ def main() -> None:
         section(f"Near duplicates, {size}", "near", pythons, texts,
                 {"Quorum": quorum(texts, target, "duplicates.near", "--text", "text", "--examples", "10000000")},
                 folder, judge)
-        section(f"Exact duplicates, {size}", "exact", pythons, texts,
-                {"Quorum": quorum(texts, target, "duplicates.exact", "--text", "text")}, folder)
         section(f"Words and pairs of words, {size}", "words", pythons, texts,
                 {"Quorum": quorum(texts, target, "stats.text", "--text", "text")}, folder)
         table(rows, chosen.rows)
         section(f"Profile of {chosen.rows:,} rows x 20 columns", "profile", pythons, rows,
-                {"Quorum, every check": quorum(rows, target, None),
-                 "Quorum, columns": quorum(rows, target, "stats.columns,stats.labels,integrity.values")}, folder)
+                {"Quorum": quorum(rows, target, "stats.columns,stats.labels,integrity.values")}, folder)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,4 @@
-"""Exact duplicates and overlap between splits beside polars, on a corpus with planted copies; and rows of numbers of
-which a copy in single precision is in another split, beside pandas and scikit-learn. Then the cost of a memory limit.
+"""Rows of numbers with a float32 copy in another split, beside pandas and scikit-learn; the cost of a memory limit.
 
     measures.py [--documents 120000] [--rows 1000000]
 """
@@ -7,20 +6,10 @@ which a copy in single precision is in another split, beside pandas and scikit-l
 import argparse
 import json
 import tempfile
-import textwrap
 from pathlib import Path
 
 from common import ROOT, Command, best, report, require_binary, timed
 from planted import generate
-
-POLARS = textwrap.dedent(
-    """
-    import sys, polars
-    train, test = (polars.read_ndjson(path) for path in sys.argv[1:3])
-    print(train.filter(polars.col("text").is_duplicated()).height,
-          test.join(train.select("text").unique(), on="text", how="semi").height)
-    """
-)
 
 # Both divide the numbers by the tolerance of their column, as Quorum defines it: 1e-5 of the median distance from the
 # median.
@@ -68,25 +57,6 @@ def nearby(quorum: Path, rows: int) -> None:
            ["tool", "wall s", "CPU s", "peak MB", "found"], lines)
 
 
-def copies(quorum: Path, documents: int) -> None:
-    with tempfile.TemporaryDirectory() as folder:
-        (train, _), (test, _), _ = generate("texts", Path(folder), documents, "jsonl").values()
-        peer = best([ROOT / ".venv/bin/python", "-c", POLARS, train, test])
-        ours = best(
-            [quorum, "measure", "--train", train, "--test", test, "--text", "text", "--json", Path(folder) / "r.json",
-             "--checks", "duplicates.exact,leakage.exact_overlap", "--fail-on", "none"]
-        )
-    report(
-        f"Exact duplicates and overlap, {documents:,} documents",
-        ["tool", "wall s", "CPU s", "peak MB"],
-        [
-            ["Quorum", ours.wall, ours.cpu, ours.peak_mb],
-            ["polars", peer.wall, peer.cpu, peer.peak_mb],
-            ["ratio", ours.wall / peer.wall, ours.cpu / peer.cpu, ours.peak_mb / peer.peak_mb],
-        ],
-    )
-
-
 def limited_memory(quorum: Path, documents: int) -> None:
     lines = []
     for count in (documents, 10 * documents):
@@ -106,7 +76,6 @@ def main() -> None:
     arguments.add_argument("--rows", type=int, default=1_000_000)
     chosen = arguments.parse_args()
     quorum = require_binary()
-    copies(quorum, chosen.documents)
     nearby(quorum, chosen.rows)
     limited_memory(quorum, chosen.documents)
 

@@ -1,24 +1,21 @@
-"""Compares Quorum's rules with pandera's: the rows that they flag in public tables, and their time on a large one.
+"""Compares the rows that Quorum's rules and pandera's flag in public tables.
 
-    rules.py [--clones FOLDER] [--rows 1000000]
+    rules.py [--clones FOLDER]
 """
 
 import argparse
 import csv
 import json
 import subprocess
-import sys
 import tempfile
-import time
 from pathlib import Path
 from random import Random
 from typing import Any
 
-import numpy
 import pandas
 import pandera.pandas as pandera
 
-from common import best, report, require_binary
+from common import report, require_binary
 from planted_faults.public import listed
 
 HERE = Path(__file__).resolve().parent
@@ -52,7 +49,7 @@ def schema_of(settings: Settings) -> pandera.DataFrameSchema:
 
 
 def by_pandera(table: Path, settings: Settings) -> set[Violation]:
-    frame = pandas.read_parquet(table) if table.suffix == ".parquet" else pandas.read_csv(table)
+    frame = pandas.read_csv(table)
     try:
         schema_of(settings).validate(frame, lazy=True)
     except pandera.errors.SchemaErrors as errors:
@@ -123,58 +120,12 @@ def compare_rows(clones: Path, folder: Path) -> None:
     report("Violations", ["table", "rows", "columns", "both", "only Quorum", "only pandera"], rows)
 
 
-def large_table(rows: int) -> tuple[pandas.DataFrame, Settings]:
-    """Twenty columns, each with rules. A few rows in 10,000 violate one."""
-    random = numpy.random.default_rng(0)
-    frame = pandas.DataFrame({"order_id": random.permutation(rows)})
-    columns: Settings = {"order_id": {"type": "integer", "unique": True, "missing": 0}}
-    for index in range(2):
-        frame[f"code{index}"] = [f"C-{number}" for number in random.integers(0, rows // 5, rows)]
-        columns[f"code{index}"] = {"pattern": "C-[0-9]+"}
-    for index in range(6):
-        frame[f"count{index}"] = random.integers(0, 120, rows) + 1000 * (random.random(rows) < 3e-5)
-        frame[f"amount{index}"] = random.lognormal(3, 1, rows).round(2)
-        columns[f"count{index}"] = {"type": "integer", "min": 0, "max": 120, "missing": 0}
-        columns[f"amount{index}"] = {"type": "float", "min": 0, "max": 1500, "missing": 0}
-    for index in range(3):
-        frame[f"plan{index}"] = random.choice(["basic", "family", "gold"], rows, p=[0.6, 0.39999, 0.00001])
-        columns[f"plan{index}"] = {"values": ["basic", "family"]}
-    frame["start"] = random.integers(0, 10_000, rows)
-    frame["stop"] = frame["start"] + random.integers(0, 300, rows) - 400 * (random.random(rows) < 3e-5)
-    columns |= {"start": {"type": "integer"}, "stop": {"type": "integer"}}
-    return frame, {"columns": columns, "rules": [{"name": "in order", "sql": '"stop" >= "start"'}]}
-
-
-def compare_times(count: int, folder: Path) -> None:
-    frame, settings = large_table(count)
-    path, found, rows = folder / "large.json", folder / "large", []
-    path.write_text(json.dumps(settings))
-    frame.to_csv(folder / "large.csv", index=False)
-    frame.to_parquet(folder / "large.parquet")
-    for table in (folder / "large.csv", folder / "large.parquet"):
-        ours = best(quorum_command(table, path, found), before=lambda: subprocess.run(["rm", "-rf", found], check=True))
-        theirs = best([sys.executable, __file__, "--pandera", table, path])
-        seconds, violations = json.loads(theirs.output.splitlines()[-1])
-        is_same = listed_rows(found) == {tuple(each) for each in violations}
-        rows.append([table.suffix, ours.wall, seconds, ours.wall / seconds, ours.wall / theirs.wall, str(is_same)])
-    header = ["file", "Quorum s", "pandera s", "ratio", "ratio with Python's start", "same rows"]
-    report(f"Reading and validating {count:,} rows by {frame.shape[1]} columns", header, rows)
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--clones", type=Path, default=HERE.parent / ".build/public-datasets")
-    parser.add_argument("--rows", type=int, default=1_000_000)
-    parser.add_argument("--pandera", type=Path, nargs=2, help=argparse.SUPPRESS)
     arguments = parser.parse_args()
-    if arguments.pandera:
-        start = time.perf_counter()
-        violations = by_pandera(arguments.pandera[0], json.loads(arguments.pandera[1].read_text()))
-        print(json.dumps([time.perf_counter() - start, sorted(violations)]))
-        return
     with tempfile.TemporaryDirectory() as scratch:
         compare_rows(arguments.clones, Path(scratch))
-        compare_times(arguments.rows, Path(scratch))
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-[ $# -gt 0 ] || set -- chunking aligning labeling measures consensus service
+[ $# -gt 0 ] || set -- chunking aligning labeling measures consensus server_start
 for name in "$@"; do
     if [ ! -f "Benchmarks/$name.py" ]; then
         echo "error: there is no benchmark '$name'; Benchmarks/README.md lists them" >&2
