@@ -10,9 +10,9 @@ from pathlib import Path
 
 import polars
 
-from common import Run, timed
+from common import ROOT, Run, timed
 
-PEERS = Path(__file__).with_name("peers")
+PEERS = ROOT / "Benchmarks/ratio_peers"
 #: Does the work once, checks the result, and returns the CPU seconds of the work alone.
 Attempt = Callable[[], float]
 
@@ -55,7 +55,7 @@ class Bench:
 
 
 def peer(script: str, *arguments: str | Path, count: int, with_start: bool = False) -> Attempt:
-    """A script in peers/, which must arrive at `count`."""
+    """A script in ratio_peers/, which must arrive at `count`."""
     def attempt() -> float:
         run = timed([sys.executable, PEERS / f"{script}.py", *arguments])
         result = json.loads(run.output.splitlines()[-1])

@@ -6,6 +6,7 @@ import sys
 
 import duckdb
 import polars
+
 from stopwatch import print_timed
 
 DATABASE = duckdb.connect(config={"threads": len(os.sched_getaffinity(0))})

@@ -8,10 +8,12 @@ from typing import Any
 import polars
 from pandera.errors import SchemaErrors
 from pandera.polars import Check, Column, DataFrameSchema
+
 from stopwatch import print_timed
 
 
 def column_for(rules: dict[str, Any]) -> Column:
+    check: Check | None = None
     match rules:
         case {"min": lowest, "max": highest}:
             check = Check.in_range(lowest, highest)
@@ -19,8 +21,6 @@ def column_for(rules: dict[str, Any]) -> Column:
             check = Check.isin(values)
         case {"pattern": pattern}:
             check = Check.str_matches(f"^{pattern}$")
-        case _:
-            check = None
     kind = {"integer": int, "float": float, None: str}[rules.get("type")]
     return Column(kind, check, nullable=rules.get("missing") != 0, unique="unique" in rules)
 

@@ -4,6 +4,7 @@ import os
 import sys
 
 import duckdb
+
 from stopwatch import print_timed
 
 DATABASE = duckdb.connect(config={"threads": len(os.sched_getaffinity(0))})

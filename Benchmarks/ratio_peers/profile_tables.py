@@ -3,6 +3,7 @@
 import sys
 
 import polars
+
 from stopwatch import print_timed
 
 
