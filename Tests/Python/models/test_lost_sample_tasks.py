@@ -183,3 +183,14 @@ def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(te
     desk.call("POST", "task-actions", {"action": "label", "label": "refund", "tasks": drawn[:8]})
     lose(desk, drawn[:8])
     assert desk.call("GET", "offers")["offers"][0]["is_bound_lost"]
+
+
+@pytest.mark.both_databases
+def test_a_frozen_version_stops_being_the_sample_when_too_much_of_it_is_erased(team):
+    desk = drawn_desk(team, tickets(300))
+    drawn = desk.complete_sample()
+    desk.call("POST", "versions", {})
+    for erased, origin in [(1, "sample"), (2, "chosen")]:
+        erase(desk, [drawn[erased]])
+        [version] = desk.call("GET", "versions")["versions"]
+        assert (version["test_origin"], counts(version["missing_from_sample"])) == (origin, {"deleted": erased})

@@ -9,6 +9,10 @@ extension DatasetCard {
         if export.version.testOrigin == .sample {
             paragraphs.append(
                 "Validation and test are a random sample of the tasks, which people labeled without a model.")
+            if export.view.questions.contains(where: { $0.earlierTasks == .blank }) {
+                paragraphs.append(
+                    "For a question that is blank in earlier tasks, the rows that have a value are no random sample.")
+            }
         }
         if export.omittedModelLabels > 0 {
             paragraphs.append(

@@ -37,6 +37,36 @@ extension ErasureStore.Transaction {
             ON CONFLICT (version, erasure) DO UPDATE SET examples = version_erasure.examples + excluded.examples
             """, argument, erasure)
         try recordExportLosses(where: condition, argument)
+        try recordSampleLosses(where: condition, argument)
+    }
+
+    /// Counts the lost rows of validation and test as missing from the sample, and withdraws that name if too many are.
+    private func recordSampleLosses(where condition: String, _ argument: any SQLConvertible) throws(StoreError) {
+        let evaluated = """
+            FROM chunk c JOIN task t ON t.chunk = c.id JOIN source s ON s.id = c.source
+            JOIN version_example e ON e.task = t.id JOIN version v ON v.id = e.version
+            WHERE \(VersionExample.hasContent) AND \(VersionExample.splitLookup) <> 'train'
+            """
+        let losses: [VersionID: Int] = try fetchDictionary(
+            "SELECT e.version, COUNT(*) \(evaluated) AND v.test_origin = 'sample' AND \(condition) GROUP BY e.version",
+            argument)
+        for (version, lost) in losses.sorted(by: { $0.key < $1.key }) {
+            let present: Int = try fetchOne("SELECT COUNT(*) \(evaluated) AND e.version = $1", version)
+            let gaps: [Int] = try fetchAll("SELECT tasks FROM version_sample_gap WHERE version = $1", version)
+            let reason = SampleGap.Reason.deleted.rawValue
+            if try run(
+                "UPDATE version_sample_gap SET tasks = tasks + $3 WHERE version = $1 AND reason = $2", version, reason,
+                lost) == 0
+            {
+                try run(
+                    "INSERT INTO version_sample_gap (version, ordinal, reason, tasks, first_tasks) VALUES ($1, $2, $3, $4, '')",
+                    version, gaps.count, reason, lost)
+            }
+            let missing = gaps.reduce(0, +)
+            if Double(missing + lost) > RandomSample.tolerance * Double(missing + present) {
+                try run("UPDATE version SET test_origin = 'chosen' WHERE id = $1", version)
+            }
+        }
     }
 
     func tombstone(_ id: Int64) throws(StoreError) -> Tombstone? {

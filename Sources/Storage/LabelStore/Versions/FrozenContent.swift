@@ -66,7 +66,9 @@ struct FrozenContent {
             }
         }
         let origin = tasks.evaluation.origin(of: evaluated, in: splits)
-        if evaluated > 0 { caveats.sampleGaps = tasks.evaluation.sampleGaps(in: splits) }
+        if evaluated > 0 || request.ratios.validation + request.ratios.test > 0 {
+            caveats.sampleGaps = tasks.evaluation.sampleGaps(in: splits)
+        }
         if !tasks.evaluation.predicted.isEmpty { caveats.lostBounds = try db.lostBounds(in: project).keys.sorted() }
         try db.distinguish(&digest, claiming: origin, caveats, in: project.id)
         summary = Summary(
