@@ -419,3 +419,12 @@ def test_a_restored_original_question_cannot_be_asked_on_its_own(pilot):
     pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
     with refusal(422, "original questions"):
         pilot.change_form(questions=[SAFE | {"earlier_tasks": "ask"}, STARS])
+
+
+@pytest.mark.parametrize(("added", "label"), [(STARS, YES), (ASKED, None)])
+def test_the_first_answer_of_a_project_is_accepted_under_the_earlier_form(site, added, label):
+    team = FormTeam(site, [SAFE], ROWS[:1], [{"name": "text"}], policy="1/1")
+    [served] = team.take("ann")
+    team.change_form(questions=[SAFE, added])
+    team.send("ann", "POST", served, YES)
+    assert labels(team) == [label]

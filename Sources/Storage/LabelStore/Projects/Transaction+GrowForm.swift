@@ -21,9 +21,13 @@ extension ProjectStore.Transaction {
         }
         // `QuestionSet` numbers the questions by this time, so it must rise even if the clock does not.
         let addedAt = max(at, old.questions.compactMap(\.addedAt).max()?.advanced(by: .milliseconds(1)) ?? at)
+        // Somebody may be about to give the first answer.
+        let isInUse =
+            try hasAnswers
+            ? true : old.questions.allSatisfy { new[question: $0.name] != nil } ? hasHeldTasks(project, at: at) : false
         for (index, question) in new.questions.enumerated() {
             let known = old[question: question.name]
-            let isAdded = known == nil ? hasAnswers : known?.earlierTasks != nil
+            let isAdded = known == nil ? isInUse : known?.earlierTasks != nil
             form.questions[index].earlierTasks = isAdded ? question.earlierTasks ?? known?.earlierTasks ?? .blank : nil
             form.questions[index].addedAt = isAdded ? known?.addedAt ?? addedAt : nil
             let isRestored = known?.isRetired == true && !question.isRetired
@@ -46,6 +50,11 @@ extension ProjectStore.Transaction {
             }
         }
         return form
+    }
+
+    private func hasHeldTasks(_ project: ProjectID, at: Timestamp) throws(StoreError) -> Bool {
+        try exists(
+            "SELECT 1 FROM assignment WHERE project = $1 AND state = 'live' AND expires_at > $2 LIMIT 1", project, at)
     }
 }
 
