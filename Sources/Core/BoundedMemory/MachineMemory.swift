@@ -28,6 +28,8 @@ package struct MachineMemory: Sendable {
         let machine = KernelFile("/proc/meminfo")
         guard let free = machine["MemAvailable:"], let total = machine["MemTotal:"] else { return nil }
         (available, ceiling) = (free * 1024, total * 1024)
+        var swap = (machine["SwapTotal:"] ?? 0) * 1024
+        var memoryAndSwap = Int.max
         for line in KernelFile("/proc/self/cgroup").lines {
             let fields = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard fields.count == 3 else { continue }
@@ -38,10 +40,14 @@ package struct MachineMemory: Sendable {
             // Every ancestor's limit applies. In a container, only the root may be visible.
             let path = fields[2].split(separator: "/")
             for depth in 0...path.count {
-                limit(to: hierarchy.root + "/" + path[..<depth].joined(separator: "/"), of: hierarchy)
+                let group = hierarchy.root + "/" + path[..<depth].joined(separator: "/")
+                limit(to: group, of: hierarchy)
+                // Version 2 limits swap by itself, and version 1 together with memory.
+                swap = min(swap, KernelFile("\(group)/memory.swap.max").number ?? .max)
+                memoryAndSwap = min(memoryAndSwap, KernelFile("\(group)/memory.memsw.limit_in_bytes").number ?? .max)
             }
         }
-        ceiling += (machine["SwapTotal:"] ?? 0) * 1024
+        ceiling = min(ceiling + swap, memoryAndSwap)
     }
 
     private mutating func limit(to group: String, of hierarchy: Hierarchy) {

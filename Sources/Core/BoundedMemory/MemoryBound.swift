@@ -96,7 +96,7 @@ public struct MemoryBound: Sendable {
     private func unusableFolder(errno code: Int32) -> MemoryBoundError {
         let problem =
             code == EOPNOTSUPP
-            ? "\(folder) is itself in memory, or its file system does not support O_TMPFILE"
+            ? "\(folder) is itself in memory"
             : "cannot create a temporary file in \(folder): \(String(cString: strerror(code)))"
         return MemoryBoundError(
             "unwritable", "\(problem); choose another folder with \(option: .temporary)", path: folder)

@@ -4,10 +4,12 @@
 #include "Extents.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/magic.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -26,6 +28,8 @@
 #define MIN_RETURNED_UNITS 64
 /// The same for the file.
 #define MIN_DISCARDED_UNITS 2048
+/// How much of the ordinary memory may have huge pages.
+#define HUGE_PAGE_BYTES ((size_t)1 << 30)
 /// This many extra major faults, a few seconds of disk time, show that pages are being evicted.
 #define EVICTION_FAULTS ((size_t)1 << 16)
 
@@ -69,14 +73,24 @@ static void on_bus_error(int number, siginfo_t *fault, void *context) {
     signal(number, SIG_DFL);
 }
 
+/// Returns the descriptor of a new file that has already lost its name, or -1 with errno set.
+static int open_and_unlink(const char *folder) {
+    char path[PATH_MAX + sizeof "/quorum-XXXXXX"];
+    snprintf(path, sizeof path, "%s/quorum-XXXXXX", folder);
+    int file = mkostemp(path, O_CLOEXEC);
+    if (file >= 0) unlink(path);
+    return file;
+}
+
 /// Creates an unnamed sparse file. Returns its descriptor or a negated errno.
 static int open_unnamed_file(const char *folder) {
     struct statfs system;
     if (statfs(folder, &system) != 0) return -errno;
     if (system.f_type == TMPFS_MAGIC || system.f_type == RAMFS_MAGIC) return -EOPNOTSUPP;
     int file = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-    // Kernels without O_TMPFILE report EISDIR.
-    if (file < 0) return errno == EISDIR ? -EOPNOTSUPP : -errno;
+    // Before Linux 6.10, the overlayfs of containers has no O_TMPFILE. Kernels without any report EISDIR.
+    if (file < 0 && (errno == EOPNOTSUPP || errno == EISDIR)) file = open_and_unlink(folder);
+    if (file < 0) return -errno;
     // Make ftruncate fail rather than kill the process if RLIMIT_FSIZE is too low.
     signal(SIGXFSZ, SIG_IGN);
     if (ftruncate(file, FILE_LENGTH) == 0) return file;
@@ -131,6 +145,8 @@ int file_heap_open(
     if (on_disk.file < 0) return -on_disk.file;
     if (!map(&in_memory, start, anonymous_length)) return errno;
     if (!map(&on_disk, start + anonymous_length, FILE_LENGTH)) return errno;
+    // Huge pages save page faults, but round up what is resident, so they are only for a machine with memory to spare.
+    if (is_optional && anonymous_length >= HUGE_PAGE_BYTES) madvise(start, HUGE_PAGE_BYTES, MADV_HUGEPAGE);
     is_file_optional = is_optional;
     disk_full_error = strdup(error_text);
     disk_full_output = strdup(output_text);

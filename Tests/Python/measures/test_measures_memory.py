@@ -123,7 +123,7 @@ def test_a_limit_under_which_a_check_only_pages_is_refused(tmp_path):
     assert "too few for this data" in result.stderr and "raise --memory" in result.stderr
 
 
-def in_container(*arguments, used=0, cached=0, **variables):
+def in_container(*arguments, used=0, cached=0, swap="max", **variables):
     """Runs `quorum measure` in a mount namespace whose cgroup files claim a limit of 4 GB."""
     if subprocess.run(["unshare", "-rm", "true"], capture_output=True, check=False).returncode:
         pytest.skip("this user cannot create a mount namespace")
@@ -131,6 +131,9 @@ def in_container(*arguments, used=0, cached=0, **variables):
         mount -t tmpfs none /sys/fs/cgroup; cd /sys/fs/cgroup
         echo 4000000000 > memory.max; echo max > memory.high; echo {used} > memory.current
         printf 'inactive_file {cached}\\nactive_file 0\\n' > memory.stat
+        echo {swap} > memory.swap.max
+        sed 's/^SwapTotal:.*/SwapTotal: {0 if swap == "max" else 16_000_000} kB/' /proc/meminfo > meminfo
+        mount --bind meminfo /proc/meminfo
         exec "$@"
     """
     command = ["unshare", "-rm", "sh", "-ec", script, "sh", quorum_binary(), "measure", *arguments]
@@ -147,6 +150,37 @@ def test_a_container_with_little_free_memory_spills_by_itself(limit, tmp_path):
     assert roomy.stderr == ""
     assert f"some of the data is kept in {tmp_path}" in tight.stderr
     assert json.loads(roomy.stdout)["checks"] == json.loads(tight.stdout)["checks"]
+
+
+@pytest.mark.parametrize(("swap", "gives_way"), [(0, True), (10_000_000_000, False)])
+def test_a_container_has_only_the_swap_that_it_may_use(swap, gives_way, tmp_path):
+    path = tmp_path / "data.jsonl"
+    WRITERS["jsonl"](texts(), path)
+    result = in_container(path, "--checks", CHECKS, "--memory", "8GB", used=3_800_000_000, swap=swap, TMPDIR=str(tmp_path))
+    assert ("some of the data is kept in" in result.stderr) == gives_way
+
+
+def test_spilling_works_on_a_file_system_without_unnamed_files(tmp_path, monkeypatch):
+    source = """
+        #define _GNU_SOURCE
+        #include <errno.h>
+        #include <fcntl.h>
+        #include <stdio.h>
+        int refusing_open(const char *path, int flags, int mode) __asm__("open");
+        int refusing_open(const char *path, int flags, int mode) {
+            if ((flags & O_TMPFILE) != O_TMPFILE) return openat(AT_FDCWD, path, flags, mode);
+            fputs("refused", stderr);
+            errno = EOPNOTSUPP;
+            return -1;
+        }
+    """
+    library, folder, path = tmp_path / "overlay.so", tmp_path / "temporary", tmp_path / "data.jsonl"
+    subprocess.run(["clang", "-shared", "-fPIC", "-xc", "-", "-o", library], input=source, text=True, check=True)
+    folder.mkdir()
+    WRITERS["jsonl"](texts(), path)
+    monkeypatch.setenv("LD_PRELOAD", str(library))
+    result = run(path, "--checks", CHECKS, "--memory", "256MB", "--temporary", folder)
+    assert "refused" in result.stderr and taken(result.stdout)[1] > 0 and not list(folder.iterdir())
 
 
 def test_data_that_memory_and_disk_cannot_hold_is_refused_unread(small_disk, tmp_path):

@@ -26,7 +26,7 @@ bool file_heap_is_preloaded(void);
 /// If the disk fills up, the process writes `error_text` to standard error and `output_text` to standard output and
 /// exits with status 2. Both texts are copied. If the file `is_optional`, blocks without room in it stay in memory.
 ///
-/// Returns 0 or an errno: EOPNOTSUPP if the folder is itself in memory or its file system lacks O_TMPFILE.
+/// Returns 0 or an errno: EOPNOTSUPP if the folder is itself in memory.
 int file_heap_open(
     const char *folder, size_t min_block_size, size_t anonymous_bytes, bool is_optional, const char *error_text,
     const char *output_text);
