@@ -96,7 +96,8 @@ let package = Package(
         .module(
             "Service/Importer",
             uses: [
-                "Consensus", "DatasetReader", "Documents", "DurableFiles", "FileHashing", "LabelStore", "QuorumCore",
+                "Consensus", "CoreAlgorithms", "DatasetReader", "Documents", "DurableFiles", "FileHashing",
+                "LabelStore", "QuorumCore",
                 "TableIO", "TextAlignment", "Transcripts", .crypto,
             ]),
         .module(
@@ -160,7 +161,10 @@ let package = Package(
         // The database and stored files. LabelStore is the only module with the service's SQL.
         .module(
             "Storage/LabelStore",
-            uses: ["Consensus", "CPostgres", "CSQLiteSettings", "QuorumCore", .crypto, .grdb, .grdbSQLite, .tracing]),
+            uses: [
+                "Consensus", "CoreAlgorithms", "CPostgres", "CSQLiteSettings", "QuorumCore", .crypto, .grdb,
+                .grdbSQLite, .tracing,
+            ]),
         .module(
             "Storage/MediaStorage",
             uses: [
@@ -185,7 +189,8 @@ let package = Package(
         .module(
             "Formats/DatasetReader",
             uses: [
-                "Consensus", "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO", "TextSimilarity",
+                "CByteScans", "Consensus", "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO",
+                "TextSimilarity",
                 .crypto, .yams,
             ]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
@@ -194,7 +199,9 @@ let package = Package(
             isComputeHeavy: true),
         .module(
             "Formats/TableIO",
-            uses: ["CArchive", "CArrow", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "QuorumCore", "Tar"],
+            uses: [
+                "CArchive", "CArrow", "CByteScans", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "QuorumCore", "Tar",
+            ],
             isComputeHeavy: true),
         .module("Formats/LabelStudioXML", uses: ["CExpat", "QuorumCore"]),
 
@@ -220,9 +227,11 @@ let package = Package(
             isComputeHeavy: true),
         .module(
             "Algorithms/SemanticSimilarity",
-            uses: ["CMatrix", "CoreAlgorithms", "TextSimilarity"],
+            uses: ["CByteScans", "CMatrix", "CoreAlgorithms", "TextSimilarity"],
             isComputeHeavy: true),
-        .module("Algorithms/TextSimilarity", uses: ["CMinHash", "CoreAlgorithms", "QuorumCore"], isComputeHeavy: true),
+        .module(
+            "Algorithms/TextSimilarity", uses: ["CByteScans", "CMinHash", "CoreAlgorithms", "QuorumCore"],
+            isComputeHeavy: true),
         .module(
             "Algorithms/AudioAnalysis",
             uses: ["CoreAlgorithms", "CSignal", "Statistics", .crypto],
@@ -242,8 +251,8 @@ let package = Package(
         .module("Core/DurableFiles", uses: ["CSystemCalls"]),
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
         .module("Core/Tar"),
-        .module("Core/CoreAlgorithms", isComputeHeavy: true),
-        .module("Core/QuorumCore", isComputeHeavy: true),
+        .module("Core/CoreAlgorithms", uses: ["CByteScans", "CSystemCalls"], isComputeHeavy: true),
+        .module("Core/QuorumCore", uses: ["CByteScans"], isComputeHeavy: true),
 
         // C and C++. The large libraries are loaded on first use, through CDynamicLoad.
         .native("ArrowLibrary", uses: ["CParquet"], implements: "CArrow"),
@@ -263,6 +272,7 @@ let package = Package(
         .native("CMarkdown", links: ["cmark-gfm", "cmark-gfm-extensions"]),
         .native("CPattern", links: ["icuuc", "icui18n"]),
         .native("CSQLiteSettings", links: ["sqlite3"]),
+        .native("CByteScans"),
         .native("CMatrix"),
         .native("CMinHash"),
         .native("CSignal"),

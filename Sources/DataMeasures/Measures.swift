@@ -24,8 +24,12 @@ public enum Measures {
     ]
 
     /// Also those that need a settings file or an earlier report.
-    private static let known: [any NamedCheck] = conditional + checks + DataChange.allCases
-    private static let conditional: [any Check] = ReadingCheck.allCases as [any Check] + RuleCheck.allCases
+    ///
+    /// Casting whole arrays would search all of the program's conformances for each element, which slows its start.
+    private static let known: [any NamedCheck] =
+        (conditional + checks).map { $0 as any NamedCheck } + DataChange.allCases.map { $0 as any NamedCheck }
+    private static let conditional: [any Check] =
+        ReadingCheck.allCases.map { $0 as any Check } + RuleCheck.allCases.map { $0 as any Check }
 
     static let knownCheckIDs = known.map(\.id)
 
@@ -57,11 +61,14 @@ public enum Measures {
     }
 
     /// Runs the checks and writes the rows that each one flags to `folder`, which the caller then publishes.
+    ///
+    /// - Parameter onFailure: Called as soon as a check has failed.
     package static func run(
         _ input: Dataset, settings: MeasureSettings, writingRowsTo folder: FlaggedRowFolder?,
+        onFailure: ((CheckResult) -> Void)? = nil,
         progress: (_ check: String, _ done: Int, _ count: Int) -> Void
     ) throws -> Report {
-        try run(input, settings: settings, progress: progress) { check, rows in
+        try run(input, settings: settings, progress: progress, onFailure: onFailure) { check, rows in
             try folder?.write(rows(), check: check.id, splits: input.splits)
         }
     }
@@ -89,6 +96,7 @@ public enum Measures {
     /// - Parameter listRows: Gets each check that can list its rows, before any outcome is accepted.
     static func run(
         _ input: Dataset, settings: MeasureSettings, progress: (String, Int, Int) throws -> Void,
+        onFailure: ((CheckResult) -> Void)? = nil,
         listRows: (_ check: CheckResult, _ rows: () -> [FlaggedRow]) throws -> Void
     ) rethrows -> Report {
         let clock = ContinuousClock()
@@ -96,14 +104,26 @@ public enum Measures {
         let data = PartitionedData(PartitionedDataset(input), settings: settings)
         let chosen = checks(for: data)
         let ofForm = FormOutcomes(input, checks: chosen, settings: settings)
-        let inRunOrder = chosen.filter(needsMostMemory) + chosen.filter { !needsMostMemory($0) }
+        func stage(_ check: any Check) -> Stage { Stage(check, isWatched: onFailure != nil) }
+        let inRunOrder = chosen.sorted { stage($0) < stage($1) }
+        var lastReturn = start
         let outcomes = try inRunOrder.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
             try progress(check.id, done, chosen.count)
+            if stage(check) > .exactCopies { data.releaseStockPhrases() }
+            if stage(check) > .sampledWords { try? data.parts.whole?.columnWords = [:] }
             // Return freed memory to the system so that the peaks of successive steps do not add up.
-            return_free_memory()
+            if clock.now - lastReturn > .milliseconds(30) {
+                return_free_memory()
+                lastReturn = clock.now
+            }
             defer { releaseCaches(of: data, after: check) }
             // Only distributed jobs throw.
             let outcome = try! ofForm[check.id] ?? check.measure(data)
+            if let onFailure {
+                [check.result(of: outcome)].accepting(settings.declared?.acceptances ?? []).filter {
+                    $0.verdict == .fail
+                }.forEach(onFailure)
+            }
             guard case .measured(var measurement) = outcome, let rows = measurement.rows else {
                 return (check, outcome)
             }
@@ -117,7 +137,9 @@ public enum Measures {
         let needsTrial =
             results.contains(where: \.isRepairable)
             && results.contains { $0.verdict > .pass && $0.id.hasPrefix("leakage.") }
-        if settings.triesRepair, needsTrial, !CleanPlan.isPossible(for: data) {
+        // On much data, the trial would take longer than a few checks.
+        let affordsTrial = settings.checks == nil || data.rowCount <= 10_000
+        if settings.triesRepair, needsTrial, affordsTrial, !CleanPlan.isPossible(for: data) {
             for index in results.indices { results[index].isRepairable = false }
         }
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
@@ -128,18 +150,35 @@ public enum Measures {
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
     }
 
-    /// These checks run first, before the others fill the caches.
-    private static func needsMostMemory(_ check: any Check) -> Bool {
-        switch check {
-        case is NearDuplicates, is NearOverlap, is SemanticDuplicates, is SemanticOverlap, is LabelAlignment: true
-        default: false
+    /// The order in which checks run, which is not that of the report.
+    private enum Stage: Comparable {
+        /// Exact copies are quick to find and the commonest leak, so somebody who is waiting learns of them first.
+        case urgent
+        /// These need the most memory, so they run before the others fill the caches.
+        case largest
+        case exactCopies
+        /// These share the word codes of the text column.
+        case words
+        /// The first of these takes the codes over for its sample.
+        case sampledWords
+        case others
+
+        init(_ check: any Check, isWatched: Bool) {
+            self =
+                switch check {
+                case is ExactDuplicates, is ExactOverlap: isWatched ? .urgent : .exactCopies
+                case is NearDuplicates, is NearOverlap, is SemanticDuplicates, is SemanticOverlap, is LabelAlignment:
+                    .largest
+                case is TextStatistics, is UnsafeContent: .words
+                case is WordFrequencies, is Perplexity: .sampledWords
+                default: .others
+                }
         }
     }
 
     /// Frees the large caches after the last check that uses each.
     private static func releaseCaches(of data: PartitionedData, after check: any Check) {
         if check is SemanticOverlap { try? data.parts.whole?.releaseRewordings() }
-        if check is ExactOverlap { data.releaseStockPhrases() }
         if check is TermAssociation { try? data.parts.whole?.releaseTextSamples() }
     }
 

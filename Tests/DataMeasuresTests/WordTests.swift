@@ -34,6 +34,13 @@ import TextSimilarity
         }
     }
 
+    @Test func latinLettersJoinWordsAsInICU() {
+        for letter in (0xA0..<0x300).compactMap(Unicode.Scalar.init) {
+            let text = "? a?b ?'? 1?2 1.? ?,1 _? ?:?".replacing("?", with: String(letter))
+            #expect(words(text) == words(text, onlyICU: true), "\(text)")
+        }
+    }
+
     /// Words are read eight bytes at a time, except near the end of a text and after other letters than ASCII.
     @Test(arguments: ["Inter_nationalisation2Days", "abcdéfghijklmnopqrStuv", "İstanbullularımızdan"])
     func aWordHasOneHashWhereverItStands(longest: String) {

@@ -13,6 +13,23 @@ package struct ByteChunk {
         bits = UInt64(littleEndian: text.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
     }
 
+    /// The first bytes of a range of `text`, followed by zeros if it has fewer than eight.
+    @inlinable @inline(__always)
+    package init(_ text: UnsafeRawBufferPointer, in range: Range<Int>) {
+        let count = Swift.min(8, range.upperBound &- range.lowerBound)
+        var bits: UInt64 = 0
+        if range.lowerBound &+ 8 <= text.count {
+            // One shift could not move all 64 bits.
+            let half = UInt64(truncatingIfNeeded: 4 &* count)
+            bits = ByteChunk(text, at: range.lowerBound).bits & ~((UInt64.max &<< half) &<< half)
+        } else if range.upperBound >= 8 {
+            bits = ByteChunk(text, at: range.upperBound &- 8).bits >> (64 &- 8 &* count)
+        } else {
+            for offset in 0..<count { bits |= UInt64(text[range.lowerBound &+ offset]) &<< (8 &* offset) }
+        }
+        self.bits = bits
+    }
+
     /// The mask of the ASCII characters from `first` to `last`.
     @inlinable @inline(__always)
     package func matches(_ first: Unicode.Scalar, _ last: Unicode.Scalar) -> UInt64 {

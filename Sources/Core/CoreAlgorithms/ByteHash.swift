@@ -44,3 +44,14 @@ package enum ByteHash {
         return mix(keys.2 ^ UInt64(count), mix(a ^ keys.1, b ^ state))
     }
 }
+
+/// Bytes as the key of a set or dictionary. An array would be hashed one byte at a time.
+package struct ByteKey: Hashable, Sendable {
+    package let bytes: [UInt8]
+
+    package init(_ bytes: [UInt8]) { self.bytes = bytes }
+
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(bytes.withUnsafeBytes { ByteHash.hash($0, seed: 0) })
+    }
+}

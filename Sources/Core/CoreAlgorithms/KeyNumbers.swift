@@ -1,3 +1,5 @@
+internal import CByteScans
+
 /// Numbers 64-bit keys in the order in which they first come, so that their values can be kept in arrays.
 ///
 /// It is an open-addressing table. A `Dictionary` would spend most of its time on SipHash.
@@ -30,6 +32,13 @@ package struct KeyNumbers: Codable, Sendable {
         return Int(slots[slot])
     }
 
+    /// Starts loading the slots of keys that will soon be looked up.
+    package func prefetch(_ keys: ArraySlice<UInt64>) {
+        slots.withUnsafeBufferPointer { slots in
+            for key in keys { prefetch_cache_line(slots.baseAddress! + firstSlot(of: key)) }
+        }
+    }
+
     package subscript(key: UInt64) -> Int? {
         let number = slots[slot(of: key)]
         return number < 0 ? nil : Int(number)
@@ -41,8 +50,13 @@ package struct KeyNumbers: Codable, Sendable {
     }
 
     @inline(__always)
+    private func firstSlot(of key: UInt64) -> Int {
+        Int(truncatingIfNeeded: ByteHash.hash(word: key, seed: 0)) & (slots.count - 1)
+    }
+
+    @inline(__always)
     private func slot(of key: UInt64) -> Int {
-        var slot = Int(truncatingIfNeeded: ByteHash.hash(word: key, seed: 0)) & (slots.count - 1)
+        var slot = firstSlot(of: key)
         while slots[slot] >= 0, keys[Int(slots[slot])] != key { slot = (slot + 1) & (slots.count - 1) }
         return slot
     }

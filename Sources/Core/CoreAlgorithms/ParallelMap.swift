@@ -25,7 +25,7 @@ package func parallelReduce<Part: Sendable, Total: Sendable>(
     _ count: Int, threads: Int, into total: consuming Total, _ body: @Sendable (Int) -> Part,
     combine: @Sendable (inout Total, Part, _ index: Int) -> Void
 ) -> Total {
-    let state = Mutex((total: total, next: 0, waiting: [Int: Part]()))
+    let state = SleepingMutex((total: total, next: 0, waiting: [Int: Part]()))
     _ = parallelMap(count, threads: threads) { index in
         let part = body(index)
         state.withLock { state in

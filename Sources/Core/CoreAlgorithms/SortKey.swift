@@ -14,9 +14,9 @@ package enum SortKey {
     /// - Precondition: `value` is not NaN.
     @inlinable @inline(__always)
     package static func of(_ value: Double) -> UInt64 {
-        let bits = (value == 0 ? 0 : value).bitPattern
+        let bits = (value + 0).bitPattern
         // Negative numbers order in reverse of their bits, so invert them. Setting the sign bit puts the others above.
-        return bits & sign == 0 ? bits | sign : ~bits
+        return bits ^ (UInt64(bitPattern: Int64(bitPattern: bits) &>> 63) | sign)
     }
 
     @inlinable @inline(__always)

@@ -1,3 +1,4 @@
+internal import CSystemCalls
 internal import Glibc
 
 extension UnsafeRawBufferPointer {
@@ -9,7 +10,9 @@ extension UnsafeRawBufferPointer {
     /// A large buffer may have spilled to disk. The kernel then reads hundreds of kilobytes around each page fault,
     /// which suits a scan, but makes a few thousand scattered rows cost as much as all rows.
     package func prefetch(_ range: Range<Int>) {
-        guard count >= Self.minEvictedBytes, let start = baseAddress?.advanced(by: range.lowerBound) else { return }
+        guard count >= Self.minEvictedBytes, !is_heap_unbounded(),
+            let start = baseAddress?.advanced(by: range.lowerBound)
+        else { return }
         let offset = Int(bitPattern: start) & Int(getpagesize() - 1)
         madvise(UnsafeMutableRawPointer(mutating: start - offset), offset + range.count, MADV_WILLNEED)
     }

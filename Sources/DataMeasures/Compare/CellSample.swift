@@ -148,7 +148,7 @@ private struct CellHasher {
             let columns = data.columns(named: name)
             let compared =
                 columns.allSatisfy(\.isUTF8)
-                ? ComparedColumn.hashed(data.valueCodes(name), columns, normalised: isNormalised)
+                ? ComparedColumn.hashed(columns, normalised: isNormalised)
                 : ComparedColumn.unified(columns)
             for (split, column) in compared.enumerated() { column.fold(into: &hashes[split]) }
         }

@@ -30,7 +30,7 @@ struct ChancePairs: Sendable {
         let rowsByValue: [ArraySlice<Int32>]
     }
 
-    private let pairs: AgreeingPairs
+    private var pairs: AgreeingPairs
     private let threads: Int
     /// The cell hashes of the original columns, followed by those of merged columns.
     private var columns: [[UInt64]]
@@ -62,7 +62,9 @@ struct ChancePairs: Sendable {
     }
 
     private init(_ columns: [[UInt64]], threads: Int) {
-        let pairs = AgreeingPairs(columns)
+        var pruned = AgreeingPairs(columns)
+        pruned.prune(by: columns)
+        let pairs = pruned
         let equal = pairs.count()
         differingInOne = parallelMap(columns.count, threads: threads) {
             Self.excess(pairs.count(without: columns[$0]), over: equal, pairs.weight)
@@ -92,6 +94,7 @@ struct ChancePairs: Sendable {
         (columns[closest.a], columns[closest.b]) = ([], [])
         (nearMisses[closest.a], nearMisses[closest.b]) = (nil, nil)
         columns.append(column)
+        pairs.prune(by: columns.filter { !$0.isEmpty })
         differingInOne.append(Self.excess(pairs.count(without: column), over: equal, pairs.weight))
         nearMisses.append(findNearMisses(in: columns.count - 1))
     }

@@ -9,11 +9,11 @@ struct ComparedColumn: Sendable {
         case bytes(UTF8Column)
         /// Texts that are normalised as they are read, which saves a copy of the column.
         case normalised(UTF8Column)
-        /// Numbers that stand for texts: the same for equal ones.
+        /// Numbers that stand for texts or booleans: the same for equal ones.
         case codes([Int32])
         case integers([Int64])
         case reals([Double])
-        /// Opaque 64-bit values, such as hashes or booleans.
+        /// Opaque 64-bit values, such as hashes.
         case words([UInt64])
     }
 
@@ -35,16 +35,11 @@ struct ComparedColumn: Sendable {
     }
 
     /// Like `coded`, but with a hash of each value instead of its code. Hashes are the same in every task.
-    static func hashed(_ codes: ValueCodes, _ columns: [Column], normalised: Bool) -> [ComparedColumn] {
-        var hashes = [UInt64](repeating: 0, count: codes.count)
-        var bytes: [UInt8] = []
-        codes.forEachValue { code, cell in
-            bytes.removeAll(keepingCapacity: true)
-            if normalised { TextNormaliser.append(cell, to: &bytes) } else { bytes += cell }
-            hashes[code] = bytes.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
-        }
-        return zip(codes.codes, columns).map { codes, column in
-            ComparedColumn(cells: .words(codes.map { $0 < 0 ? 0 : hashes[Int($0)] }), validity: column.validity)
+    static func hashed(_ columns: [Column], normalised: Bool) -> [ComparedColumn] {
+        unified(columns).enumerated().map { table, column in
+            let hashes = hashes(
+                of: [normalised ? column.normalised : column], rowCount: columns[table].count, seeds: [0], threads: 1)
+            return ComparedColumn(cells: .words(hashes), validity: column.validity)
         }
     }
 
@@ -82,7 +77,7 @@ struct ComparedColumn: Sendable {
         case (.int64(let values), .real): cells = .reals(values.map { Double($0) })
         case (.int64(let values), _): cells = .integers(values)
         case (.float64(let values), _): cells = .reals(values)
-        case (.bool(let values), _): cells = .words(values.map { $0 ? 1 : 0 })
+        case (.bool(let values), _): cells = .codes(.tabulating(values.count) { values[$0] ? 1 : 0 })
         }
         validity = column.validity
     }
@@ -90,7 +85,7 @@ struct ComparedColumn: Sendable {
     /// A canonical bit pattern, in which -0 equals 0 and all NaNs are equal.
     @inline(__always)
     private static func bits(_ value: Double) -> UInt64 {
-        value.isNaN ? Double.nan.bitPattern : value == 0 ? 0 : value.bitPattern
+        value.isNaN ? Double.nan.bitPattern : (value + 0).bitPattern
     }
 }
 
@@ -104,11 +99,13 @@ extension ComparedColumn {
     static func hashes(of columns: [ComparedColumn], rowCount: Int, seeds: [UInt64], threads: Int) -> [UInt64] {
         let blocks = (0..<rowCount).blocks(of: 4096)
         return parallelReduce(blocks.count, threads: threads, into: [UInt64]()) { block in
-            var hashes = (0..<blocks[block].count * seeds.count).map { seeds[$0 % seeds.count] }
+            var hashes = [UInt64].tabulating(blocks[block].count * seeds.count) {
+                seeds[seeds.count == 1 ? 0 : $0 % seeds.count]
+            }
             for column in columns { column.fold(rows: blocks[block], into: &hashes, width: seeds.count) }
             return hashes
         } combine: { all, hashes, _ in
-            all.reserveCapacity(rowCount * seeds.count)
+            all.reserveLargeCapacity(rowCount * seeds.count)
             all += hashes
         }
     }
@@ -127,7 +124,14 @@ extension ComparedColumn {
                 }
             }
             @inline(__always) func fold(_ word: (Int) -> UInt64) {
-                for row in rows { update(row) { ByteHash.hash(word: word(row), seed: $0) } }
+                if width == 1, validity.isEmpty {
+                    let (hashes, first) = (hashes, rows.lowerBound)
+                    for index in hashes.indices {
+                        hashes[index] = ByteHash.hash(word: word(first &+ index), seed: hashes[index])
+                    }
+                } else {
+                    for row in rows { update(row) { ByteHash.hash(word: word(row), seed: $0) } }
+                }
             }
             switch cells {
             case .words(let words): fold { words[$0] }

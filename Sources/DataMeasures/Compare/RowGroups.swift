@@ -29,19 +29,25 @@ struct RowGroups: Sendable {
         let hashes = zip(columns, rowCounts).map {
             ComparedColumn.hashes(of: $0, rowCount: $1, seeds: [0], threads: threads)
         }
-        let total = rowCounts.reduce(0, +)
+        // Most rows are unique, and need no place in the table.
+        let repeated = (hashes.count == 1 ? hashes[0] : hashes.flatMap { $0 }).possiblyRepeatedIndices
+        var (nextRepeated, rowsBefore) = (0, 0)
         var capacity = 16
-        while capacity < total * 2 { capacity *= 2 }
+        while capacity < repeated.count * 2 { capacity *= 2 }
         let mask = capacity - 1
         // An open-addressing hash table of group numbers, with -1 for an empty slot.
         var slots = [Int32](repeating: -1, count: capacity)
         var firstRows: [(split: Int32, row: Int32)] = []
+        firstRows.reserveLargeCapacity(rowCounts.reduce(0, +))
         var groups = rowCounts.map { [Int32](repeating: 0, count: $0) }
         for split in columns.indices {
             let mayBeEmpty = columns[split].count > 1 && columns[split].allSatisfy { $0.validity.contains(false) }
+            defer { rowsBefore += rowCounts[split] }
             for row in 0..<rowCounts[split] {
+                let mayRepeat = nextRepeated < repeated.count && Int(repeated[nextRepeated]) == rowsBefore + row
+                if mayRepeat { nextRepeated += 1 }
                 // Spreadsheets often end with blank rows, which do not count as duplicates.
-                if mayBeEmpty, columns[split].allSatisfy({ !$0.validity[row] }) {
+                if !mayRepeat || mayBeEmpty && columns[split].allSatisfy({ !$0.validity[row] }) {
                     groups[split][row] = Int32(firstRows.count)
                     firstRows.append((Int32(split), Int32(row)))
                     continue

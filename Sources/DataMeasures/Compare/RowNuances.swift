@@ -10,6 +10,11 @@ internal import TableIO
 extension MeasuredData {
     /// A hash of each row's nuance, by split.
     func nuances() -> [[UInt64]] {
+        if cachedNuances == nil { cachedNuances = findNuances() }
+        return cachedNuances!
+    }
+
+    private func findNuances() -> [[UInt64]] {
         let instructions = schema.instructions.map(\.column).filter(hasColumn)
         let prompts = instructions.isEmpty ? nil : rowKeys(by: instructions, normalised: true)
         return splits.enumerated().map { index, split in

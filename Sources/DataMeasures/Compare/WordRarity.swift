@@ -23,7 +23,7 @@ struct WordRarity: Codable {
     init(_ sample: ModelSample, columns: [String]) {
         let corpora = columns.map { name in
             NGramCorpus(
-                sample.packed(Array(sample.texts(name, maxBytes: 1000)[sample.training.prefix(Self.maxTexts)])),
+                sample.packed(sample.texts(name, maxBytes: 1000, in: sample.training.prefix(Self.maxTexts))),
                 threads: 1)
         }
         let texts = (0..<min(Self.maxTexts, sample.training.count)).map { row in corpora.flatMap { $0.words(of: row) } }

@@ -36,19 +36,27 @@ enum CanonicalOrder {
 
     /// The same order as `of(_:)`, in 32-bit indices.
     ///
-    /// - Parameter onDuplicate: Called with each index whose hash also occurs earlier.
+    /// - Parameters:
+    ///   - limit: The indices after this many may be left out.
+    ///   - onDuplicate: Called with each index whose hash also occurs earlier.
     /// - Complexity: O(*n*).
-    static func indices(_ hashes: [UInt64], onDuplicate: (Int) -> Void = { _ in }) -> [Int32] {
-        var keys = [UInt64](repeating: 0, count: hashes.count)
+    static func indices(_ hashes: [UInt64], limit: Int = .max, onDuplicate: (Int) -> Void = { _ in }) -> [Int32] {
+        var keys = [UInt64].tabulating(hashes.count) { key(of: hashes[$0], copy: 0) }
+        let repeated = hashes.possiblyRepeatedIndices
         var ordinal: UInt64 = 0
         var last: UInt64?
-        for index in RadixSort.sortedIndices(hashes) {
+        for place in RadixSort.sortedIndices(repeated.map { hashes[Int($0)] }) {
+            let index = repeated[Int(place)]
             let hash = hashes[Int(index)]
             ordinal = hash == last ? ordinal + 1 : 0
             last = hash
             if ordinal > 0 { onDuplicate(Int(index)) }
             keys[Int(index)] = key(of: hash, copy: ordinal)
         }
-        return RadixSort.sortedIndices(keys)
+        guard case let bound = keyBound(first: limit, of: keys.count), bound < .max else {
+            return RadixSort.sortedIndices(keys)
+        }
+        let first = keys.indices.filter { keys[$0] <= bound }
+        return RadixSort.sortedIndices(first.map { keys[$0] }).map { Int32(first[Int($0)]) }
     }
 }

@@ -5,6 +5,8 @@ internal import TextSimilarity
 
 /// Caches the per-column data that several checks need.
 final class ColumnCache {
+    private static let usualSampleSize = 100_000
+
     private let splits: [Dataset.Split]
     /// Nil if `splits` hold all rows.
     private let commonTypes: [String: StorageType]?
@@ -12,6 +14,7 @@ final class ColumnCache {
     private var codes: [String: ValueCodes] = [:]
     private var padded: [String: ValueCodes] = [:]
     private var normalised: [String: [[Int32]]] = [:]
+    private var areNormalised: [String: Bool] = [:]
     private var hashes: [Int: [UInt64]] = [:]
     private var orders: [Int: [Int32]] = [:]
     private var unified: [String: [Column]] = [:]
@@ -66,10 +69,12 @@ final class ColumnCache {
             let compared = ComparedColumn.unified(columns).map { [$0.normalised] }
             return RowGroups(compared, rowCounts: columns.map(\.count), threads: threads).groupOfRow
         }
-        if let coded = codes[name], coded.count * 2 <= coded.codes.reduce(0, { $0 + $1.count }) {
+        let head = columns(name)[0].rows(Array(0..<min(1000, splits[0].rowCount)))
+        let coded = ValueCodes([head]).count * 2 <= head.count ? codes(name) : codes[name]
+        if let coded, coded.count * 2 <= coded.codes.reduce(0, { $0 + $1.count }) {
             // The values repeat, so it is faster to normalise each once.
             var values = UTF8Column()
-            for code in 0..<Int32(coded.count) { coded.withValue(code) { values.append($0) } }
+            coded.forEachValue { values.append($1) }
             let groupOfCode = groups([Column(name: name, storage: .utf8(values))])[0]
             normalised[name] =
                 groupOfCode.elementsEqual(0..<Int32(coded.count))
@@ -82,12 +87,22 @@ final class ColumnCache {
 
     /// Whether normalising a column would certainly change nothing.
     func isNormalised(_ name: String) -> Bool {
-        columns(name).filter(\.isUTF8).map { $0.asText() }.allSatisfy { text in
+        if let cached = areNormalised[name] { return cached }
+        let computed = columns(name).filter(\.isUTF8).map { $0.asText() }.allSatisfy { text in
             let blocks = (0..<text.count).blocks(threads: threads, maxSize: .max)
             return parallelMap(blocks.count, threads: threads) { block in
-                text.withCells { cells in blocks[block].allSatisfy { TextNormaliser.isNormalisedASCII(cells[$0]) } }
+                text.withCells { cells in
+                    blocks[block].allSatisfy { row in
+                        if let key = cells.shortKey(row), TextNormaliser.isUnchanged(ByteChunk(bits: key)) {
+                            return true
+                        }
+                        return TextNormaliser.isNormalisedASCII(cells[row])
+                    }
+                }
             }.allSatisfy { $0 }
         }
+        areNormalised[name] = computed
+        return computed
     }
 
     /// The profiles of each split, in column order.
@@ -135,10 +150,10 @@ final class ColumnCache {
         return computed
     }
 
-    /// The rows of a split in `CanonicalOrder`.
-    func canonicalOrder(_ split: Int) -> [Int32] {
-        if let cached = orders[split] { return cached }
-        let computed = CanonicalOrder.indices(rowHashes(split))
+    /// The rows of a split in `CanonicalOrder`. Those after the first `limit` may be left out.
+    func canonicalOrder(_ split: Int, limit: Int) -> [Int32] {
+        if let cached = orders[split], cached.count >= min(limit, splits[split].rowCount) { return cached }
+        let computed = CanonicalOrder.indices(rowHashes(split), limit: max(limit, Self.usualSampleSize))
         orders[split] = computed
         return computed
     }

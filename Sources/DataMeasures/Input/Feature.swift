@@ -24,6 +24,15 @@ struct Feature: Sendable {
             : .categories(ValueCodes(columns).ordered())
     }
 
+    /// Takes the numbers of some rows without copying their text.
+    fileprivate init(_ columns: [Column], rows: [[Int]], kind: FeatureKind) {
+        let sampled = zip(columns, rows).map { column, rows -> Column in
+            guard kind == .numbers, let numbers = column.asNumbers(rows) else { return column.rows(rows) }
+            return Column(name: column.name, storage: .float64(numbers))
+        }
+        self.init(sampled: sampled, kind: kind)
+    }
+
     /// Whether the first table has more than one value.
     var isVaried: Bool {
         switch cells {
@@ -58,7 +67,7 @@ extension RowSample {
         let (splits, rows) = (tables.map { data.input[table: $0] }, rows)
         return parallelMap(kinds.count, threads: data.settings.threads) { index in
             let (name, kind) = kinds[index]
-            return convert(Feature(sampled: zip(splits, rows).map { $0.table[name]!.rows($1) }, kind: kind))
+            return convert(Feature(splits.map { $0.table[name]! }, rows: rows, kind: kind))
         }.compactMap { $0 }
     }
 }

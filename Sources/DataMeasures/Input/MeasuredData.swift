@@ -18,6 +18,7 @@ final class MeasuredData: MeasurementContext {
     private var joinedTexts: [SimilarityScope: [PackedTexts]] = [:]
     private var similar: [SimilarityScope: SimilarRows] = [:]
     private var cachedRewordings: Rewordings?
+    var cachedNuances: [[UInt64]]?
     private let cache: ColumnCache
 
     /// - Parameter outline: The whole dataset, if `input` is only a part of it.
@@ -58,6 +59,7 @@ final class MeasuredData: MeasurementContext {
     /// A column of each split, prepared for comparison across splits.
     private func comparedColumn(_ name: String, normalised: Bool) -> [ComparedColumn] {
         let columns = columns(named: name)
+        let normalised = normalised && !cache.isNormalised(name)
         guard columns.allSatisfy(\.isUTF8),
             let codes = normalised ? cache.normalisedCodes(name) : cache.cachedCodes(name)
         else { return uncodedColumn(name, normalised: normalised) }
@@ -93,10 +95,19 @@ final class MeasuredData: MeasurementContext {
     func releaseRewordings() { cachedRewordings = nil }
 
     /// The same for `textSample`.
-    func releaseTextSamples() { textSampler = TextSampler(of: input, threads: settings.threads) }
+    func releaseTextSamples() { textSampler = makeTextSampler() }
 
     /// The tokenised text column.
-    private lazy var textSampler = TextSampler(of: input, threads: settings.threads)
+    private lazy var textSampler = makeTextSampler()
+
+    /// The words of the text column by split, from when `stats.text` has found them until a sample takes them.
+    var columnWords: [Int: ColumnWords] = [:]
+
+    private func makeTextSampler() -> TextSampler {
+        let sampler = TextSampler(of: input, threads: settings.threads)
+        sampler.takeKnownWords = { [unowned self] in columnWords.removeValue(forKey: $0) }
+        return sampler
+    }
 
     /// Samples and tokenises texts.
     ///
@@ -151,7 +162,7 @@ final class MeasuredData: MeasurementContext {
     func rowHashes(_ split: Int) -> [UInt64] { cache.rowHashes(split) }
 
     /// The rows of a split in `CanonicalOrder`. Any prefix is a random sample.
-    func canonicalOrder(_ split: Int) -> [Int32] { cache.canonicalOrder(split) }
+    func canonicalOrder(_ split: Int, limit: Int = .max) -> [Int32] { cache.canonicalOrder(split, limit: limit) }
 
     /// The column from each split that has it, converted to a common numeric type if needed.
     func columns(named name: String) -> [Column] { cache.columns(name) }

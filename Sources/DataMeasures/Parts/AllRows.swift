@@ -27,7 +27,7 @@ extension PartitionedData {
     /// Returns nil if the rows are too many for one task.
     func allRows(_ name: String, columns: Set<String>) -> Gathered<AllRows>? {
         guard !parts.job.isLocal else {
-            return parts.gathered().map { AllRows(data: $0, canonicalOrder: $0.canonicalOrder) }
+            return parts.gathered().map { data in AllRows(data: data, canonicalOrder: { data.canonicalOrder($0) }) }
         }
         guard splits.reduce(0, { $0 + $1.rowCount * $1.columns.count }) <= Self.maxGatheredCells else { return nil }
         let pieces = parts.map { part -> [Piece] in

@@ -126,8 +126,8 @@ private struct SamplePiece: Codable {
 extension MeasuredData {
     fileprivate func sample(from population: Population, limit: Int, distinct: Bool) -> (rows: [Int], available: Int) {
         if !distinct, population.name == Population.rows(of: population.table).name {
-            let order = canonicalOrder(population.table)
-            return (order.prefix(limit).map { Int($0) }, order.count)
+            let order = canonicalOrder(population.table, limit: limit)
+            return (order.prefix(limit).map { Int($0) }, splits[population.table].rowCount)
         }
         let candidates = population.candidates(self)
         var isCopy = [Bool](repeating: false, count: candidates.hashes.count)

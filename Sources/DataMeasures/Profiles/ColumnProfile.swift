@@ -94,8 +94,8 @@ extension ColumnProfile {
     }
 
     private static func keys(of column: Column) -> ([UInt64], SortKeyKind)? {
-        guard let numbers = ParsedNumbers(column), case let form = numbers.form, form.count > 0 else { return nil }
-        let kind = form.kind { ParsedNumbers.unsigned(column) != nil }
-        return (numbers.keys(as: kind), kind)
+        guard let form = NumberForm(column), form.count > 0 else { return nil }
+        let kind = form.kind { column.unsignedIntegers != nil }
+        return (column.sortKeys(as: kind)!, kind)
     }
 }

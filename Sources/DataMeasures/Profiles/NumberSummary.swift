@@ -54,7 +54,7 @@ struct NumberSummary: Mergeable, Sendable {
     func secondPass(over keys: SortedKeys, kind: SortKeyKind) -> SecondPass {
         guard order.count > 0 else { return SecondPass() }
         var spread = Spread(mean: sum / Double(order.count), min: kind.number(order.min), max: kind.number(order.max))
-        keys.forEachWeighted { spread.add(kind.number($0), count: $1) }
+        spread.add(sorted: keys.keys.indices) { (kind.number(keys.keys[$0]), keys.weight(at: $0)) }
         return SecondPass(spread: spread)
     }
 

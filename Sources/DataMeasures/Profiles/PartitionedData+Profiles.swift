@@ -37,7 +37,7 @@ extension PartitionedData {
 
     private func areUnsigned(_ name: String, in split: Int) throws -> Bool {
         try parts.reduce("profiles.signed_parts.\(split).\(name)") {
-            ParsedNumbers.unsigned($0.splits[split].table[name]!) == nil ? 1 : 0
+            $0.splits[split].table[name]!.unsignedIntegers == nil ? 1 : 0
         }.get() == 0
     }
 
@@ -58,7 +58,7 @@ extension PartitionedData {
         let name = kinds == storedNumberKinds ? "profiles.numbers" : "profiles.parsed_numbers"
         return SortedSeries(data: self, name: name, count: columns.count, tables: splits.count) { part, series, split in
             let (column, kinds) = columns[series]
-            return kinds[split].map { ParsedNumbers(part.splits[split].table[column]!)!.keys(as: $0) } ?? []
+            return kinds[split].map { part.splits[split].table[column]!.sortKeys(as: $0)! } ?? []
         }
     }
 
@@ -134,11 +134,11 @@ private struct ProfiledColumn {
 
 private struct ColumnForm: Mergeable {
     /// Nil if any cell is not a number.
-    private(set) var numbers: ParsedNumbers.Form?
+    private(set) var numbers: NumberForm?
     private(set) var text: TextForm
 
     init(_ column: Column) {
-        numbers = ParsedNumbers(column)?.form
+        numbers = NumberForm(column)
         text = TextForm(column)
     }
 

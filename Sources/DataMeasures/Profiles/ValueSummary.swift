@@ -13,7 +13,10 @@ struct TextForm: Mergeable {
         guard case .utf8(let text) = column.storage else { return }
         bytes = text.byteCount
         areDates = text.withCells { cells in
-            (0..<text.count).allSatisfy { column.isNull($0) || Self.startsWithDate(cells[$0]) }
+            let present = (0..<text.count).lazy.filter { !column.isNull($0) }
+            guard present.prefix(1).allSatisfy({ Self.startsWithDate(cells[$0]) }) else { return false }
+            let kinds = column.typed.kinds
+            return present.allSatisfy { kinds[$0].isTime || Self.startsWithDate(cells[$0]) }
         }
     }
 

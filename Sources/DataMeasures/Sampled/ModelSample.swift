@@ -88,13 +88,17 @@ final class ModelSample {
     }
 
     /// The bytes of each row's text, which are empty if it has none.
-    func texts(_ name: String, maxBytes: Int = .max) -> [[UInt8]] {
-        cells(name).flatMap { column in
-            let text = column.asText()
-            return (0..<column.count).map { row in
-                let cell = text.cell(row)
-                let rest = cell.dropFirst(maxBytes).drop { $0 & 0xC0 == 0x80 }
-                return column.isNull(row) ? [] : Array(cell[..<rest.startIndex])
+    func texts(_ name: String, maxBytes: Int = .max, in range: Range<Int>? = nil) -> [[UInt8]] {
+        rows.indices.flatMap { split -> [[UInt8]] in
+            let wanted = zip(ranges[split], rows[split]).filter { range?.contains($0.0) ?? true }.map(\.1)
+            guard let column = data.splits[split].table[name] else { return wanted.map { _ in [] } }
+            let (source, sourceRows) = column.isUTF8 ? (column, wanted) : (column.rows(wanted), Array(wanted.indices))
+            return source.asText().withCells { cells in
+                sourceRows.map { row -> [UInt8] in
+                    let cell = cells[scattered: row]
+                    let rest = cell.dropFirst(maxBytes).drop { $0 & 0xC0 == 0x80 }
+                    return source.isNull(row) ? [] : Array(UnsafeRawBufferPointer(rebasing: cell[..<rest.startIndex]))
+                }
             }
         }
     }
@@ -108,6 +112,7 @@ final class ModelSample {
 
     func packed(_ texts: [[UInt8]]) -> PackedTexts {
         var (bytes, offsets) = ([UInt8](), [0])
+        bytes.reserveCapacity(texts.reduce(0) { $0 + $1.count })
         for text in texts {
             bytes += text
             offsets.append(bytes.count)

@@ -10,6 +10,7 @@ struct SortedKeys: Codable, Sendable {
 
     init(_ unsorted: consuming [UInt64]) {
         var keys = consume unsorted
+        WorkCounter.sortedNumbers.add(keys.count)
         RadixSort.sort(&keys)
         self.init(keys: keys, weights: [])
     }

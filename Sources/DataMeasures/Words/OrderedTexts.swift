@@ -8,6 +8,8 @@ struct OrderedTexts: Sendable {
     let text: UTF8Column
     /// The hash of each row's normalised text, or 0 if it has none.
     let hashes: [UInt64]
+    /// The size of each row's normalised text.
+    let sizes: [Int32]
     /// The rows that have a text, in canonical order.
     let order: [Int32]
     /// Whether each row duplicates an earlier one.
@@ -17,7 +19,8 @@ struct OrderedTexts: Sendable {
 
     init(_ column: Column, threads: Int) {
         let text = column.asText()
-        let hashes = Self.hashes(column, threads: threads)
+        let (hashes, sizes) = Self.digests(column, threads: threads)
+        self.sizes = sizes
         self.text = text
         self.hashes = hashes
         let rows = (0..<Int32(column.count)).filter { !column.isNull(Int($0)) }
@@ -32,7 +35,7 @@ struct OrderedTexts: Sendable {
     /// The texts of a sample that was drawn elsewhere, from `available` texts.
     init(_ column: Column, sample rows: [Int], available: Int, threads: Int) {
         text = column.asText()
-        hashes = Self.hashes(column, threads: threads)
+        (hashes, sizes) = Self.digests(column, threads: threads)
         order = rows.map { Int32($0) }
         isCopy = Array(repeating: false, count: column.count)
         (totalCount, distinctCount) = (available, available)
@@ -41,6 +44,13 @@ struct OrderedTexts: Sendable {
     /// The hash of each row's normalised text, or 0 if it has none.
     static func hashes(_ column: Column, threads: Int) -> [UInt64] {
         mapNormalised(column, threads: threads, null: 0) { hash($0) }
+    }
+
+    private static func digests(_ column: Column, threads: Int) -> (hashes: [UInt64], sizes: [Int32]) {
+        let all = mapNormalised(column, threads: threads, null: (hash: 0, size: 0)) {
+            (hash: hash($0), size: Int32(clamping: $0.count))
+        }
+        return (all.map(\.hash), all.map(\.size))
     }
 
     static func hash(_ normalised: UnsafeRawBufferPointer) -> UInt64 { ByteHash.hash(normalised, seed: 0) }

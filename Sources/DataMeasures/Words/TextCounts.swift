@@ -30,13 +30,14 @@ struct TextCounts: Sendable {
         let breaker = WordBreaker()
         var normalised: [UInt8] = []
         var latin = 0
+        words.reserve(forBytes: text.bounds[rows.upperBound] - text.bounds[rows.lowerBound])
         text.withCells { cells in
             for row in rows where validity.isEmpty || validity[row] {
                 let cell = cells[row]
-                let byteCounts = ByteCounts(cell)
-                latin += byteCounts.letters
-                characterLengths.append(byteCounts.characters)
-                guard !byteCounts.isASCII else {
+                let characters = cell.scalarCount
+                latin += cell.asciiLetterCount
+                characterLengths.append(characters)
+                if characters == cell.count, cell.endOfASCII(from: 0) == cell.count {
                     let count = words.add(cell, breaker: breaker)
                     // ASCII white space is the space and 0x09...0x0D.
                     if count == 0, cell.allSatisfy({ $0 == 0x20 || $0 &- 0x09 < 5 }) { emptyRows.append(row) }
@@ -52,24 +53,6 @@ struct TextCounts: Sendable {
         }
         // ASCII letters belong to the script of "a", Latin.
         if latin > 0 { scripts[icu_script(0x61), default: 0] += latin }
-    }
-
-    /// The counts that need no UTF-8 decoding.
-    private struct ByteCounts {
-        var characters = 0
-        /// The number of ASCII letters.
-        var letters = 0
-        var isASCII: Bool
-
-        init(_ text: UnsafeRawBufferPointer) {
-            var high: UInt8 = 0
-            for byte in text {
-                characters &+= byte & 0xC0 != 0x80 ? 1 : 0
-                letters &+= byte.isASCIILetter ? 1 : 0
-                high |= byte
-            }
-            isASCII = high < 0x80
-        }
     }
 
     private mutating func merge(_ other: consuming TextCounts) {

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 
@@ -39,15 +40,18 @@ struct TextSample: Sendable {
     ) {
         var renumbered = [Int32](repeating: -1, count: counts.vocabulary)
         var codes: [Int32] = []
-        var tokens: [Int32] = []
-        tokens.reserveCapacity(sampled.reduce(0) { $0 + $1.words.count })
-        for text in sampled {
-            for word in sequence[text.words] {
-                if renumbered[Int(word)] < 0 {
-                    renumbered[Int(word)] = Int32(codes.count)
-                    codes.append(word)
+        let tokens = [Int32](count: sampled.reduce(0) { $0 + $1.words.count }) { tokens in
+            var next = 0
+            for text in sampled {
+                for index in text.words {
+                    let word = sequence[index]
+                    if renumbered[Int(word)] < 0 {
+                        renumbered[Int(word)] = Int32(codes.count)
+                        codes.append(word)
+                    }
+                    tokens[next] = renumbered[Int(word)]
+                    next += 1
                 }
-                tokens.append(renumbered[Int(word)])
             }
         }
         var start = 0

@@ -4,17 +4,13 @@ internal import TextSimilarity
 
 /// Draws tokenised samples from several tables. Each text is tokenised once, however many samples include it.
 final class TextSampler {
-    private struct Entry {
-        /// The text's range in the sequence of all words.
-        let words: Range<Int>
-        /// The size of the normalised text.
-        let bytes: Int
-    }
+    /// Hands over the words of a whole table, if they have been found already.
+    var takeKnownWords: (_ table: Int) -> ColumnWords? = { _ in nil }
 
     private let loadTexts: (Int) -> OrderedTexts
     private var tables: [Int: OrderedTexts] = [:]
-    /// For each table, the prefix of its canonical order that has been tokenised.
-    private var tokenised: [Int: [Entry]] = [:]
+    /// For each table, the prefix of its canonical order that has been tokenised, as ranges in the sequence of all words.
+    private var tokenised: [Int: [Range<Int>]] = [:]
     private var counts = WordCounts()
     private let breaker = WordBreaker()
 
@@ -39,13 +35,13 @@ final class TextSampler {
         let texts = tableIndices.map(texts)
         for (table, tableIndex) in tableIndices.enumerated() {
             var remainingBytes = maxBytes
-            for position in texts[table].sampleIndices(maxTexts, distinct: distinct) {
-                guard remainingBytes > 0 else { break }
-                let entry = entry(tableIndex, position)
-                remainingBytes -= entry.bytes
-                let row = texts[table].order[position]
-                taken.append((table, row, texts[table].hashes[Int(row)], entry.words))
+            let own = texts[table]
+            let positions = own.sampleIndices(maxTexts, distinct: distinct).prefix { position in
+                defer { remainingBytes -= Int(own.sizes[Int(own.order[position])]) }
+                return remainingBytes > 0
             }
+            let words = tokenise(tableIndex, count: (positions.last ?? -1) + 1)
+            taken += positions.map { (table, own.order[$0], own.hashes[Int(own.order[$0])], words[$0]) }
         }
         return TextSample(
             taken, of: counts.sequence, counts, available: texts.map { $0.count(distinct: distinct) })
@@ -58,19 +54,26 @@ final class TextSampler {
         return loaded
     }
 
-    /// Returns the text at a position in the canonical order, after tokenising all texts up to it.
-    private func entry(_ tableIndex: Int, _ position: Int) -> Entry {
-        if let cached = tokenised[tableIndex], position < cached.count { return cached[position] }
+    /// Returns the words of at least the first `count` texts in the canonical order.
+    private func tokenise(_ tableIndex: Int, count: Int) -> [Range<Int>] {
+        var ranges = tokenised.removeValue(forKey: tableIndex) ?? []
         let texts = texts(tableIndex)
+        let known = count > TextSample.sizeForProse ? takeKnownWords(tableIndex) : nil
+        counts.reserve(
+            forBytes: texts.order[..<count].dropFirst(ranges.count).reduce(0) { $0 + Int(texts.sizes[Int($1)]) })
+        var translation = [Int32](repeating: -1, count: known?.counts.vocabulary ?? 0)
         texts.text.withCells { cells in
-            for next in (tokenised[tableIndex]?.count ?? 0)...position {
+            for row in texts.order[..<count].dropFirst(ranges.count) {
                 let start = counts.sequence.count
-                let entry = TextNormaliser.withNormalised(cells[scattered: Int(texts.order[next])]) { text in
-                    Entry(words: start..<start + counts.add(text, breaker: breaker), bytes: text.count)
+                if let known {
+                    counts.append(known[Int(row)], of: known.counts, translation: &translation)
+                } else {
+                    _ = TextNormaliser.withNormalised(cells[scattered: Int(row)]) { counts.add($0, breaker: breaker) }
                 }
-                tokenised[tableIndex, default: []].append(entry)
+                ranges.append(start..<counts.sequence.count - 1)
             }
         }
-        return tokenised[tableIndex]![position]
+        tokenised[tableIndex] = ranges
+        return ranges
     }
 }

@@ -3,7 +3,7 @@ internal import CoreAlgorithms
 
 /// Splits text into words: segments between UAX #29 word boundaries that contain a letter or digit.
 ///
-/// Stretches of ASCII between spaces take a fast path with the same rules, and the rest goes through ICU. As in CLDR's
+/// Stretches of ASCII and Latin letters between spaces take a fast path with the same rules, and the rest goes through ICU. As in CLDR's
 /// root locale, a colon ends a word.
 struct WordBreaker: ~Copyable {
     /// The ICU and Unicode versions, which affect word counts.
@@ -32,10 +32,11 @@ struct WordBreaker: ~Copyable {
     /// Calls `body` with the range of each word of `text`, in order.
     @inline(__always)
     borrowing func forEachWord(in text: UnsafeRawBufferPointer, _ body: (Range<Int>) -> Void) {
+        WorkCounter.segmentedTexts.add()
         var start = 0
         while start < text.count {
             let other = Self.nextUnicodeStretch(in: text, from: start)
-            forEachASCIIWord(in: .init(rebasing: text[..<other.lowerBound]), from: start, body)
+            forEachLatinWord(in: .init(rebasing: text[..<other.lowerBound]), from: start, body)
             guard !other.isEmpty else { return }
             forEachUnicodeWord(in: .init(rebasing: text[other])) {
                 body(other.lowerBound + $0.lowerBound..<other.lowerBound + $0.upperBound)
@@ -46,14 +47,25 @@ struct WordBreaker: ~Copyable {
 
     /// The stretch reaches from a space up to a space, which no word spans. It is empty at the end of the text.
     private static func nextUnicodeStretch(in text: UnsafeRawBufferPointer, from start: Int) -> Range<Int> {
-        var next = text.endOfASCII(from: start)
+        var next = endOfLatin(in: text, from: start)
         guard next < text.count else { return next..<next }
         let first = text[start..<next].lastIndex(of: 0x20) ?? start
         while true {
             let end = text.offset(from: next) { $0.matches(" ") }
-            next = text.endOfASCII(from: end)
+            next = endOfLatin(in: text, from: end)
             if next == text.count || next - end >= minASCIIStretch { return first..<end }
         }
+    }
+
+    /// Skips ASCII and the letters from À to ɿ, which leave out × and ÷.
+    private static func endOfLatin(in text: UnsafeRawBufferPointer, from start: Int) -> Int {
+        var end = text.endOfASCII(from: start)
+        while end + 1 < text.count, (0xC3...0xC9).contains(text[end]), text[end + 1] & 0xC0 == 0x80,
+            text[end] != 0xC3 || text[end + 1] | 0x20 != 0xB7
+        {
+            end = text.endOfASCII(from: end + 2)
+        }
+        return end
     }
 
     /// The same without the fast path.
@@ -85,41 +97,25 @@ struct WordBreaker: ~Copyable {
     }
 
     @inline(__always)
-    private borrowing func forEachASCIIWord(
+    private borrowing func forEachLatinWord(
         in text: UnsafeRawBufferPointer, from first: Int, _ body: (Range<Int>) -> Void
     ) {
-        let count = text.count
-        var position = first
-        while position < count {
-            var kind = kind(text[position])
-            guard kind <= ASCIIKind.joiner else {
-                position += 1
-                continue
+        // The start of a word that goes on in the next run.
+        var openWord: Int?
+        text.forEachRunOfWordBytes(from: first) { run in
+            let (start, end) = (openWord ?? run.lowerBound, run.upperBound)
+            // Some punctuation continues a word if it is between two letters or two digits.
+            if end &+ 1 < text.count, text[end] != 0x20, case let before = kind(text[end &- 1]),
+                kind(text[end &+ 1]) == before,
+                ASCIIKind.joins(kind(text[end]), before)
+            {
+                openWord = start
+                return
             }
-            let start = position
-            var lowest = kind
-            while true {
-                let before = kind
-                position += 1
-                if kind == ASCIIKind.letter {
-                    position = text.offset(from: position) { ~$0.lowercased.matches("a", "z") }
-                }
-                guard position < count else { break }
-                kind = self.kind(text[position])
-                if kind <= ASCIIKind.joiner {
-                    lowest = min(lowest, kind)
-                    continue
-                }
-                // Some punctuation continues a word if it is between two letters or two digits.
-                guard position + 1 < count, ASCIIKind.joins(kind, before), self.kind(text[position + 1]) == before
-                else {
-                    break
-                }
-                position += 1
-                kind = before
-            }
+            openWord = nil
             // A run of underscores alone is not a word.
-            if lowest < ASCIIKind.joiner { body(start..<position) }
+            if text[start] == Self.underscore, text[start..<end].allSatisfy({ $0 == Self.underscore }) { return }
+            body(Range(uncheckedBounds: (start, end)))
         }
     }
 
@@ -127,23 +123,20 @@ struct WordBreaker: ~Copyable {
     private borrowing func kind(_ byte: UInt8) -> UInt8 { kinds[Int(byte)] }
 }
 
-/// The word-break classes of ASCII characters. The order matters: words consist of the classes up to `joiner`.
+/// The word-break classes of ASCII characters. Any other byte is part of a Latin letter.
 private enum ASCIIKind {
     static let letter: UInt8 = 0
     static let digit: UInt8 = 1
-    /// `_`
-    static let joiner: UInt8 = 2
     /// `'` and `.`, inside words and numbers.
-    static let anyMiddle: UInt8 = 3
+    static let anyMiddle: UInt8 = 2
     /// `,` and `;`, inside numbers.
-    static let numberMiddle: UInt8 = 4
-    static let other: UInt8 = 5
+    static let numberMiddle: UInt8 = 3
+    static let other: UInt8 = 4
 
     static func of(_ byte: UInt8) -> UInt8 {
-        if byte.isASCIILetter { return letter }
+        if byte.isASCIILetter || byte >= 0x80 { return letter }
         if byte.isASCIIDigit { return digit }
         switch byte {
-        case UInt8(ascii: "_"): return joiner
         case UInt8(ascii: "'"), UInt8(ascii: "."): return anyMiddle
         case UInt8(ascii: ","), UInt8(ascii: ";"): return numberMiddle
         default: return other

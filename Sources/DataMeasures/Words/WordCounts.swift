@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 
@@ -5,7 +6,7 @@ internal import TableIO
 struct WordCounts: Sendable {
     private var table = WordTable()
     /// The word codes of all texts, with -1 after each text. Each merge adds separate arrays.
-    private var sequences: [[Int32]] = [[]]
+    private(set) var sequences: [[Int32]] = [[]]
     private(set) var total = 0
 
     var vocabulary: Int { table.count }
@@ -17,19 +18,41 @@ struct WordCounts: Sendable {
 
     func word(_ code: Int32) -> String { table.word(code) }
 
+    func appendWord(_ code: Int32, to bytes: inout [UInt8]) { table.appendWord(code, to: &bytes) }
+
+    /// Appends a text that `other` has encoded already. Each word is counted only when it is first translated.
+    ///
+    /// - Parameter translation: The code here for each of `other`, or -1 until it is needed.
+    mutating func append(_ words: ArraySlice<Int32>, of other: WordCounts, translation: inout [Int32]) {
+        var bytes: [UInt8] = []
+        for word in words where translation[Int(word)] < 0 {
+            bytes.removeAll(keepingCapacity: true)
+            other.appendWord(word, to: &bytes)
+            translation[Int(word)] = bytes.withUnsafeBytes { table.add($0.indices, of: $0) }
+        }
+        sequences[0] += [Int32].tabulating(words.count + 1) {
+            $0 < words.count ? translation[Int(words[words.startIndex + $0])] : -1
+        }
+    }
+
     /// Counts the words of one text, ignoring ASCII case, and returns their number. N-grams never span texts.
     mutating func add(_ text: UnsafeRawBufferPointer, breaker: borrowing WordBreaker) -> Int {
-        // Appending through `sequences` would check two arrays for uniqueness at every word.
-        var sequence: [Int32] = []
-        swap(&sequence, &sequences[0])
-        let before = sequence.count
-        breaker.forEachWord(in: text) { sequence.append(table.add($0, of: text)) }
-        let count = sequence.count - before
-        sequence.append(-1)
-        sequences[0] = sequence
+        // Every word has a byte. Appending each code would test the array's capacity and uniqueness each time.
+        let codes = UnsafeMutableBufferPointer<Int32>.allocate(capacity: text.count + 1)
+        defer { codes.deallocate() }
+        var count = 0
+        breaker.forEachWord(in: text) { word in
+            codes[count] = table.add(word, of: text)
+            count &+= 1
+        }
+        codes[count] = -1
+        sequences[0] += UnsafeBufferPointer(rebasing: codes[...count])
         total += count
         return count
     }
+
+    /// Makes room for the words of this much text. Pages that stay unused take no memory.
+    mutating func reserve(forBytes count: Int) { sequences[0].reserveCapacity(sequences[0].count + count / 4) }
 
     /// Adds the counts of other texts.
     mutating func merge(_ other: consuming WordCounts) {
@@ -38,8 +61,8 @@ struct WordCounts: Sendable {
         var renumbered = other.sequences
         other.sequences = []
         for part in renumbered.indices {
-            for index in renumbered[part].indices where renumbered[part][index] >= 0 {
-                renumbered[part][index] = codes[Int(renumbered[part][index])]
+            renumbered[part].withUnsafeMutableBufferPointer { words in
+                for index in words.indices where words[index] >= 0 { words[index] = codes[Int(words[index])] }
             }
         }
         sequences += renumbered

@@ -149,14 +149,6 @@ struct WordTable: Sendable {
     /// Loads and lowercases up to eight bytes from `start`.
     @inline(__always)
     private static func chunk(_ start: Int, _ end: Int, _ text: UnsafeRawBufferPointer) -> UInt64 {
-        let count = min(8, end - start)
-        var chunk: UInt64 = 0
-        if start + 8 <= text.count {
-            chunk = UInt64(littleEndian: text.loadUnaligned(fromByteOffset: start, as: UInt64.self))
-            chunk &= UInt64.max >> UInt64(64 - 8 * count)
-        } else {
-            for offset in 0..<count { chunk |= UInt64(text[start + offset]) << UInt64(8 * offset) }
-        }
-        return ByteChunk(bits: chunk).lowercased.bits
+        ByteChunk(text, in: Range(uncheckedBounds: (start, end))).lowercased.bits
     }
 }

@@ -10,6 +10,8 @@ public struct ReadingOptions: Hashable, Sendable {
     public var audioRoot: String?
     /// Whether the paths of pictures in a table may be opened.
     package var opensPictureFiles = true
+    /// Whether to compute the SHA-256 of each file.
+    package var hashesFiles = true
     /// What a settings file says about columns, by name. It overrides what their cells suggest.
     package var declaredColumns: [String: DeclaredColumn] = [:]
 

@@ -1,4 +1,4 @@
-internal import CoreAlgorithms
+public import CoreAlgorithms
 internal import Glibc
 
 /// A borrowed view of a text column's cells, valid only inside `withCells`.
@@ -7,31 +7,53 @@ internal import Glibc
 @usableFromInline
 package struct CellBytes {
     @usableFromInline let bytes: UnsafeRawBufferPointer
-    @usableFromInline let offsets: UnsafeBufferPointer<Int>
+    /// The two parts of `CellOffsets`.
+    @usableFromInline let low: UnsafeBufferPointer<UInt32>
+    @usableFromInline let wraps: UnsafeBufferPointer<Int>
     /// Unmanaged, so that copying a view costs no reference counting.
     @usableFromInline let composer: Unmanaged<AnyObject>?
 
     @inlinable
-    init(bytes: UnsafeRawBufferPointer, offsets: UnsafeBufferPointer<Int>, composer: AnyObject?) {
+    init(
+        bytes: UnsafeRawBufferPointer, low: UnsafeBufferPointer<UInt32>, wraps: UnsafeBufferPointer<Int>,
+        composer: AnyObject?
+    ) {
         self.bytes = bytes
-        self.offsets = offsets
+        self.low = low
+        self.wraps = wraps
         self.composer = composer.map(Unmanaged.passUnretained)
     }
 
     @inlinable @inline(__always)
+    func range(_ row: Int) -> Range<Int> {
+        guard !wraps.isEmpty else { return Range(uncheckedBounds: (Int(low[row]), Int(low[row &+ 1]))) }
+        return CellOffsets.offset(
+            low[row], at: row, wraps: wraps)..<CellOffsets.offset(low[row + 1], at: row + 1, wraps: wraps)
+    }
+
+    @inlinable @inline(__always)
     package subscript(row: Int) -> UnsafeRawBufferPointer {
-        composer == nil ? UnsafeRawBufferPointer(rebasing: bytes[offsets[row]..<offsets[row + 1]]) : composed(row)
+        composer == nil ? UnsafeRawBufferPointer(rebasing: bytes[range(row)]) : composed(row)
+    }
+
+    /// A word that identifies a cell of up to seven bytes: its bytes, with its length in the highest one.
+    @inlinable @inline(__always)
+    package func shortKey(_ row: Int) -> UInt64? {
+        let range = range(row)
+        guard case let count = range.upperBound &- range.lowerBound, count < 8 else { return nil }
+        let chunk = composer == nil ? ByteChunk(bytes, in: range) : ByteChunk(composed(row), in: 0..<count)
+        return chunk.bits | UInt64(truncatingIfNeeded: count) &<< 56
     }
 
     /// A cell whose neighbours will not be read.
     package subscript(scattered row: Int) -> UnsafeRawBufferPointer {
-        if composer == nil { bytes.prefetch(offsets[row]..<offsets[row + 1]) } else { cellComposer.texts.prefetch(row) }
+        if composer == nil { bytes.prefetch(range(row)) } else { cellComposer.texts.prefetch(row) }
         return self[row]
     }
 
     @usableFromInline
     func composed(_ row: Int) -> UnsafeRawBufferPointer {
-        cellComposer.cell(row, byteCount: offsets[row + 1] - offsets[row])
+        cellComposer.cell(row, byteCount: range(row).count)
     }
 
     private var cellComposer: CellComposer { unsafeDowncast(composer!.takeUnretainedValue(), to: CellComposer.self) }
@@ -42,7 +64,11 @@ extension UTF8Column {
         let composer = composition == nil ? nil : makeComposer()
         defer { withExtendedLifetime(composer) {} }
         return stored.withUnsafeBytes { bytes in
-            offsets.withUnsafeBufferPointer { body(CellBytes(bytes: bytes, offsets: $0, composer: composer)) }
+            bounds.low.withUnsafeBufferPointer { low in
+                bounds.wraps.withUnsafeBufferPointer {
+                    body(CellBytes(bytes: bytes, low: low, wraps: $0, composer: composer))
+                }
+            }
         }
     }
 

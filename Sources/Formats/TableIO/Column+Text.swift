@@ -1,3 +1,5 @@
+internal import CoreAlgorithms
+
 extension Column {
     /// The cell as text, or nil if it is null.
     package func text(_ row: Int) -> String? {
@@ -41,16 +43,19 @@ extension Column {
             case .float64(let values): .float64(rows.map { values[$0] })
             case .bool(let values): .bool(rows.map { values[$0] })
             }
-        return Column(name: name, storage: storage, validity: validity.isEmpty ? [] : rows.map { validity[$0] })
+        let column = Column(name: name, storage: storage, validity: validity.isEmpty ? [] : rows.map { validity[$0] })
             .markedNested(isNested).stored(as: storedTypes.isEmpty ? [] : rows.map { storedTypes[$0] })
+        if let typed = typedCache.stored { column.typedCache.value { typed.rows(rows) } }
+        return column
     }
 }
 
 extension UTF8Column {
     package func rows(_ rows: [Int]) -> UTF8Column {
-        var ends = [0]
-        ends.reserveCapacity(rows.count + 1)
-        for row in rows { ends.append(ends[ends.count - 1] + range(row).count) }
+        let ends = [Int](count: rows.count + 1) { ends in
+            ends[0] = 0
+            for index in rows.indices { ends[index + 1] = ends[index] + range(rows[index]).count }
+        }
         let copied = [UInt8](unsafeUninitializedCapacity: ends[rows.count]) { buffer, length in
             let (target, isSparse) = (UnsafeMutableRawBufferPointer(buffer), rows.count < count / 4)
             withCells { cells in

@@ -26,6 +26,7 @@ public struct Column: Sendable {
     package private(set) var isNested = false
     /// One element per row of a text column from JSON, Parquet or Arrow. Empty if all are unspecified.
     package private(set) var storedTypes: [StoredType] = []
+    package private(set) var typedCache = TypedCellCache()
 
     public init(name: String, storage: Storage, validity: [Bool] = []) {
         precondition(validity.isEmpty || validity.count == storage.count, "validity and storage differ in length")
@@ -49,6 +50,13 @@ public struct Column: Sendable {
     package var storedTypesAsText: [StoredType] {
         guard storedTypes.isEmpty else { return storedTypes }
         return Array(repeating: isUTF8 ? .unspecified : .numberOrBoolean, count: count)
+    }
+
+    /// A copy for a single use, whose typed cells are not kept for this column.
+    package var transient: Column {
+        var column = self
+        if typedCache.stored == nil { column.typedCache = TypedCellCache() }
+        return column
     }
 
     package func markedNested(_ isNested: Bool) -> Column {

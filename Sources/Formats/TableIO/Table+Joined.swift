@@ -81,13 +81,13 @@ extension Column {
 
 extension UTF8Column {
     fileprivate static func joined(_ columns: [UTF8Column]) -> UTF8Column {
-        var (bytes, offsets) = ([UInt8](), [0])
+        var (bytes, offsets) = ([UInt8](), CellOffsets())
         bytes.reserveCapacity(columns.reduce(0) { $0 + $1.bytes.count })
         offsets.reserveCapacity(columns.reduce(1) { $0 + $1.count })
         for column in columns {
-            for offset in column.offsets.dropFirst() { offsets.append(bytes.count + offset) }
+            offsets.append(count: column.count) { bytes.count + column.bounds[$0 + 1] }
             bytes += column.bytes
         }
-        return UTF8Column(bytes: bytes, offsets: offsets)
+        return UTF8Column(bytes: bytes, bounds: offsets)
     }
 }

@@ -9,8 +9,21 @@ public struct UTF8Column: Sendable {
     /// Empty if the column is composed.
     @usableFromInline private(set) var stored: [UInt8]
     @usableFromInline private(set) var composition: Composition?
+    @usableFromInline package private(set) var bounds: CellOffsets
+    private var widened = WidenedOffsets()
+
+    private final class WidenedOffsets: Sendable {
+        /// Those that `offsets` has been asked for so far.
+        let values = Mutex<[Int]>([])
+    }
+
     /// `count + 1` offsets; row `i` is `bytes[offsets[i]..<offsets[i + 1]]`.
-    public private(set) var offsets: [Int]
+    public var offsets: [Int] {
+        widened.values.withLock { values in
+            if values.count < bounds.count { values += bounds[values.count...] }
+            return values
+        }
+    }
 
     @usableFromInline
     final class Composition: Sendable {
@@ -23,14 +36,18 @@ public struct UTF8Column: Sendable {
 
     public init() {
         stored = []
-        offsets = [0]
+        bounds = CellOffsets()
     }
 
     /// - Precondition: `offsets` starts at 0, never decreases, and ends at `bytes.count`.
     public init(bytes: [UInt8], offsets: [Int]) {
         precondition(offsets.first == 0 && offsets.last == bytes.count, "offsets do not span the bytes")
+        self.init(bytes: bytes, bounds: CellOffsets(offsets))
+    }
+
+    init(bytes: [UInt8], bounds: CellOffsets) {
         stored = bytes
-        self.offsets = offsets
+        self.bounds = bounds
     }
 
     public init(_ strings: some Sequence<String>) {
@@ -40,7 +57,7 @@ public struct UTF8Column: Sendable {
 
     /// - Parameter offsets: Those that the texts would have if they were stored.
     package init(composing texts: any ComposedTexts, offsets: [Int]) {
-        (stored, composition, self.offsets) = ([], Composition(texts), offsets)
+        (stored, composition, bounds) = ([], Composition(texts), CellOffsets(offsets))
     }
 
     /// All cells, back to back.
@@ -55,15 +72,16 @@ public struct UTF8Column: Sendable {
 
     package var composedTexts: (any ComposedTexts)? { composition?.texts }
 
-    @inlinable public var count: Int { offsets.count - 1 }
+    @inlinable public var count: Int { bounds.endIndex - 1 }
 
     /// The length of all cells together.
-    package var byteCount: Int { offsets[count] }
+    package var byteCount: Int { bounds[count] }
 
     public mutating func append(_ row: some Sequence<UInt8>) {
         if composition != nil { (stored, composition) = (composedBytes, nil) }
         stored.append(contentsOf: row)
-        offsets.append(stored.count)
+        bounds.append(stored.count)
+        if !isKnownUniquelyReferenced(&widened) { widened = WidenedOffsets() }
     }
 
     /// - Parameter progress: The share of the final size that the column is expected to have afterwards.
@@ -71,11 +89,12 @@ public struct UTF8Column: Sendable {
         precondition(composition == nil, "a composed column does not grow")
         let start = stored.count
         stored.append(contentsOf: other.bytes, progress: progress)
-        offsets += other.offsets.dropFirst().lazy.map { start + $0 }
+        bounds.append(count: other.count) { start + other.bounds[$0 + 1] }
+        widened = WidenedOffsets()
     }
 
     @inlinable
-    public func range(_ row: Int) -> Range<Int> { offsets[row]..<offsets[row + 1] }
+    public func range(_ row: Int) -> Range<Int> { bounds[row]..<bounds[row + 1] }
 
     /// The bytes of a row. Their indices may start anywhere.
     @inlinable

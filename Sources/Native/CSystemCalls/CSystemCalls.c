@@ -34,6 +34,18 @@ int create_memory_file(void) { return memfd_create("quorum", MFD_CLOEXEC); }
 
 void return_blocks_from(int bytes) { mallopt(M_MMAP_THRESHOLD, bytes); }
 
+static _Atomic bool is_unbounded;
+
+void declare_heap_unbounded(void) { is_unbounded = true; }
+
+bool is_heap_unbounded(void) { return is_unbounded; }
+
+void request_huge_pages(const void *start, long length) {
+    const uintptr_t size = 2 << 20;
+    uintptr_t first = ((uintptr_t)start + size - 1) / size * size, end = ((uintptr_t)start + length) / size * size;
+    if (is_unbounded && first < end) madvise((void *)first, end - first, MADV_HUGEPAGE);
+}
+
 void return_free_memory(void) { malloc_trim(0); }
 
 void request_short_time_slice(void) {

@@ -37,19 +37,23 @@ struct DataOptions: ParsableArguments {
 
     /// Calls `body` with the dataset, a decoder if its recordings have to be downloaded, and a version's tasks.
     func withInput(
-        threads: Int, vectorColumn: String? = nil, declared: [String: DeclaredColumn] = [:],
+        threads: Int, vectorColumn: String? = nil, declared: [String: DeclaredColumn] = [:], hashesFiles: Bool = true,
         _ body: (MeasureInput, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void
     )
         async throws
     {
-        if let input = try loadFiles(threads: threads, vectorColumn: vectorColumn, declared: declared) {
+        if let input = try loadFiles(
+            threads: threads, vectorColumn: vectorColumn, declared: declared, hashesFiles: hashesFiles)
+        {
             return try await body(input, nil, nil)
         }
         try await frozen.withInput(body)
     }
 
     /// Validates the options and reads the files. Returns nil if the dataset is a frozen version.
-    private func loadFiles(threads: Int, vectorColumn: String?, declared: [String: DeclaredColumn] = [:]) throws
+    private func loadFiles(
+        threads: Int, vectorColumn: String?, declared: [String: DeclaredColumn] = [:], hashesFiles: Bool = true
+    ) throws
         -> MeasureInput?
     {
         let roles = columns.roles
@@ -57,6 +61,7 @@ struct DataOptions: ParsableArguments {
         var options = try readingOptions()
         options.tables.vectorColumn = vectorColumn
         options.declaredColumns = declared
+        options.hashesFiles = hashesFiles
         let inputCount = [file != nil, !splits.files.isEmpty, frozen.isSpecified].count { $0 }
         guard inputCount == 1 else {
             throw CommandFailure(

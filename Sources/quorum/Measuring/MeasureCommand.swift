@@ -96,6 +96,12 @@ struct MeasureCommand: AsyncParsableCommand {
     @Flag(help: "Write lines such as \"progress 0.25 STEP\" to standard error.")
     var progress = false
 
+    /// Within a check, reusing freed arrays saves page faults. Between checks they are returned to the system.
+    private static let retainedFreeBytes: Int32 = 16 << 20
+    private static let minReturnedBlockBytes: Int32 = 6 << 20
+    /// With fewer rows, the whole report comes at once.
+    private static let minRowsForEarlyNotice = 5000
+
     private var shouldClean: Bool { writeClean != nil || cleanPlan != nil }
 
     func validate() throws { try embedding.requireOneSource() }
@@ -124,6 +130,12 @@ struct MeasureCommand: AsyncParsableCommand {
         }
     }
 
+    private static func tuneAllocator() {
+        guard is_heap_unbounded() else { return keep_free_memory(1 << 20) }
+        keep_free_memory(retainedFreeBytes)
+        return_blocks_from(minReturnedBlockBytes)
+    }
+
     private func measure(_ file: SettingsFile?, _ status: StatusLine) async throws {
         let gate = try output.gate()
         let settings = try checks.settings(memory: memory.bytes, file: file)
@@ -133,12 +145,16 @@ struct MeasureCommand: AsyncParsableCommand {
         try cleanOptions.validate(for: settings)
         let isSilent = try checkOutputs() || output.quiet
         let rowFolder = try rows.map { try FlaggedRowFolder($0) }
+        Self.tuneAllocator()
         status.show("Reading \(data.source)", fraction: 0)
         let declared = file?.reading.declaredColumns ?? [:]
         let otherFiles: [String?] = [
             checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan,
         ]
-        try await data.withInput(threads: settings.threads, vectorColumn: embedding.column, declared: declared) {
+        let recordsHashes = shouldClean || output.files.contains { $0.path != nil }
+        try await data.withInput(
+            threads: settings.threads, vectorColumn: embedding.column, declared: declared, hashesFiles: recordsHashes
+        ) {
             input, recordings, tasks in
             var input = input
             input.account.markAsUsed(embedding.vectors + otherFiles.compactMap(\.self))
@@ -150,12 +166,12 @@ struct MeasureCommand: AsyncParsableCommand {
             settings.embeddings = try await embedding.embeddings(
                 of: input, threads: settings.threads, status: first)
             settings.heard = try await recognition.texts(of: input, status: first)
-            // Otherwise malloc keeps the freed arrays of one check after another, which adds a sixth to the peak.
-            if settings.checks == nil { keep_free_memory(1 << 20) }
             settings.triesRepair = !shouldClean
             settings.takesSnapshot =
                 output.compare != nil || output.writeBaseline != nil || output.json != nil && settings.checks != []
-            var report = try Measures.run(input, settings: settings, writingRowsTo: rowFolder) {
+            var report = try Measures.run(
+                input, settings: settings, writingRowsTo: rowFolder, onFailure: earlyNotice(on: status, about: input)
+            ) {
                 check, done, count in
                 let steps = count + (shouldClean ? 1 : 0)
                 status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))
@@ -182,6 +198,14 @@ struct MeasureCommand: AsyncParsableCommand {
             if let usageSummary = memory.usageSummary, !isSilent { print(usageSummary) }
             try output.enforceGate(report, gate)
         }
+    }
+
+    /// Shows a failure on a terminal while the other checks still run.
+    private func earlyNotice(on status: StatusLine, about input: MeasureInput) -> ((CheckResult) -> Void)? {
+        guard status.isRedrawn, input.splits.map(\.rowCount).reduce(0, +) >= Self.minRowsForEarlyNotice else {
+            return nil
+        }
+        return { status.print("Found so far, by \($0.id): \($0.summary)") }
     }
 
     /// - Returns: A one-line summary of what was written.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import BoundedMemory
+import CSystemCalls
 import Foundation
 import QuorumCore
 
@@ -39,7 +40,9 @@ struct MemoryOptions: ParsableArguments {
         // A mistaken folder is reported even if it would not be needed.
         let isUsable = temporary.map { FileManager.default.isWritableFile(atPath: $0) && bound.room.disk > 0 } ?? true
         let isRequested = memory != nil || !isUsable
-        guard isRequested || input.upperBound.map({ $0 + Self.fixedBytes > bound.bytes }) ?? true else { return }
+        guard isRequested || input.upperBound.map({ $0 + Self.fixedBytes > bound.bytes }) ?? true else {
+            return declare_heap_unbounded()
+        }
         do {
             try bound.enforce { code, message in
                 let lines = try? CommandFailure(code, message).lines(json: json)

@@ -15,6 +15,8 @@ struct StatusLine {
         width = isShown && !printsLines && style.canRedraw ? style.width : nil
     }
 
+    var isRedrawn: Bool { width != nil }
+
     /// A line for the work before `fraction`, and one for the rest. Each counts from 0 to 1.
     func divided(at fraction: Double) -> (StatusLine, StatusLine) {
         var (first, rest) = (self, self)

@@ -12,25 +12,25 @@ package struct SampleWords: Sendable {
     /// Computes the cosine similarity of one text to several others. It keeps a buffer between calls.
     struct Comparer {
         private let vectors: SparseVectors
-        private var weights: [Float]
+        private var weights: ScatteredVector
 
         init(_ words: SampleWords) {
             vectors = words.vectors
-            weights = Array(repeating: 0, count: vectors.dimension)
+            weights = ScatteredVector(dimension: vectors.dimension)
         }
 
         /// The sum of the similarities of `text` to each of `others`.
         mutating func similarity(of text: Int, to others: some Sequence<Int>) -> Double {
-            let own = vectors.entries[vectors.range(of: Int32(text))]
-            for entry in own { weights[Int(entry.index)] = entry.weight }
-            var sum: Float = 0
-            for other in others {
-                for entry in vectors.entries[vectors.range(of: Int32(other))] {
-                    sum += entry.weight * weights[Int(entry.index)]
-                }
-            }
-            for entry in own { weights[Int(entry.index)] = 0 }
-            return Double(sum)
+            weights.add(Int32(text), of: vectors)
+            defer { weights.clear(Int32(text), of: vectors) }
+            return Double(others.reduce(0) { $0 + weights.product(with: Int32($1), of: vectors) })
+        }
+
+        /// The same for several texts. The others are added up only once.
+        mutating func similarities(of texts: [Int?], to others: [Int]) -> [Double?] {
+            for other in others { weights.add(Int32(other), of: vectors) }
+            defer { for other in others { weights.clear(Int32(other), of: vectors) } }
+            return texts.map { $0.map { Double(weights.product(with: Int32($0), of: vectors)) } }
         }
     }
 

@@ -43,17 +43,24 @@ package struct ShiftScan {
         let near = zip(
             rows, inputs.neighbours(of: rows, among: candidates, count: Self.neighbours + 2, threads: threads)
         )
-        .map { row, near in
+        .map { row, near -> ArraySlice<Int> in
             near.map(\.row).filter { abs(positions[$0] - positions[row]) >= Self.minNeighbourDistance }
                 .prefix(Self.neighbours)
         }
         var similarity = TargetSimilarity(targets, rows: rows.count)
         let direct = directFits(targets)
+        var shifted: [Int] = []
         for areNeighboursShifted in [false, true] {
-            var fits = standardised { row, other in
-                let offset = other - row
-                let others = near[row].compactMap { areNeighboursShifted ? moved($0, by: offset) : $0 }
-                return similarity.sum(other, others)
+            var fits = standardised { row, others in
+                guard areNeighboursShifted else { return similarity.sums(others, near[row]) }
+                return others.map { other in
+                    guard let other else { return nil }
+                    shifted.removeAll(keepingCapacity: true)
+                    for neighbour in near[row] {
+                        if let moved = moved(neighbour, by: other - row) { shifted.append(moved) }
+                    }
+                    return similarity.sum(other, shifted)
+                }
             }
             for fit in direct { fits.merge(fit) { zip($0, $1).map(+) } }
             views.append(fits)
@@ -111,16 +118,16 @@ package struct ShiftScan {
         var comparer = SampleWords.Comparer(words)
         let ranks = [lengths[..<count], lengths[count...]].map { SampleColumn("", numbers: $0.map(Double.init)).ranks }
         return [
-            standardised { comparer.similarity(of: $0, to: CollectionOfOne(count + $1)) },
-            standardised { -abs(ranks[0][$0] - ranks[1][$1]) },
+            standardised { row, others in comparer.similarities(of: others.map { $0.map { count + $0 } }, to: [row]) },
+            standardised { row, others in others.map { $0.map { -abs(ranks[0][row] - ranks[1][$0]) } } },
         ].filter { $0.values.contains { $0.reduce(0, +) > 0.1 * Double(count) } }
     }
 
-    /// Computes a fit of each row to the target of another, in standard deviations of chance and at most four.
-    private func standardised(_ fit: (_ row: Int, _ other: Int) -> Double) -> [Int: [Double]] {
+    /// Computes a fit of each row to the targets of others, in standard deviations of chance and at most four.
+    private func standardised(_ fit: (_ row: Int, _ others: [Int?]) -> [Double?]) -> [Int: [Double]] {
         // All offsets of a row come together, while its neighbours are in the processor's cache.
         let offsets = [0] + Self.offsets + Self.distantOffsets
-        let byRow = positions.indices.map { row in offsets.map { moved(row, by: $0).map { fit(row, $0) } } }
+        let byRow = positions.indices.map { row in fit(row, offsets.map { moved(row, by: $0) }) }
         func fits(at offset: Int) -> [Double?] {
             let index = offsets.firstIndex(of: offset)!
             return byRow.map { $0[index] }
@@ -161,6 +168,12 @@ private struct TargetSimilarity {
             let shares = label.counts.map { Double($0) / total }
             kind = .classes(label.codes, shares: shares, chance: shares.reduce(0) { $0 + $1 * $1 })
         }
+    }
+
+    mutating func sums(_ targets: [Int?], _ others: ArraySlice<Int>) -> [Double?] {
+        guard case .texts = kind else { return targets.map { $0.map { sum($0, others) } } }
+        let first = rows
+        return comparer!.similarities(of: targets.map { $0.map { first + $0 } }, to: others.map { first + $0 })
     }
 
     mutating func sum(_ row: Int, _ others: some Sequence<Int>) -> Double {

@@ -39,11 +39,14 @@ struct Neighbours: Sendable {
     @inline(__always)
     mutating func offer(_ neighbour: Neighbour, to query: Int) {
         guard neighbour.similarity > floor(of: query) else { return }
-        var place = (query + 1) * count - 1
-        while place > query * count, all[place - 1].similarity < neighbour.similarity {
-            all[place] = all[place - 1]
-            place -= 1
+        all.withUnsafeMutableBufferPointer { [count] all in
+            let first = query * count
+            var place = first + count - 1
+            while place > first, all[place &- 1].similarity < neighbour.similarity {
+                all[place] = all[place &- 1]
+                place &-= 1
+            }
+            all[place] = neighbour
         }
-        all[place] = neighbour
     }
 }

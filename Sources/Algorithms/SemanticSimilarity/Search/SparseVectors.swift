@@ -34,7 +34,8 @@ package struct SparseVectors: Sendable {
         var starts = [Int](repeating: 0, count: dimension + 1)
         for query in queries {
             var remaining = budget
-            for entry in range(of: query) where remaining > 0 {
+            for entry in range(of: query) {
+                guard remaining > 0 else { break }
                 let index = Int(entries[entry].index)
                 let read = min(remaining, Int(lengths[index]))
                 (starts[index + 1], remaining) = (max(starts[index + 1], read), remaining - read)
@@ -70,19 +71,19 @@ extension SparseVectors: VectorSpace {
         let parts = parallelMap(blocks.count, threads: threads) { index in
             var found = Neighbours(queries: blocks[index].count, count: count)
             var scores = PartialScores(postings, budget: budget)
-            var weights = [Float](repeating: 0, count: dimension)
+            var weights = ScatteredVector(dimension: dimension)
             for (position, query) in queries[blocks[index]].enumerated() {
                 let own = entries[range(of: query)]
-                for entry in own { weights[Int(entry.index)] = entry.weight }
-                for candidate in scores.best(candidateCount, for: own) where candidate.vector >= 0 {
+                weights.add(query, of: self)
+                let candidates = scores.best(candidateCount, for: own)
+                for candidate in candidates where candidate.vector >= 0 { prefetch(targets[Int(candidate.vector)]) }
+                for candidate in candidates where candidate.vector >= 0 {
                     let target = targets[Int(candidate.vector)]
                     guard target != query else { continue }
-                    let product = range(of: target).reduce(Float(0)) {
-                        $0 + entries[$1].weight * weights[Int(entries[$1].index)]
-                    }
+                    let product = weights.product(with: target, of: self)
                     found.offer(Neighbour(vector: target, similarity: product), to: position)
                 }
-                for entry in own { weights[Int(entry.index)] = 0 }
+                weights.clear(query, of: self)
             }
             return found
         }
@@ -104,22 +105,43 @@ private struct PartialScores {
     }
 
     mutating func best(_ count: Int, for query: ArraySlice<SparseVectors.Entry>) -> ArraySlice<Neighbour> {
-        var (remaining, touchedCount) = (budget, 0)
-        for entry in query where remaining > 0 {
-            let range = postings.range(of: entry.index).prefix(remaining)
-            for index in range {
-                let posting = postings.entries[index]
-                touched[touchedCount] = posting.index
-                touchedCount += scores[Int(posting.index)] == 0 ? 1 : 0
-                scores[Int(posting.index)] += posting.weight * entry.weight
-            }
-            remaining -= range.count
-        }
+        for entry in query.prefix(16) { postings.prefetch(entry.index) }
         var best = Neighbours(queries: 1, count: count)
-        for target in touched[..<touchedCount] {
-            best.offer(Neighbour(vector: target, similarity: scores[Int(target)]), to: 0)
-            scores[Int(target)] = 0
+        scores.withUnsafeMutableBufferPointer { [postings, budget] scores in
+            touched.withUnsafeMutableBufferPointer { touched in
+                var floor = -Float.infinity
+                for index in 0..<Self.accumulate(query, postings, budget: budget, scores, touched) {
+                    let score = exchange(&scores[Int(touched[index])], with: 0)
+                    guard score > floor else { continue }
+                    best.offer(Neighbour(vector: touched[index], similarity: score), to: 0)
+                    floor = best.floor(of: 0)
+                }
+            }
         }
         return best[0]
+    }
+
+    /// - Returns: The number of targets that got a score, which are listed in `touched`.
+    private static func accumulate(
+        _ query: ArraySlice<SparseVectors.Entry>, _ postings: SparseVectors, budget: Int,
+        _ scores: UnsafeMutableBufferPointer<Float>, _ touched: UnsafeMutableBufferPointer<Int32>
+    ) -> Int {
+        postings.entries.withUnsafeBufferPointer { entries in
+            var remaining = budget
+            var count = 0
+            for entry in query {
+                guard remaining > 0 else { break }
+                let range = postings.range(of: entry.index).prefix(remaining)
+                for index in range {
+                    let posting = entries[index]
+                    let score = scores[Int(posting.index)]
+                    touched[count] = posting.index
+                    count &+= score.bitPattern == 0 ? 1 : 0
+                    scores[Int(posting.index)] = score + posting.weight * entry.weight
+                }
+                remaining -= range.count
+            }
+            return count
+        }
     }
 }

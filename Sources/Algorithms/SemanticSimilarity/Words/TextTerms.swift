@@ -26,8 +26,10 @@ struct TextTerms: Sendable {
                     let (start, words) = (hashes.count, hasher.words.prefix(maxCount))
                     let isUnspaced = 2 * hasher.letterWords > hasher.words.count
                     let terms = isUnspaced ? pairs(of: words) : words
-                    hashes += terms
-                    if withPairs { hashes += pairs(of: terms) }
+                    let progress = Double(row + 1 - blocks[index].lowerBound) / Double(blocks[index].count)
+                    hashes.append(
+                        contentsOf: withPairs ? terms + pairs(of: terms) : terms,
+                        progress: progress < 0.05 ? 0.5 : progress)
                     return (start..<hashes.count, hasher.contentHash, hasher.words.count - hasher.letterWords / 2)
                 }
             }
@@ -38,19 +40,27 @@ struct TextTerms: Sendable {
     /// The same texts without most of the terms that occur only once in all of them.
     static func possiblyShared(_ texts: [TextTerms]) -> [TextTerms] {
         var repeats = RepeatFilter(count: texts.reduce(0) { $0 + $1.hashes.count })
-        for text in texts { for hash in text.hashes { repeats.add(UInt32(truncatingIfNeeded: hash)) } }
-        var kept: [UInt64] = []
-        kept.reserveCapacity(texts.reduce(0) { $0 + $1.hashes.count })
-        let ranges = texts.map { text in
-            let start = kept.count
-            for hash in text.hashes where repeats.mayRepeat(UInt32(truncatingIfNeeded: hash)) { kept.append(hash) }
-            return start..<kept.count
+        for text in texts { repeats.add(text.hashes) }
+        var ranges: [Range<Int>] = []
+        let kept = [UInt64](unsafeUninitializedCapacity: texts.reduce(0) { $0 + $1.hashes.count }) {
+            [repeats] kept, length in
+            for text in texts {
+                var end = length
+                for hash in text.hashes {
+                    kept[end] = hash
+                    end &+= repeats.mayRepeat(UInt32(truncatingIfNeeded: hash)) ? 1 : 0
+                }
+                ranges.append(length..<end)
+                length = end
+            }
         }
         return zip(texts, ranges).map { TextTerms(hashes: kept[$1], content: $0.content, wordCount: $0.wordCount) }
     }
 
     private static func pairs(of hashes: ArraySlice<UInt64>) -> ArraySlice<UInt64> {
-        zip(hashes, hashes.dropFirst()).map(ByteHash.hash(word:seed:))[...]
+        hashes.withUnsafeBufferPointer { hashes in
+            [UInt64].tabulating(max(0, hashes.count - 1)) { ByteHash.hash(word: hashes[$0], seed: hashes[$0 + 1]) }[...]
+        }
     }
 }
 
@@ -64,13 +74,14 @@ extension SparseVectors {
         numbered.reserveCapacity(rows.reduce(0) { $0 + texts[Int($1)].hashes.count })
         for row in rows {
             let start = numbered.count
+            numbers.prefetch(texts[Int(row)].hashes)
             for hash in texts[Int(row)].hashes {
                 let term = Int32(numbers.insert(hash))
                 if term == frequencies.count {
                     frequencies.append(0)
                     lastRows.append(-1)
                 }
-                if lastRows[Int(term)] != row { frequencies[Int(term)] += 1 }
+                frequencies[Int(term)] += lastRows[Int(term)] == row ? 0 : 1
                 lastRows[Int(term)] = row
                 numbered.append(term)
             }
@@ -78,13 +89,21 @@ extension SparseVectors {
         }
         numbers = KeyNumbers()
         let rarities = frequencies.map { Self.rarity(ofTermIn: Int($0), of: rows.count) }
+        // Each term's place among all occurrences, the rarest terms first. These spread evenly, and so sort quickly.
+        let places = [UInt32](count: frequencies.count) { places in
+            var before: UInt32 = 0
+            for term in RadixSort.sortedIndices(frequencies.map { UInt64($0) }) {
+                places[Int(term)] = before
+                before &+= UInt32(frequencies[Int(term)])
+            }
+        }
         let blocks = texts.indices.blocks(threads: threads, maxSize: 1024)
         let empty = (entries: [Entry](), offsets: [0])
-        let all = parallelReduce(blocks.count, threads: threads, into: empty) { [numbered, ranges, frequencies] index in
+        let all = parallelReduce(blocks.count, threads: threads, into: empty) { [numbered, ranges] index in
             var (entries, lengths) = ([Entry](), [Int]())
             for range in ranges[blocks[index]] {
-                var keys = numbered[range].map { Int(frequencies[Int($0)]) << 32 | Int($0) }
-                keys.sort()
+                var keys = numbered[range].map { UInt64(places[Int($0)]) << 32 | UInt64($0) }
+                RadixSort.sort(&keys)
                 let own = Self.entries(of: keys.lazy.map { Int32(truncatingIfNeeded: $0) }, rarities: rarities)
                 entries += own
                 lengths.append(own.count)
@@ -109,7 +128,8 @@ extension SparseVectors {
             entries[entries.count - 1].weight += 1
         }
         for index in entries.indices {
-            entries[index].weight = (1 + logf(entries[index].weight)) * rarities[Int(entries[index].index)]
+            entries[index].weight =
+                (entries[index].weight == 1 ? 1 : 1 + logf(entries[index].weight)) * rarities[Int(entries[index].index)]
         }
         let length = entries.reduce(0) { $0 + $1.weight * $1.weight }.squareRoot()
         for index in entries.indices { entries[index].weight /= length }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import Glibc
 
 /// Measures of association between columns. Callers remove rows with missing values first.
@@ -28,6 +29,50 @@ package enum Correlation {
                 return StudentT.twoSided(correlation: r, count: count).map { (r, $0) }
             }
         }
+    }
+
+    /// Pearson's r of every two columns of equal length, from one Gram matrix. It is nil where `pearson` is.
+    ///
+    /// - Complexity: O(columns² · rows).
+    package static func matrix(_ columns: [[Double]]) -> [[Double?]] { matrix(columns) { $0 } }
+
+    package static func matrix(_ columns: [[Float]]) -> [[Double?]] { matrix(columns) { Double($0) } }
+
+    private static func matrix<Cell>(_ columns: [[Cell]], _ value: (Cell) -> Double) -> [[Double?]] {
+        let gram = centredGramMatrix(columns, value)
+        return columns.indices.map { a in
+            columns.indices.map { b in
+                let (first, second) = (min(a, b), max(a, b))
+                let (xx, yy) = (gram[first][first], gram[second][second])
+                guard xx.isFinite, yy.isFinite else { return pearson(columns[a].map(value), columns[b].map(value))?.r }
+                guard xx > 0, yy > 0, columns[a].count > 2 else { return nil }
+                return max(-1, min(1, gram[second][first] / xx.squareRoot() / yy.squareRoot()))
+            }
+        }
+    }
+
+    /// The lower triangle. It is summed over blocks of rows that fit the processor's cache.
+    private static func centredGramMatrix<Cell>(_ columns: [[Cell]], _ value: (Cell) -> Double) -> [[Double]] {
+        typealias Lanes = SIMD8<Double>
+        let vectors = 32
+        let means = columns.map { column -> Double in column.reduce(0) { $0 + value($1) } / Double(column.count) }
+        var gram = columns.indices.map { [Double](repeating: 0, count: $0 + 1) }
+        let block = UnsafeMutableBufferPointer<Lanes>.allocate(capacity: columns.count * vectors)
+        defer { block.deallocate() }
+        for rows in (columns.first ?? []).indices.blocks(of: vectors * Lanes.scalarCount) {
+            block.initialize(repeating: .zero)
+            for (a, column) in columns.enumerated() {
+                block[(a * vectors)...].withMemoryRebound(to: Double.self) { cells in
+                    for row in rows { cells[row - rows.lowerBound] = value(column[row]) - means[a] }
+                }
+                for b in 0...a {
+                    var sum = Lanes.zero
+                    for index in 0..<vectors { sum += block[a &* vectors &+ index] * block[b &* vectors &+ index] }
+                    gram[a][b] += sum.sum()
+                }
+            }
+        }
+        return gram
     }
 
     /// For values whose squares overflow.
@@ -80,10 +125,9 @@ package enum Correlation {
     /// The variance inflation factors, which are the diagonal of the inverse correlation matrix. Perfectly collinear
     /// columns have infinite factors and yield nil.
     ///
-    /// - Complexity: O(columns² · rows + columns³).
-    package static func varianceInflationFactors(_ columns: [[Double]]) -> [Double?] {
-        let lower = columns.indices.map { a in (0..<a).map { pearson(columns[a], columns[$0])?.r ?? 0 } + [1] }
-        var matrix = columns.indices.map { a in columns.indices.map { lower[max(a, $0)][min(a, $0)] } }
+    /// - Complexity: O(columns³).
+    package static func varianceInflationFactors(correlations columns: [[Double?]]) -> [Double?] {
+        var matrix = columns.indices.map { a in columns.indices.map { $0 == a ? 1 : columns[a][$0] ?? 0 } }
         var factors = [Double?](repeating: nil, count: columns.count)
         var isSwept = [Bool](repeating: false, count: columns.count)
         // Pivot on the largest residual variance. Columns that remain unswept are linear combinations of swept ones.

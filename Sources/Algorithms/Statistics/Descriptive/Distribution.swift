@@ -24,7 +24,7 @@ package struct Distribution: Codable, Sendable {
         var sum = 0.0
         for index in 0..<count { sum += value(index) }
         var spread = Spread(mean: sum / Double(count), min: value(0), max: value(count - 1))
-        for index in 0..<count { spread.add(value(index), count: 1) }
+        spread.add(sorted: 0..<count) { (value($0), 1) }
         self.init(count: count, spread, quantiles: Self.levels.map { Quantile.of(count: count, $0, value) })
     }
 
@@ -46,7 +46,8 @@ package struct Distribution: Codable, Sendable {
     package init?(of table: FrequencyTable) {
         guard let first = table.entries.first, let last = table.entries.last else { return nil }
         var spread = Spread(mean: table.sum { $0 } / Double(table.count), min: first.value, max: last.value)
-        for entry in table.entries { spread.add(entry.value, count: entry.count) }
+        let entries = table.entries
+        spread.add(sorted: entries.indices) { (entries[$0].value, entries[$0].count) }
         let quantiles = Self.levels.map { Quantile.of(count: table.count, $0, table.value(atRank:)) }
         self.init(count: table.count, spread, quantiles: quantiles)
     }

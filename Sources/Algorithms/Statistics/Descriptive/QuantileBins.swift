@@ -29,11 +29,16 @@ package struct QuantileBins: Sendable {
     /// - Complexity: O(log bins).
     @inlinable
     package func bin(of number: Double) -> Int {
-        var (low, high) = (0, edges.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if edges[middle] > number { high = middle } else { low = middle + 1 }
+        edges.withUnsafeBufferPointer { edges in
+            // The number of steps does not depend on the number, so no branch is mispredicted.
+            var low = 0
+            var length = edges.count &+ 1
+            while length > 1 {
+                let half = length &>> 1
+                low &+= half &* (edges[low &+ half &- 1] > number ? 0 : 1)
+                length &-= half
+            }
+            return low
         }
-        return low
     }
 }

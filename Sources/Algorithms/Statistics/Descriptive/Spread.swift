@@ -20,14 +20,35 @@ package struct Spread: Codable, Sendable {
         histogram = max > min && (max - min).isFinite ? [Int](repeating: 0, count: Self.bins) : []
     }
 
+    /// Adds values in ascending order, each with its count. The edges of the bins are found by bisection.
     @inlinable @inline(__always)
-    package mutating func add(_ value: Double, count: Int) {
-        let deviation = value - mean
-        sumOfSquares += deviation * deviation * Double(count)
-        roundingError += deviation * Double(count)
-        let bins = histogram.count
-        guard bins > 0 else { return }
-        histogram[Swift.min(bins - 1, Int((value - min) / (max - min) * Double(bins)))] += count
+    package mutating func add(sorted indices: Range<Int>, _ entry: (Int) -> (value: Double, count: Int)) {
+        var start = indices.lowerBound
+        while start < indices.upperBound {
+            let current = bin(of: entry(start).value)
+            var (end, limit) = (start + 1, indices.upperBound)
+            while end < limit {
+                let middle = (end + limit) / 2
+                if bin(of: entry(middle).value) == current { end = middle + 1 } else { limit = middle }
+            }
+            var (squares, error, total) = (sumOfSquares, roundingError, 0)
+            for index in start..<end {
+                let (value, count) = entry(index)
+                squares += (value - mean) * (value - mean) * Double(count)
+                error += (value - mean) * Double(count)
+                total &+= count
+            }
+            sumOfSquares = squares
+            roundingError = error
+            if let current { histogram[current] += total }
+            start = end
+        }
+    }
+
+    @inlinable
+    func bin(of value: Double) -> Int? {
+        histogram.isEmpty
+            ? nil : Swift.min(histogram.count - 1, Int((value - min) / (max - min) * Double(histogram.count)))
     }
 
     /// Adds other values of the same sample.

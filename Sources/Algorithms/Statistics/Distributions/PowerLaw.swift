@@ -22,10 +22,11 @@ package struct PowerLaw: Codable, Sendable {
     package init?(_ histogram: [(value: Int, count: Int)]) {
         var best: PowerLaw?
         var remaining = histogram.reduce(0) { $0 + $1.count }
+        let logs = histogram.map { Double($0.count) * log(Double($0.value)) }
         for (position, entry) in histogram.prefix(Self.maxXminCandidates).enumerated() {
             if remaining < Self.minTailSize { break }
             let tail = histogram[position...]
-            let sumOfLogs = tail.reduce(0.0) { $0 + Double($1.count) * log(Double($1.value)) }
+            let sumOfLogs = logs[position...].reduce(0, +)
             let alpha = Self.maximumLikelihoodAlpha(meanLog: sumOfLogs / Double(remaining), xmin: Double(entry.value))
             let limit = best?.distance ?? .infinity
             if let distance = Self.distance(tail, total: remaining, alpha: alpha, below: limit) {
@@ -41,17 +42,26 @@ package struct PowerLaw: Codable, Sendable {
         (self.alpha, self.xmin, self.distance, self.tail) = (alpha, xmin, distance, tail)
     }
 
-    /// Bisects for the alpha at which the derivative of -ln zeta(alpha, xmin) equals the mean logarithm.
+    /// Finds the alpha at which the derivative of -ln zeta(alpha, xmin) equals the mean logarithm, by Newton's method.
     private static func maximumLikelihoodAlpha(meanLog: Double, xmin: Double) -> Double {
         let step = 1e-5
         var (low, high) = (1.0001, 12.0)
+        // The continuous approximation is close already.
+        var alpha = min(high, max(low, 1 + 1 / (meanLog - log(xmin - 0.5))))
         for _ in 0..<45 {
-            let middle = (low + high) / 2
-            let slope =
-                (log(HurwitzZeta.value(middle - step, xmin)) - log(HurwitzZeta.value(middle + step, xmin))) / (2 * step)
-            if slope > meanLog { low = middle } else { high = middle }
+            let (before, after) = (
+                log(HurwitzZeta.value(alpha - step, xmin)), log(HurwitzZeta.value(alpha + step, xmin))
+            )
+            let excess = (before - after) / (2 * step) - meanLog
+            let curvature = (before + after - 2 * log(HurwitzZeta.value(alpha, xmin))) / (step * step)
+            if excess > 0 { low = alpha } else { high = alpha }
+            let next = alpha + excess / curvature
+            let isInside = next >= low && next <= high
+            if isInside && abs(next - alpha) < 1e-7 { return next }
+            guard low < high else { break }
+            alpha = isInside ? next : (low + high) / 2
         }
-        return (low + high) / 2
+        return alpha
     }
 
     /// Computes the Kolmogorov–Smirnov distance, returning nil as soon as it reaches `limit`.
@@ -80,6 +90,7 @@ package struct PowerLaw: Codable, Sendable {
     package func goodnessOfFit(_ histogram: [(value: Int, count: Int)], rounds: Int, threads: Int) -> Double {
         let total = histogram.reduce(0) { $0 + $1.count }
         let body = histogram.filter { $0.value < xmin }
+            .flatMap { repeatElement(Int32(clamping: $0.value), count: $0.count) }
         let sampler = Sampler(self)
         let fitsWorse = parallelMap(rounds, threads: threads) { round in
             var generator = SplitMix64(seed: UInt64(round))
@@ -89,7 +100,8 @@ package struct PowerLaw: Codable, Sendable {
             for _ in 0..<total {
                 let position = generator.unit() * Double(total)
                 let value =
-                    position < Double(tail) ? sampler.draw(&generator) : Self.pick(body, &generator, total - tail)
+                    position < Double(tail)
+                    ? sampler.draw(&generator) : Int(body[Int(generator.unit() * Double(body.count))])
                 if value < small.count { small[value] += 1 } else { frequencies[value, default: 0] += 1 }
             }
             for (value, count) in small.enumerated() where count > 0 { frequencies[value] = count }
@@ -99,24 +111,15 @@ package struct PowerLaw: Codable, Sendable {
         return Double(fitsWorse.count { $0 }) / Double(rounds)
     }
 
-    /// Draws one of the `total` observations below `xmin`.
-    private static func pick(
-        _ body: [(value: Int, count: Int)], _ generator: inout SplitMix64, _ total: Int
-    ) -> Int {
-        var position = Int(generator.unit() * Double(total))
-        for entry in body {
-            position -= entry.count
-            if position < 0 { return entry.value }
-        }
-        return body.last?.value ?? 1
-    }
-
     /// Samples the fit by inverting a CDF table, with a continuous approximation beyond the end of the table.
     private struct Sampler: Sendable {
         private static let length = 5000
+        private static let shares = 4096
 
         let law: PowerLaw
         let cumulative: [Double]
+        /// For each of some equal shares of the probability, the first index that a draw in it can have.
+        private var guide: [Int] = []
 
         init(_ law: PowerLaw) {
             self.law = law
@@ -126,6 +129,11 @@ package struct PowerLaw: Codable, Sendable {
                 sum += pow(Double(law.xmin + offset), -law.alpha) / normaliser
                 return sum
             }
+            var index = 0
+            for share in 0...Self.shares {
+                while index < Self.length - 1, cumulative[index] <= Double(share) / Double(Self.shares) { index += 1 }
+                guide.append(index)
+            }
         }
 
         func draw(_ generator: inout SplitMix64) -> Int {
@@ -134,7 +142,8 @@ package struct PowerLaw: Codable, Sendable {
                 let start = Double(law.xmin + cumulative.count)
                 return Int(min(1e15, start * pow(1 - generator.unit(), -1 / (law.alpha - 1))))
             }
-            var (low, high) = (0, position < cumulative[15] ? 15 : cumulative.count - 1)
+            let share = Int(position * Double(Self.shares))
+            var (low, high) = (guide[share], guide[share + 1])
             while low < high {
                 let middle = (low + high) / 2
                 if cumulative[middle] > position { high = middle } else { low = middle + 1 }

@@ -1,5 +1,5 @@
 /// Student's t distribution.
-enum StudentT {
+package enum StudentT {
     /// The two-sided p-value of `t`.
     static func twoSided(_ t: Double, freedom: Double) -> Double {
         guard t.isFinite else { return t.isNaN ? 1 : 0 }
@@ -8,7 +8,7 @@ enum StudentT {
 
     /// The two-sided p-value of a correlation between `count` pairs. It is exact for Pearson's r on normal data and
     /// approximate for Spearman's rho.
-    static func twoSided(correlation r: Double, count: Int) -> Double? {
+    package static func twoSided(correlation r: Double, count: Int) -> Double? {
         guard count > 2 else { return nil }
         let freedom = Double(count - 2)
         let unexplainedVariance = (1 - r) * (1 + r)

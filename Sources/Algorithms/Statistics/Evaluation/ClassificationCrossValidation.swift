@@ -22,17 +22,28 @@ package struct ClassificationCrossValidation: Sendable {
         let present = numbers.indices.filter { !numbers[$0].isNaN }
         let order = RadixSort.sortedIndices(present.map { SortKey.of(numbers[$0]) }).map { present[Int($0)] }
         var predictions = Predictions(rows: numbers.count, classes: classes)
+        let sorted = order.map { (value: numbers[$0], label: labels[$0], fold: folds[$0]) }
+        var heldOut = [[Int]](repeating: [], count: foldCount)
+        for row in order { heldOut[folds[row]].append(row) }
+        let absent = numbers.indices.filter { numbers[$0].isNaN }
         for fold in 0..<foldCount {
-            let training = order.filter { folds[$0] != fold }.map { (value: numbers[$0], label: labels[$0]) }
+            let training = [(value: Double, label: Int)](unsafeUninitializedCapacity: sorted.count) {
+                training, length in
+                var count = 0
+                for row in sorted {
+                    training[count] = (row.value, row.label)
+                    count &+= row.fold == fold ? 0 : 1
+                }
+                length = count
+            }
             let tree = ClassificationTree(
                 training, classes: classes, minLeafSize: max(5, training.count / 200), maxDepth: maxDepth)
             var missing = [Int](repeating: 0, count: classes)
-            for row in numbers.indices where numbers[row].isNaN && folds[row] != fold { missing[labels[row]] += 1 }
+            for row in absent where folds[row] != fold { missing[labels[row]] += 1 }
             let missingGroup = predictions.add(missing)
             let leafGroups = tree.leaves.map { predictions.add($0) }
-            for row in numbers.indices where folds[row] == fold {
-                predictions.groups[row] = numbers[row].isNaN ? missingGroup : leafGroups[tree.leaf(numbers[row])]
-            }
+            for row in absent where folds[row] == fold { predictions.groups[row] = missingGroup }
+            for row in heldOut[fold] { predictions.groups[row] = leafGroups[tree.leaf(numbers[row])] }
         }
         return predictions
     }

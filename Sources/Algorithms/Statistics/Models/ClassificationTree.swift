@@ -47,21 +47,22 @@ struct ClassificationTree {
         let total = Double(rows.count)
         // Minimising the weighted Gini impurity is the same as maximising the sum of squared class counts over size.
         func purity(_ squares: Int, _ size: Double) -> Double { Double(squares) / size }
-        var left = [Int](repeating: 0, count: classes)
-        var right = counts
+        let left = UnsafeMutableBufferPointer<Int>.allocate(capacity: classes)
+        defer { left.deallocate() }
+        left.initialize(repeating: 0)
         var leftSquares = 0
         var rightSquares = counts.reduce(0) { $0 + $1 * $1 }
         var bestPurity = purity(rightSquares, total) + 1e-9 * total
         var splitIndex: Int?
         for index in rows.indices.dropLast() {
-            let label = rows[index].label
+            let label = rows.base[index].label
             // Move one row to the left, using (n ± 1)² = n² ± 2n + 1.
-            leftSquares += 2 * left[label] + 1
-            rightSquares -= 2 * right[label] - 1
-            left[label] += 1
-            right[label] -= 1
+            leftSquares &+= 2 &* left[label] &+ 1
+            rightSquares &-= 2 &* (counts[label] &- left[label]) &- 1
+            left[label] &+= 1
             let size = index - rows.startIndex + 1
-            guard rows[index].value < rows[index + 1].value, size >= minLeafSize, rows.count - size >= minLeafSize
+            guard rows.base[index].value < rows.base[index &+ 1].value, size >= minLeafSize,
+                rows.count - size >= minLeafSize
             else { continue }
             let splitPurity = purity(leftSquares, Double(size)) + purity(rightSquares, total - Double(size))
             if splitPurity > bestPurity {

@@ -16,6 +16,8 @@ package struct KneserNey: Sendable {
     ///
     /// They are sorted, which puts those with one context together. Hash tables would take four times the memory.
     private struct Order {
+        private static let few = 7
+
         let nGrams: [UInt64]
         /// The occurrences of all n-grams before each index.
         private var totals: [Int32] = []
@@ -49,7 +51,11 @@ package struct KneserNey: Sendable {
             let context = nGram >> wordBits
             let first = index(of: context << wordBits)
             guard first < nGrams.count, nGrams[first] >> wordBits == context else { return lower }
-            let (own, end) = (index(of: nGram), index(of: (context + 1) << wordBits))
+            // Most contexts have few continuations, which saves two more searches.
+            let isRare = first + Self.few >= nGrams.count || nGrams[first + Self.few] >> wordBits != context
+            let next = (context + 1) << wordBits
+            let end = isRare ? index(of: next, in: first..<min(first + Self.few, nGrams.count)) : index(of: next)
+            let own = firstWordShift == 0 ? index(of: nGram) : index(of: nGram, in: first..<end)
             let count = own < end && nGrams[own] == nGram ? Double(totals[own + 1] - totals[own]) : 0
             let total = Double(totals[end] - totals[first])
             return (max(0, count - discount) + discount * Double(end - first) * lower) / total
@@ -59,10 +65,18 @@ package struct KneserNey: Sendable {
         private func index(of nGram: UInt64) -> Int {
             let word = Int(nGram >> firstWordShift)
             guard word + 1 < starts.count else { return nGrams.count }
-            var (low, high) = (Int(starts[word]), Int(starts[word + 1]))
-            while low < high {
-                let middle = (low + high) / 2
-                if nGrams[middle] < nGram { low = middle + 1 } else { high = middle }
+            let start = Int(starts[word])
+            return nGram == UInt64(word) << firstWordShift ? start : index(of: nGram, in: start..<Int(starts[word + 1]))
+        }
+
+        /// A bisection without a branch on the comparison, which could not be predicted.
+        private func index(of nGram: UInt64, in range: Range<Int>) -> Int {
+            var low = range.lowerBound
+            var length = range.count + 1
+            while length > 1 {
+                let half = length &>> 1
+                low &+= half & (Int(truncatingIfNeeded: nGrams[low &+ half &- 1] &- nGram) &>> 63)
+                length &-= half
             }
             return low
         }

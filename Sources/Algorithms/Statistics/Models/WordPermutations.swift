@@ -6,6 +6,9 @@ package struct WordPermutations: Sendable {
     /// One pass over the words counts them for this many permutations at once.
     private typealias Lanes = SIMD8<Int32>
 
+    /// Words that occur less often share bins.
+    private static let rare = 32
+
     private let texts: [ArraySlice<Int32>]
     private let totals: [Int]
     private let clusterMembers: [Int]
@@ -24,33 +27,37 @@ package struct WordPermutations: Sendable {
     /// The Jensen–Shannon distances between `size` random texts and the others, for `count` fixed seeds.
     package func distances(drawing size: Int, count: Int, threads: Int) -> [Double] {
         let batches = (0..<count).blocks(of: Lanes.scalarCount)
+        let rareWords = totals.indices.filter { totals[$0] < Self.rare }
+        let commonWords = totals.indices.filter { totals[$0] >= Self.rare }
         return parallelMap(batches.count, threads: threads) { batch -> [Double] in
             var isDrawn = [Lanes](repeating: .zero, count: texts.count)
             for (lane, seed) in batches[batch].enumerated() { draw(size, seed: seed) { isDrawn[$0][lane] = 1 } }
-            var counts = [Lanes](repeating: .zero, count: totals.count)
-            for (text, lanes) in isDrawn.enumerated() where lanes != .zero {
-                for word in texts[text] { counts[Int(word)] &+= lanes }
+            let counts = [Lanes](count: totals.count) { counts in
+                counts.initialize(repeating: .zero)
+                for (text, lanes) in isDrawn.enumerated() where lanes != .zero {
+                    texts[text].withUnsafeBufferPointer { for word in $0 { counts[Int(word)] &+= lanes } }
+                }
             }
-            return (0..<batches[batch].count).map { lane in distance { Int(counts[$0][lane]) } }
+            return counts.withUnsafeBytes { bytes in
+                let counts = bytes.assumingMemoryBound(to: Int32.self)
+                return (0..<batches[batch].count).map { lane in
+                    distance(rareWords, commonWords) { Int(counts[$0 &* Lanes.scalarCount &+ lane]) }
+                }
+            }
         }.flatMap { $0 }
     }
 
     /// Most words are rare and have the same two counts as many others. Such words can be added up to one bin
     /// without changing the distance, which saves their logarithms.
-    private func distance(drawn count: (_ word: Int) -> Int) -> Double {
-        let rare = 32
-        var drawn = [Int](repeating: 0, count: rare * rare)
-        var others = drawn
-        for (word, total) in totals.enumerated() {
-            let count = count(word)
-            if total < rare {
-                drawn[total * rare + count] += count
-                others[total * rare + count] += total - count
-            } else {
-                drawn.append(count)
-                others.append(total - count)
-            }
+    private func distance(_ rareWords: [Int], _ commonWords: [Int], drawn count: (_ word: Int) -> Int) -> Double {
+        let rare = Self.rare
+        let bins = [Int](count: rare * rare) { bins in
+            bins.initialize(repeating: 0)
+            for word in rareWords { bins[totals[word] &* rare &+ count(word)] &+= 1 }
         }
+        let drawn = bins.indices.map { bins[$0] * ($0 % rare) } + commonWords.map(count)
+        let rareOthers: [Int] = bins.indices.map { bins[$0] * ($0 / rare - $0 % rare) }
+        let others = rareOthers + commonWords.map { totals[$0] - count($0) }
         return DistributionDistance.jensenShannon(drawn, others) ?? 0
     }
 

@@ -29,23 +29,17 @@ struct BandIndex {
     private static func candidates(
         _ sketches: Sketches, members: [Int32], band: Int
     ) -> (pairs: [UInt64], oversizedBuckets: [[Int32]]) {
-        // Each entry has half of a bucket's key above its sketch, so sorting forms the buckets.
-        var entries = members.map { sketches.bucketKey(of: Int($0), band: band) & ~0xFFFF_FFFF | UInt64($0) }
-            .possiblyRepeated { UInt32($0 >> 32) }
-        RadixSort.sort(&entries)
+        let keys = [UInt64].tabulating(members.count) { sketches.bucketKey(of: Int(members[$0]), band: band) }
+        var entries = keys.possiblyRepeatedIndices.map { (key: keys[Int($0)], sketch: members[Int($0)]) }
+        RadixSort.sort(&entries) { $0.key }
         var pairs: [UInt64] = []
         var oversizedBuckets: [[Int32]] = []
-        func key(_ sketch: Int32) -> UInt64 { sketches.bucketKey(of: Int(sketch), band: band) }
-        func hash(_ entry: UInt64) -> UInt64 { entry >> 32 }
-        entries.forEachRun(by: hash) { run in
-            guard run.count > 1 else { return }
-            // The rest of the key separates sketches that share that half by chance.
-            let sorted = run.map { Int32(truncatingIfNeeded: $0) }.sorted { (key($0), $0) < (key($1), $1) }
-            sorted.forEachRun(by: key) { bucket in
-                guard bucket.count <= maxBucketSize else { return oversizedBuckets.append(Array(bucket)) }
-                bucket.forEachPair { a, b in
-                    if isPlausible(sketches, Int(a), Int(b)) { pairs.append(CodePair.pack(a, b)) }
-                }
+        func key(_ entry: (key: UInt64, sketch: Int32)) -> UInt64 { entry.key }
+        entries.forEachRun(by: key) { run in
+            guard run.count <= maxBucketSize else { return oversizedBuckets.append(run.map(\.sketch).sorted()) }
+            run.forEachPair { first, second in
+                let (a, b) = (min(first.sketch, second.sketch), max(first.sketch, second.sketch))
+                if isPlausible(sketches, Int(a), Int(b)) { pairs.append(CodePair.pack(a, b)) }
             }
         }
         return (pairs, oversizedBuckets)

@@ -15,6 +15,7 @@ package struct Sketcher: Sendable {
     static var length: Int { Int(MINHASH_SKETCH_BYTES) + bands }
 
     private let minHash: MinHash
+    private var hashes: [UInt32] = []
     private var signature = [UInt32](repeating: 0, count: permutations)
 
     init() {
@@ -30,24 +31,25 @@ package struct Sketcher: Sendable {
     }
 
     mutating func appendSketch(of shingles: [UInt64], to bytes: inout [UInt8]) {
-        let hashes = [UInt32](unsafeUninitializedCapacity: shingles.count) { hashes, count in
-            for index in shingles.indices { hashes[index] = UInt32(truncatingIfNeeded: shingles[index] >> 32) }
-            count = shingles.count
-        }
+        hashes.refill(count: shingles.count) { UInt32(truncatingIfNeeded: shingles[$0] >> 32) }
         minHash.computeSignature(hashes, into: &signature)
         withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.length) { sketch in
-            // A value's own low byte would depend on only eight bits of its shingle.
-            for index in 0..<Self.permutations {
-                sketch[index] = UInt8(truncatingIfNeeded: (signature[index] &* 0x9e37_79b1) >> 24)
-            }
-            for band in 0..<Self.bands {
-                var hash: UInt32 = 0
-                for row in 0..<Self.rowsPerBand {
-                    hash = (hash ^ signature[band * Self.rowsPerBand + row]) &* 0x85eb_ca6b
-                }
-                sketch[Self.permutations + band] = UInt8(truncatingIfNeeded: hash >> 24)
-            }
+            signature.withUnsafeBufferPointer { Self.compress($0, into: sketch) }
             bytes += UnsafeBufferPointer(rebasing: sketch[..<Self.length])
+        }
+    }
+
+    private static func compress(
+        _ signature: UnsafeBufferPointer<UInt32>, into sketch: UnsafeMutableBufferPointer<UInt8>
+    ) {
+        // A value's own low byte would depend on only eight bits of its shingle.
+        for index in 0..<permutations {
+            sketch[index] = UInt8(truncatingIfNeeded: (signature[index] &* 0x9e37_79b1) >> 24)
+        }
+        for band in 0..<bands {
+            var hash: UInt32 = 0
+            for row in 0..<rowsPerBand { hash = (hash ^ signature[band &* rowsPerBand &+ row]) &* 0x85eb_ca6b }
+            sketch[permutations &+ band] = UInt8(truncatingIfNeeded: hash >> 24)
         }
     }
 

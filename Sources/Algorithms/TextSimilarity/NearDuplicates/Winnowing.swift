@@ -9,22 +9,29 @@ package enum Winnowing {
     static func forEachFingerprint(of hashes: [UInt64], _ body: (UInt64) -> Void) {
         guard !hashes.isEmpty else { return }
         hashes.withUnsafeBufferPointer { hashes in
-            var minIndex = -1
-            for end in min(window, hashes.count)...hashes.count {
-                let start = max(0, end - window)
-                let before = minIndex
-                // Rescan only when the minimum has left the window. Ties go to the rightmost hash.
-                if minIndex < start {
-                    minIndex = start
-                    for index in start..<end where low(hashes[index]) <= low(hashes[minIndex]) { minIndex = index }
-                } else if low(hashes[end - 1]) <= low(hashes[minIndex]) {
-                    minIndex = end - 1
+            // The hash above the inverted index, so that of equal hashes the rightmost is the smallest.
+            @inline(__always) func rank(_ index: Int) -> UInt64 {
+                hashes[index] &<< 32 | UInt64(~UInt32(truncatingIfNeeded: index))
+            }
+            var start = 0
+            while true {
+                var end = min(start + window, hashes.count)
+                var smallest = UInt64.max
+                for index in start..<end { smallest = min(smallest, rank(index)) }
+                var chosen = Int(~UInt32(truncatingIfNeeded: smallest))
+                body(hashes[chosen])
+                // The window moves on, and is scanned again only when its minimum has left it.
+                while end < min(chosen &+ window, hashes.count) {
+                    if rank(end) < smallest {
+                        smallest = rank(end)
+                        chosen = end
+                        body(hashes[end])
+                    }
+                    end &+= 1
                 }
-                if minIndex != before { body(hashes[minIndex]) }
+                guard end < hashes.count else { return }
+                start = chosen + 1
             }
         }
     }
-
-    @inline(__always)
-    private static func low(_ hash: UInt64) -> UInt32 { UInt32(truncatingIfNeeded: hash) }
 }

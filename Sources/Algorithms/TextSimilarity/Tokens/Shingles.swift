@@ -71,39 +71,38 @@ package struct Shingles: Sendable {
 
     /// Fills `hashes` with the word shingles of the last text read.
     mutating func makeWordShingles() {
-        hashes.removeAll(keepingCapacity: true)
-        let width = Self.wordsPerShingle
-        let words = hasher.words
-        guard words.count >= width else { return }
-        hashes.reserveCapacity(words.count)
-        // A polynomial rolling hash. The word that leaves the window has the factor base^(width - 1).
-        let base: UInt64 = 0x9e37_79b9_7f4a_7c15
-        let outgoingFactor = base &* base &* base &* base
-        var sum = words[..<width].reduce(0) { $0 &* base &+ $1 }
-        hashes.append(Self.mixed(sum))
-        for last in width..<words.count {
-            sum = (sum &- words[last - width] &* outgoingFactor) &* base &+ words[last]
-            hashes.append(Self.mixed(sum))
-        }
-        boilerplate?.remove(from: &hashes, width: width)
+        WordNGrams.hashWindows(of: hasher.words, length: Self.wordsPerShingle, into: &hashes, finish: Self.mixed)
+        if !hashes.isEmpty { boilerplate?.remove(from: &hashes, width: Self.wordsPerShingle) }
     }
 
     /// Fills `hashes` with the character shingles of the last text passed to `contentHash`.
     mutating func makeCharacterShingles() {
         var width = 0
-        hashes = normalised.withUnsafeBytes { bytes in
+        let shingleLength = characterShingleLength
+        normalised.withUnsafeBytes { bytes in
             func endOfScalar(at start: Int) -> Int {
                 var end = start + 1
                 while end < bytes.count, bytes[end] & 0xC0 == 0x80 { end += 1 }
                 return end
             }
+            @inline(__always) func hash(_ start: Int, count: Int) -> UInt64 {
+                Self.mixed(
+                    ByteHash.hash(.init(start: bytes.baseAddress?.advanced(by: start), count: count), seed: 0x4348_4152)
+                )
+            }
+            if bytes.count >= Self.charactersPerShingle, bytes.endOfASCII(from: 0) == bytes.count {
+                width = Self.charactersPerShingle
+                return hashes.refill(count: bytes.count - width + 1) { hash($0, count: Self.charactersPerShingle) }
+            }
             var (start, end) = (0, 0)
-            while width < characterShingleLength, end < bytes.count { (end, width) = (endOfScalar(at: end), width + 1) }
-            return Array(unsafeUninitializedCapacity: bytes.count + 1) { hashes, count in
+            while width < shingleLength, end < bytes.count { (end, width) = (endOfScalar(at: end), width + 1) }
+            hashes.refill(maxCount: bytes.count + 1) { hashes in
+                var count = 0
                 while end <= bytes.count {
-                    hashes[count] = Self.mixed(ByteHash.hash(.init(rebasing: bytes[start..<end]), seed: 0x4348_4152))
+                    hashes[count] = hash(start, count: end &- start)
                     (start, end, count) = (endOfScalar(at: start), endOfScalar(at: end), count + 1)
                 }
+                return count
             }
         }
         boilerplate?.remove(from: &hashes, width: width)

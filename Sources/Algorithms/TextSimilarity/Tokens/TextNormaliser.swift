@@ -1,4 +1,5 @@
-internal import CoreAlgorithms
+internal import CByteScans
+package import CoreAlgorithms
 internal import Foundation
 
 /// Normalises text: converts it to NFC and lower case, collapses white space to single spaces and trims both ends.
@@ -27,7 +28,10 @@ package enum TextNormaliser {
     }
 
     package static func areEqual(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Bool {
-        a.elementsEqual(b) || withNormalised(a) { a in withNormalised(b) { a.elementsEqual($0) } }
+        func areIdentical(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Bool {
+            a.count == b.count && (a.isEmpty || memcmp(a.baseAddress!, b.baseAddress!, a.count) == 0)
+        }
+        return areIdentical(a, b) || withNormalised(a) { a in withNormalised(b) { areIdentical(a, $0) } }
     }
 
     /// Whether a text is pure ASCII, and normalising would not change it.
@@ -41,6 +45,11 @@ package enum TextNormaliser {
         }
         let rest = ByteChunk(bits: text[whole...].reversed().reduce(0) { $0 << 8 | UInt64($1) })
         return irregularBytes(rest, spaceBefore: spaceBefore) | rest.matches("A", "Z") == 0 && text.last != 0x20
+    }
+
+    /// Whether normalising keeps these bytes, whatever surrounds them.
+    package static func isUnchanged(_ chunk: ByteChunk) -> Bool {
+        chunk.nonASCII | chunk.matches("\t", " ") | chunk.matches("A", "Z") == 0
     }
 
     /// Calls `body` with the text in NFC.
@@ -71,21 +80,17 @@ package enum TextNormaliser {
             count += 1
         }
         while position < text.count {
-            if position + 8 <= text.count {
-                let chunk = ByteChunk(text, at: position)
-                output.storeBytes(of: chunk.lowercased.bits.littleEndian, toByteOffset: count, as: UInt64.self)
-                let irregular = irregularBytes(chunk, spaceBefore: followsSpace ? 0x80 : 0)
-                guard irregular != 0 else {
-                    (position, count) = (position + 8, count + 8)
-                    continue
-                }
-                position += ByteChunk.count(before: irregular)
-                count += ByteChunk.count(before: irregular)
+            if text[position] < 0x80 {
+                let length = scan_lowercase(
+                    text.baseAddress! + position, text.count - position, followsSpace, output.baseAddress! + count)
+                position += length
+                count += length
+                if position == text.count { break }
             }
             let (start, byte) = (position, text[position])
             guard byte >= 0x80 else {
-                let isSpace = byte == 0x20 || byte &- 0x09 < 5
-                if !isSpace { put(byte &- 0x41 < 26 ? byte | 0x20 : byte) } else if !followsSpace { put(0x20) }
+                // Of ASCII, only white space is left over.
+                if !followsSpace { put(0x20) }
                 position += 1
                 continue
             }

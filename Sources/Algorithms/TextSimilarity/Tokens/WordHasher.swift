@@ -27,18 +27,13 @@ package struct WordHasher: Sendable {
 
     /// Replaces `words` with those of a UTF-8 text. It starts over on an NFC copy only if a scalar may need that.
     package mutating func read(_ text: UnsafeRawBufferPointer) {
-        words.removeAll(keepingCapacity: true)
-        (unspacedLetters, letterWords) = (0, 0)
         if scan(text, isComposed: false) { return }
-        words.removeAll(keepingCapacity: true)
-        (unspacedLetters, letterWords) = (0, 0)
         TextNormaliser.withComposed(text) { _ = scan($0, isComposed: true) }
     }
 
     /// Counts the words of a text up to a limit, without reading much further.
     package static func countWords(in text: UnsafeRawBufferPointer, upTo limit: Int) -> Int {
         var (hasher, count, start) = (WordHasher(), 0, 0)
-        hasher.words.reserveCapacity(2 * limit)
         while count < limit, start < text.count {
             let end = text[min(start + 8 * limit, text.count)...].firstIndex(of: UInt8(ascii: " ")) ?? text.count
             hasher.read(.init(rebasing: text[start..<end]))
@@ -49,9 +44,9 @@ package struct WordHasher: Sendable {
 
     /// Hashes a word incrementally, eight bytes at a time.
     private struct Word {
-        private var folded: UInt64 = 0
-        private var pending: UInt64 = 0
-        private var length: UInt64 = 0
+        var folded: UInt64 = 0
+        var pending: UInt64 = 0
+        var length: UInt64 = 0
 
         var isEmpty: Bool { length == 0 }
 
@@ -62,9 +57,7 @@ package struct WordHasher: Sendable {
             length += 1
         }
 
-        var takesChunk: Bool { length & 7 == 0 }
-
-        /// Appends the first one to eight bytes of a chunk. Requires `takesChunk`.
+        /// Appends the first one to eight bytes of a chunk. The length so far must be a multiple of eight.
         @inline(__always)
         mutating func append(_ chunk: ByteChunk, count: Int) {
             if length > 0 { folded = ByteHash.hash(word: pending, seed: folded) }
@@ -84,51 +77,94 @@ package struct WordHasher: Sendable {
 
     /// - Returns: false if the text must be converted to NFC first.
     private mutating func scan(_ text: UnsafeRawBufferPointer, isComposed: Bool) -> Bool {
-        var (word, position) = (Word(), 0)
-        while position < text.count {
-            if word.takesChunk, position + 8 <= text.count {
-                let chunk = ByteChunk(text, at: position).lowercased
-                let count = ByteChunk.count(before: ~Self.wordBytes(chunk))
-                if count > 0 { word.append(chunk, count: count) }
-                position += count
-                if count == 8 { continue }
-            } else if case let byte = ByteChunk(bits: UInt64(text[position])).lowercased, Self.wordBytes(byte) != 0 {
-                word.append(UInt8(truncatingIfNeeded: byte.bits))
+        unspacedLetters = 0
+        letterWords = 0
+        var isStable = true
+        var found = exchange(&words, with: [])
+        // With what ends it, a word takes at least two bytes on average.
+        found.refill(maxCount: text.count / 2 + 1) { hashes in
+            var count = 0
+            text.forEachRunOfWordBytes { run in
+                if let hash = Self.hash(ofASCII: run, in: text) {
+                    hashes[count] = hash
+                    count &+= 1
+                } else if isStable,
+                    let more = split(
+                        .init(rebasing: text[run]), isComposed: isComposed, into: .init(rebasing: hashes[count...]))
+                {
+                    count += more
+                } else {
+                    isStable = false
+                }
+            }
+            return count
+        }
+        words = found
+        return isStable
+    }
+
+    /// Returns nil if the word has other bytes.
+    @inline(__always)
+    private static func hash(ofASCII range: Range<Int>, in text: UnsafeRawBufferPointer) -> UInt64? {
+        if case let length = range.upperBound &- range.lowerBound, length <= 16 {
+            // The same as the loop below, but without a branch on the length.
+            let count = min(8, length)
+            let head = ByteChunk(text, in: range)
+            let tail = ByteChunk(text, in: Range(uncheckedBounds: (range.upperBound &- count, range.upperBound)))
+            guard head.nonASCII | tail.nonASCII == 0 else { return nil }
+            let ifLong = UInt64(truncatingIfNeeded: (8 &- length) &>> 63)
+            var word = Word(
+                folded: ByteHash.hash(word: head.lowercased.bits.byteSwapped, seed: 0) & ifLong,
+                pending: tail.lowercased.bits.byteSwapped &>> (64 &- 8 &* count),
+                length: UInt64(truncatingIfNeeded: length))
+            return word.finish()
+        }
+        var word = Word()
+        var start = range.lowerBound
+        repeat {
+            let chunk = ByteChunk(text, in: Range(uncheckedBounds: (start, range.upperBound)))
+            guard chunk.nonASCII == 0 else { return nil }
+            word.append(chunk.lowercased, count: min(8, range.upperBound &- start))
+            start &+= 8
+        } while start < range.upperBound
+        return word.finish()
+    }
+
+    /// Hashes the words in a run that has no ASCII separators.
+    ///
+    /// - Returns: Their number, or nil if the text must be converted to NFC first.
+    @inline(never)
+    private mutating func split(
+        _ run: UnsafeRawBufferPointer, isComposed: Bool, into hashes: UnsafeMutableBufferPointer<UInt64>
+    ) -> Int? {
+        var word = Word()
+        var position = 0
+        var count = 0
+        @inline(__always) func endWord() {
+            guard !word.isEmpty else { return }
+            hashes[count] = word.finish()
+            count += 1
+        }
+        while position < run.count {
+            guard run[position] >= 0x80 else {
+                word.append(run[position] &- 0x41 < 26 ? run[position] | 0x20 : run[position])
                 position += 1
                 continue
             }
-            if text[position] < 0x80 {
-                if !word.isEmpty { words.append(word.finish()) }
-                position += 1
-            } else {
-                // A copy lets `position` stay in a register.
-                var next = position
-                guard append(text.nextScalar(at: &next), to: &word, isComposed: isComposed) else { return false }
-                position = next
+            let scalar = run.nextScalar(at: &position)
+            let traits = ScalarTraits(scalar)
+            guard isComposed || !traits.isUnstable else { return nil }
+            let kind = traits.kind
+            if kind != .word, kind != .syllabic { endWord() }
+            guard kind != .separator, kind != .whitespace else { continue }
+            traits.forEachLowercaseByte(of: scalar) { word.append($0) }
+            if kind != .word { unspacedLetters += 1 }
+            if kind == .unspaced {
+                letterWords += 1
+                endWord()
             }
         }
-        if !word.isEmpty { words.append(word.finish()) }
-        return true
-    }
-
-    @inline(__always)
-    private static func wordBytes(_ lowercased: ByteChunk) -> UInt64 {
-        lowercased.matches("a", "z") | lowercased.matches("0", "9") | lowercased.matches("_")
-    }
-
-    @inline(__always)
-    private mutating func append(_ scalar: Unicode.Scalar, to word: inout Word, isComposed: Bool) -> Bool {
-        let traits = ScalarTraits(scalar)
-        guard isComposed || !traits.isUnstable else { return false }
-        let kind = traits.kind
-        if kind != .word, kind != .syllabic, !word.isEmpty { words.append(word.finish()) }
-        guard kind != .separator, kind != .whitespace else { return true }
-        traits.forEachLowercaseByte(of: scalar) { word.append($0) }
-        if kind != .word { unspacedLetters += 1 }
-        if kind == .unspaced {
-            letterWords += 1
-            words.append(word.finish())
-        }
-        return true
+        endWord()
+        return count
     }
 }

@@ -5,14 +5,10 @@ struct WordNGrams {
     private(set) var hashes: [UInt64] = []
     private var hasher = WordHasher()
     private let length: Int
-    /// base^(length − 1): the factor of the word that leaves the window of the polynomial (Rabin-Karp) hash.
-    private let outgoingFactor: UInt64
-
     private static let base: UInt64 = 0x9e37_79b9_7f4a_7c15
 
     init(length: Int) {
         self.length = length
-        outgoingFactor = (0..<length - 1).reduce(1) { power, _ in power &* Self.base }
     }
 
     /// Returns the n-gram hashes of a tokenised text.
@@ -28,14 +24,19 @@ struct WordNGrams {
     }
 
     private mutating func read(_ words: [UInt64]) {
-        hashes.removeAll(keepingCapacity: true)
-        guard words.count >= length else { return }
-        hashes.reserveCapacity(words.count)
-        var sum = words[..<length].reduce(0) { $0 &* Self.base &+ $1 }
-        hashes.append(ByteHash.hash(word: sum, seed: 0))
-        for last in length..<words.count {
-            sum = (sum &- words[last - length] &* outgoingFactor) &* Self.base &+ words[last]
-            hashes.append(ByteHash.hash(word: sum, seed: 0))
+        Self.hashWindows(of: words, length: length, into: &hashes) { ByteHash.hash(word: $0, seed: 0) }
+    }
+
+    /// Computes the polynomial (Rabin-Karp) hash of each window of words, passed through `finish`.
+    @inline(__always)
+    static func hashWindows(of words: [UInt64], length: Int, into hashes: inout [UInt64], finish: (UInt64) -> UInt64) {
+        guard words.count >= length else { return hashes.removeAll(keepingCapacity: true) }
+        let outgoingFactor: UInt64 = (1..<length).reduce(1) { power, _ in power &* base }
+        var sum: UInt64 = (0..<length - 1).reduce(0) { $0 &* base &+ words[$1] }
+        hashes.refill(count: words.count - length + 1) { first in
+            let window = sum &* base &+ words[first &+ length &- 1]
+            sum = window &- words[first] &* outgoingFactor
+            return finish(window)
         }
     }
 

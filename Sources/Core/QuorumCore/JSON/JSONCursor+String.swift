@@ -1,3 +1,5 @@
+internal import CByteScans
+
 extension JSONCursor {
     /// Appends the contents of the current string to `text`, validating escapes and UTF-8.
     ///
@@ -6,22 +8,26 @@ extension JSONCursor {
     package mutating func readString(into text: inout [UInt8], isEscaped: Bool = false) throws(JSONError) {
         guard peek == .quote else { throw JSONError("expected a quote") }
         position += 1
-        let first = text.count
-        var bits: UInt8 = 0
+        var isInvalid = false
         while true {
             let start = position
-            bits |= skipPlainText()
+            if !skipPlainText() { isInvalid = true }
             text.append(contentsOf: slice(from: start))
             switch peek {
             case .quote:
                 position += 1
-                // `bits` is the OR of all unescaped bytes, so ASCII text skips the validation.
-                if bits >= 0x80, (try? UTF8Span(validating: text.span.extracting(first..<text.count))) == nil {
+                if isInvalid {
                     throw JSONError("the text is not UTF-8; save the file as UTF-8", isEncoding: true)
                 }
                 return
             case .backslash:
                 position += 1
+                if isEscaped, peek == UInt8(ascii: "n") || peek == .quote {
+                    // These are most of all escapes, and they stay as they are.
+                    position += 1
+                    text.append(contentsOf: slice(from: position - 2))
+                    continue
+                }
                 let start = text.count
                 try readEscape(into: &text)
                 if isEscaped, text.count == start + 1 { text.escapeLast() }
@@ -48,30 +54,12 @@ extension JSONCursor {
 
     /// Skips to the next quote, backslash or control character.
     ///
-    /// - Returns: the bitwise OR of the skipped bytes, which is below 0x80 if they are all ASCII.
-    private mutating func skipPlainText() -> UInt8 {
-        // Tests eight bytes at a time (SWAR): `stops` has a high bit set if any of them ends the run.
-        let ones: UInt64 = 0x0101_0101_0101_0101
-        let raw = UnsafeRawBufferPointer(bytes)
-        var seen: UInt64 = 0
-        while position + 8 <= raw.count {
-            let word = raw.loadUnaligned(fromByteOffset: position, as: UInt64.self)
-            // XOR turns a matching byte into 0, and `(x - n) & ~x` sets the high bit of a byte below n.
-            let quotes = word ^ ones &* UInt64(UInt8.quote)
-            let backslashes = word ^ ones &* UInt64(UInt8.backslash)
-            let controls = (word &- ones &* 0x20) & ~word
-            let stops = (quotes &- ones) & ~quotes | (backslashes &- ones) & ~backslashes | controls
-            if stops & (ones &* 0x80) != 0 { break }
-            seen |= word
-            position += 8
-        }
-        var bits: UInt8 = 0
-        for byte in 0..<8 { bits |= UInt8(truncatingIfNeeded: seen >> (8 * UInt64(byte))) }
-        while position < raw.count, raw[position] != .quote, raw[position] != .backslash, raw[position] >= 0x20 {
-            bits |= raw[position]
-            position += 1
-        }
-        return bits
+    /// - Returns: Whether the skipped bytes are UTF-8.
+    private mutating func skipPlainText() -> Bool {
+        guard !isAtEnd else { return true }
+        var isInvalid = false
+        position += scan_json_text(bytes.baseAddress! + position, bytes.count - position, &isInvalid)
+        return !isInvalid
     }
 
     private var unterminatedString: JSONError {
@@ -91,7 +79,7 @@ extension JSONCursor {
         case UInt8(ascii: "n"): text.append(0x0A)
         case UInt8(ascii: "r"): text.append(0x0D)
         case UInt8(ascii: "t"): text.append(0x09)
-        case UInt8(ascii: "u"): text.append(contentsOf: String(try readScalar()).utf8)
+        case UInt8(ascii: "u"): text.append(contentsOf: UTF8.encode(try readScalar())!)
         default: throw JSONError("invalid escape sequence; double the backslash")
         }
     }

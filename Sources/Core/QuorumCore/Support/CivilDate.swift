@@ -40,5 +40,7 @@ package struct CivilDate: Hashable, Sendable {
     }
 
     /// Whether the date exists, unlike 30 February.
-    package var isValid: Bool { CivilDate(daysSinceEpoch: daysSinceEpoch) == self }
+    package var isValid: Bool {
+        (1...12).contains(month) && (1...28).contains(day) || CivilDate(daysSinceEpoch: daysSinceEpoch) == self
+    }
 }

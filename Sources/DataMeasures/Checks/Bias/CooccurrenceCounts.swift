@@ -22,8 +22,15 @@ struct CooccurrenceCounts {
         let phrases = Self.phrases(names, sample)
         var found: [(text: Int, terms: [Int])] = []
         var counts = [Int](repeating: 0, count: names.count)
+        var wordTexts = [Int](repeating: 0, count: sample.vocabulary)
+        var lastTextOfWord = [Int](repeating: -1, count: sample.vocabulary)
         for (text, entry) in sample.texts.enumerated() {
-            let present = phrases.filter { entry.words.containsPhrase($0.words) }.map(\.index)
+            for word in entry.words {
+                wordTexts[Int(word)] += exchange(&lastTextOfWord[Int(word)], with: text) == text ? 0 : 1
+            }
+            let present = phrases.filter {
+                lastTextOfWord[Int($0.words[0])] == text && entry.words.containsPhrase($0.words)
+            }.map(\.index)
             for term in present { counts[term] += 1 }
             if !present.isEmpty { found.append((text, present)) }
         }
@@ -36,22 +43,20 @@ struct CooccurrenceCounts {
             return kept.isEmpty ? nil : (entry.text, kept)
         }
         wordsOfTerms = Self.forms(Set(terms.flatMap { Self.words($0.name) }), sample)
-        var wordTexts = [Int](repeating: 0, count: sample.vocabulary)
-        var lastTextOfWord = [Int](repeating: -1, count: sample.vocabulary)
-        for (text, entry) in sample.texts.enumerated() {
-            for word in entry.words where lastTextOfWord[Int(word)] != text {
-                lastTextOfWord[Int(word)] = text
-                wordTexts[Int(word)] += 1
-            }
-        }
         self.wordTexts = wordTexts
-        var joint = [[Int32: Int]](repeating: [:], count: terms.count)
-        for entry in termsOfText {
-            for word in Set(sample.texts[entry.text].words) {
-                for term in entry.terms { joint[term][word, default: 0] += 1 }
+        joint = terms.indices.map { [termsOfText] term in
+            var shared = [(texts: Int32, lastText: Int32)](repeating: (0, -1), count: sample.vocabulary)
+            for (text, terms) in termsOfText where terms.contains(term) {
+                for word in sample.texts[text].words {
+                    let before = shared[Int(word)]
+                    shared[Int(word)] = (before.texts + (before.lastText == Int32(text) ? 0 : 1), Int32(text))
+                }
             }
+            return Dictionary(
+                uniqueKeysWithValues: shared.indices.filter { shared[$0].texts > 0 }.map {
+                    (Int32($0), Int(shared[$0].texts))
+                })
         }
-        self.joint = joint
     }
 
     /// Encodes the terms as word codes, dropping terms with an out-of-vocabulary word.

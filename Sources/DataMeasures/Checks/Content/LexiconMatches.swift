@@ -37,25 +37,27 @@ struct LexiconMatches: Sendable {
 
     /// - Parameter limit: The number of rows to keep as examples.
     static func find(
-        in split: Dataset.Split, columns: [Column], _ matcher: PhraseMatcher, limit: Int, threads: Int
+        in split: Dataset.Split, columns: [Column], words: ColumnWords?, _ matcher: PhraseMatcher, limit: Int,
+        threads: Int
     ) -> LexiconMatches {
         let texts = columns.map { $0.asText() }
+        let known = PhraseSearch.KnownWords(words, among: columns)
         let batches = threads * 8
         let length = (split.rowCount + batches - 1) / batches
         let found = parallelMap(batches, threads: threads) { batch in
             let rows = min(batch * length, split.rowCount)..<min((batch + 1) * length, split.rowCount)
-            return LexiconMatches(split, texts, rows, matcher, limit: limit)
+            return LexiconMatches(split, texts, rows, matcher, known: known, limit: limit)
         }
         return found.dropFirst().reduce(into: found[0]) { $0.append($1) }
     }
 
     private init(
         _ split: Dataset.Split, _ texts: [UTF8Column], _ range: Range<Int>, _ matcher: PhraseMatcher,
-        limit: Int
+        known: PhraseSearch.KnownWords?, limit: Int
     ) {
         rowsByCategory = Array(repeating: [], count: matcher.categories)
         worst = Smallest(limit: limit)
-        var search = PhraseSearch(matcher)
+        var search = PhraseSearch(matcher, known: known)
         UTF8Column.withCells(texts) { cells in
             for row in range {
                 let words = search.count(inRow: row, of: cells)

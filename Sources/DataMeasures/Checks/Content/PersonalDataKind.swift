@@ -24,6 +24,11 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
         var isGroupedCard = false
     }
 
+    /// A quick test that rules out most texts. It also rules out dates, which are common and have many distinct values.
+    static func mayOccur(in text: UnsafeRawBufferPointer) -> Bool {
+        nextAnchor(in: text, from: 0) < text.count && ISO8601Parser.dateTime(text, allowing: .emptyFraction) == nil
+    }
+
     /// Returns all non-overlapping matches in order, with checksum tallies by kind. Card numbers written in groups are
     /// tallied separately.
     ///
@@ -31,11 +36,7 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
     static func find(
         in text: UnsafeRawBufferPointer
     ) -> (hits: [Hit], tallies: [PersonalDataKind: ChecksumTally], groupedCards: ChecksumTally) {
-        // Skip dates early: date columns are common and have many distinct values.
-        guard nextAnchor(in: text, from: 0) < text.count, ISO8601Parser.dateTime(text, allowing: .emptyFraction) == nil
-        else {
-            return ([], [:], ChecksumTally())
-        }
+        guard mayOccur(in: text) else { return ([], [:], ChecksumTally()) }
         var found: [Hit] = []
         var groupedCards = ChecksumTally()
         var tallies: [PersonalDataKind: ChecksumTally] = [:]

@@ -90,30 +90,29 @@ struct PersonalDataMatches: Sendable {
 
     /// Scans one batch of distinct values.
     private init(_ codes: ValueCodes, _ batch: Range<Int>, _ frequencies: [Int], entryColumn: Int?) {
-        for code in batch where frequencies[code] > 0 {
-            codes.withValue(Int32(code)) { cell in
-                let (hits, byKind, groupedCards) = PersonalDataKind.find(in: cell)
-                let found = ColumnTallies(byKind: byKind, groupedCards: groupedCards)
-                if !found.isEmpty {
-                    tallies.merge(found)
-                    if let entryColumn {
-                        tallyEntries += found.entries(value: RowKey(value: cell), column: entryColumn)
-                    }
+        codes.forEachValue(in: batch) { code, cell in
+            guard frequencies[code] > 0, PersonalDataKind.mayOccur(in: cell) else { return }
+            let (hits, byKind, groupedCards) = PersonalDataKind.find(in: cell)
+            let found = ColumnTallies(byKind: byKind, groupedCards: groupedCards)
+            if !found.isEmpty {
+                tallies.merge(found)
+                if let entryColumn {
+                    tallyEntries += found.entries(value: RowKey(value: cell), column: entryColumn)
                 }
-                guard let first = hits.first else { return }
-                let value = Value(
-                    first: Form(kind: first.kind, isGroupedCard: first.isGroupedCard),
-                    masked: PersonalDataKind.masked(cell[first.range]), kinds: Set(hits.map(\.kind)),
-                    hasGroupedCard: hits.contains(where: \.isGroupedCard))
-                for kind in value.kinds { summary.rows[kind, default: 0] += frequencies[code] }
-                let real = hits.filter { !PlaceholderData.isPlaceholder(cell[$0.range], kind: $0.kind) }
-                for kind in value.kinds.subtracting(real.map(\.kind)) {
-                    summary.placeholderRows[kind, default: 0] += frequencies[code]
-                }
-                if value.hasGroupedCard { summary.groupedCardRows += frequencies[code] }
-                rowsByForm[value.first, default: 0] += frequencies[code]
-                values[Int32(code)] = value
             }
+            guard let first = hits.first else { return }
+            let value = Value(
+                first: Form(kind: first.kind, isGroupedCard: first.isGroupedCard),
+                masked: PersonalDataKind.masked(cell[first.range]), kinds: Set(hits.map(\.kind)),
+                hasGroupedCard: hits.contains(where: \.isGroupedCard))
+            for kind in value.kinds { summary.rows[kind, default: 0] += frequencies[code] }
+            let real = hits.filter { !PlaceholderData.isPlaceholder(cell[$0.range], kind: $0.kind) }
+            for kind in value.kinds.subtracting(real.map(\.kind)) {
+                summary.placeholderRows[kind, default: 0] += frequencies[code]
+            }
+            if value.hasGroupedCard { summary.groupedCardRows += frequencies[code] }
+            rowsByForm[value.first, default: 0] += frequencies[code]
+            values[Int32(code)] = value
         }
     }
 

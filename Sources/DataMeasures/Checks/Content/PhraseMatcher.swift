@@ -38,20 +38,61 @@ struct PhraseMatcher: Sendable {
         _ text: UnsafeRawBufferPointer, _ breaker: borrowing WordBreaker, to words: inout [UInt64]
     ) {
         TextNormaliser.withNormalised(text) { text in
-            breaker.forEachWord(in: text) { words.append(ByteHash.hash(.init(rebasing: text[$0]), seed: 0)) }
+            words += [UInt64](unsafeUninitializedCapacity: text.count) { buffer, length in
+                let hashes = buffer
+                var count = 0
+                breaker.forEachWord(in: text) { word in
+                    hashes[count] = hash(word, in: text)
+                    count &+= 1
+                }
+                length = count
+            }
         }
+    }
+
+    /// The hash of each word, by code.
+    static func hashes(of words: WordCounts) -> [UInt64] {
+        var bytes: [UInt8] = []
+        return (0..<Int32(words.vocabulary)).map { code in
+            bytes.removeAll(keepingCapacity: true)
+            words.appendWord(code, to: &bytes)
+            return bytes.withUnsafeBytes { hash($0.indices, in: $0) }
+        }
+    }
+
+    @inline(__always)
+    private static func hash(_ word: Range<Int>, in text: UnsafeRawBufferPointer) -> UInt64 {
+        guard word.count <= 16 else { return ByteHash.hash(.init(rebasing: text[word]), seed: 0) }
+        let rest = Range(uncheckedBounds: (min(word.lowerBound &+ 8, word.upperBound), word.upperBound))
+        return ByteHash.hash(word: ByteChunk(text, in: word).bits, seed: ByteChunk(text, in: rest).bits)
     }
 }
 
 /// Counts phrase matches in texts, reusing its buffers between calls.
 struct PhraseSearch: ~Copyable {
+    /// One of the searched columns, whose words have been found already.
+    struct KnownWords: Sendable {
+        let index: Int
+        let words: ColumnWords
+        let hashes: [UInt64]
+
+        init?(_ words: ColumnWords?, among columns: [Column]) {
+            guard let words, let index = columns.firstIndex(where: { $0.name == words.column }) else { return nil }
+            self.index = index
+            self.words = words
+            hashes = PhraseMatcher.hashes(of: words.counts)
+        }
+    }
+
     private let matcher: PhraseMatcher
+    private let known: KnownWords?
     private let breaker = WordBreaker()
     private var words: [UInt64] = []
     /// The number of matches per category in the most recent text.
     private(set) var counts: [Int]
 
-    init(_ matcher: PhraseMatcher) {
+    init(_ matcher: PhraseMatcher, known: KnownWords?) {
+        self.known = known
         self.matcher = matcher
         counts = Array(repeating: 0, count: matcher.categories)
     }
@@ -59,7 +100,14 @@ struct PhraseSearch: ~Copyable {
     /// Returns the total number of matches and updates `counts`.
     mutating func count(inRow row: Int, of columns: [CellBytes]) -> Int {
         words.removeAll(keepingCapacity: true)
-        for cells in columns { PhraseMatcher.append(cells[row], breaker, to: &words) }
+        for index in columns.indices {
+            if index == known?.index {
+                let (codes, hashes) = (known!.words[row], known!.hashes)
+                words += [UInt64].tabulating(codes.count) { hashes[Int(codes[codes.startIndex &+ $0])] }
+            } else {
+                PhraseMatcher.append(columns[index][row], breaker, to: &words)
+            }
+        }
         for category in counts.indices { counts[category] = 0 }
         var total = 0
         for (index, word) in words.enumerated() {

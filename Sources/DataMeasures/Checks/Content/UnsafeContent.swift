@@ -39,9 +39,11 @@ struct UnsafeContent: Check {
         let (limit, threads) = (data.settings.exampleLimit, data.settings.threads)
         let matches = data.parts.map { part in
             let matcher = PhraseMatcher(categories.map { lexicon[$0]! })
-            return part.splits.map { split in
+            return part.splits.enumerated().map { index, split in
                 let columns = part.textColumns.map { split.table[$0]! }
-                return LexiconMatches.find(in: split, columns: columns, matcher, limit: limit, threads: threads)
+                return LexiconMatches.find(
+                    in: split, columns: columns, words: part.columnWords[index], matcher, limit: limit, threads: threads
+                )
             }
         }
         let evidence = ModerationDataset.evidence(in: data)

@@ -80,5 +80,5 @@ enum CellText {
     }
 
     /// Counts the Unicode scalars in a cell, which must be valid UTF-8.
-    static func scalarCount(_ cell: UnsafeRawBufferPointer) -> Int { cell.count { $0 & 0xC0 != 0x80 } }
+    static func scalarCount(_ cell: UnsafeRawBufferPointer) -> Int { cell.scalarCount }
 }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
 internal import RowAnalysis
@@ -52,7 +53,8 @@ struct DamagedTexts: Check {
     }
 
     private func cut(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
-        guard let cut = CutLength(Array(Set(texts)), minShare: sample.data[Self.warnCutShare]) else { return nil }
+        guard let cut = CutLength(Set(texts.map(ByteKey.init)).map(\.bytes), minShare: sample.data[Self.warnCutShare])
+        else { return nil }
         return symptom(
             "cut", texts, column, name, sample, where: { cut.unit.length(of: $0) == cut.length },
             summary: {
@@ -64,9 +66,9 @@ struct DamagedTexts: Check {
     }
 
     private func repeated(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
-        let rowsByAnswer = Dictionary(grouping: texts.indices.filter { !texts[$0].isEmpty }) { texts[$0] }
+        let rowsByAnswer = Dictionary(grouping: texts.indices.filter { !texts[$0].isEmpty }) { ByteKey(texts[$0]) }
         let minRows = max(Self.minAnswerRows, Int(sample.data[Self.warnRepeatShare] * Double(texts.count)))
-        let common = rowsByAnswer.filter { $0.key.count >= Self.minAnswerBytes && $0.value.count >= minRows }
+        let common = rowsByAnswer.filter { $0.key.bytes.count >= Self.minAnswerBytes && $0.value.count >= minRows }
             .sorted { ($1.value.count, $0.value[0]) < ($0.value.count, $1.value[0]) }
         // Where most answers recur, they are classes.
         let others = texts.count { !$0.isEmpty } - (common.first?.value.count ?? 0)
@@ -79,7 +81,7 @@ struct DamagedTexts: Check {
             return distinct.count >= Self.minAnswerRows
                 && words.cohesion(of: Array(distinct.prefix(Self.maxComparedInputs))) < 2 * usual
         }
-        guard let answer = found?.key else { return nil }
+        guard let answer = found?.key.bytes else { return nil }
         let excerpt = Excerpt.of(String(decoding: answer, as: UTF8.self))
         return symptom(
             "repeated", texts, column, name, sample, where: { $0.elementsEqual(answer) },

@@ -31,9 +31,14 @@ struct DistinctCells: Sendable {
         var isMissing = [Bool](repeating: false, count: counts.count)
         var (isNumber, isPunctuation, isGarbled) = (isMissing, isMissing, isMissing)
         var lengths = [Int](repeating: 0, count: counts.count)
+        let typed = columns.compactMap(\.typedCache.stored)
+        let isTyped = typed.count == columns.count
+        for (cells, rows) in zip(typed, codes?.codes ?? []) where isTyped && cells.count(of: .integer, .real) > 0 {
+            for row in rows.indices where cells.kinds[row].isNumber { isNumber[Int(rows[row])] = true }
+        }
         codes?.forEachValue { code, cell in
             isMissing[code] = CellText.isMissing(cell)
-            isNumber[code] = NumberParser.isNumber(cell)
+            if !isTyped { isNumber[code] = NumberParser.isNumber(cell) }
             isPunctuation[code] = CellText.isPunctuation(cell)
             isGarbled[code] = CellText.isGarbled(cell)
             lengths[code] = CellText.scalarCount(cell)

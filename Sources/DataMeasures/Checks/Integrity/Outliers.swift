@@ -66,7 +66,9 @@ struct Outliers: Check {
         let cells = columns.map(\.cells)
         let scores = IsolationForest(cells, threads: data.settings.threads).scores(
             cells, threads: data.settings.threads)
-        let highest = scores.indices.sorted { scores[$1] < scores[$0] }.prefix(max(Self.maxListed, rows.count / 100))
+        let highest = RadixSort.sortedIndices(scores.map { ~SortKey.of($0) }).prefix(
+            max(Self.maxListed, rows.count / 100)
+        ).map { Int($0) }
         let candidates = highest.map { index in
             let farthest = columns.max { $0.deviations(index) < $1.deviations(index) }!
             return ScoredRow(

@@ -33,7 +33,7 @@ struct PreprocessingLeakage: Check {
         private var isEmpty = false
 
         init(_ column: Column) {
-            guard let keys = ParsedNumbers(column)?.keys(as: .reals) else { return }
+            guard let keys = column.sortKeys(as: .reals) else { return }
             isEmpty = keys.isEmpty
             // Summing in sorted order makes the result independent of row order.
             moments = Moments(sorted: SortedKeys(keys).keys.map { SortKey.real($0) })

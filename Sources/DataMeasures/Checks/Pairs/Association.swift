@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import Statistics
 
 /// One measure of association between two columns.
@@ -21,23 +22,30 @@ struct Association: Sendable {
     }
 
     /// Computes every measure that applies to the two columns' types.
-    static func all(_ a: PairedColumn, _ b: PairedColumn) -> [Association] {
+    static func all(_ a: PairedColumn, _ b: PairedColumn, known: CompleteCorrelations) -> [Association] {
         var found: [Association] = []
         func add(_ kind: String, _ value: Double?, _ p: Double?) {
             if let value { found.append(Association(a: a.name, b: b.name, kind: kind, value: value, p: p)) }
         }
         let completeRows =
             a.hasMissing || b.hasMissing ? a.codes.indices.filter { a.codes[$0] >= 0 && b.codes[$0] >= 0 } : nil
-        func kept<Cell>(_ cells: [Cell]) -> [Cell] { completeRows.map { $0.map { cells[$0] } } ?? cells }
+        func kept<Cell: BitwiseCopyable>(_ cells: [Cell]) -> [Cell] {
+            completeRows.map { rows in .tabulating(rows.count) { cells[rows[$0]] } } ?? cells
+        }
         let table = Self.contingencyTable(kept(a.codes), kept(b.codes), a.codeCount, b.codeCount)
         switch (a.kind, b.kind) {
-        case (.numbers(let x, let xRanks), .numbers(let y, let yRanks)):
-            let pearson = Correlation.pearson(kept(x), kept(y))
-            add("pearson", pearson?.r, pearson?.p)
-            let (ranks, otherRanks) =
-                completeRows == nil ? (xRanks, yRanks) : (Ranks(kept(x)).ranks, Ranks(kept(y)).ranks)
-            let spearman = Correlation.pearson(ranks, otherRanks)
-            add("spearman", spearman?.r, spearman?.p)
+        case (.numbers(let x, let xOrder), .numbers(let y, let yOrder)):
+            func ranks(_ values: [Double], _ order: [Int32], beside other: PairedColumn) -> [Double] {
+                kept(Ranks(values, order: order.filter { other.codes[Int($0)] >= 0 }).ranks)
+            }
+            let (pearson, spearman) =
+                known[a, b] ?? (
+                    Correlation.pearson(kept(x), kept(y))?.r,
+                    Correlation.pearson(ranks(x, xOrder, beside: b), ranks(y, yOrder, beside: a))?.r
+                )
+            for case (let kind, let r?) in [("pearson", pearson), ("spearman", spearman)] {
+                if let p = StudentT.twoSided(correlation: r, count: completeRows?.count ?? x.count) { add(kind, r, p) }
+            }
         case (.categories, .categories):
             let result = ChiSquare.independence(table)
             add("cramers_v", result.cramersV, result.p)
@@ -57,7 +65,7 @@ struct Association: Sendable {
         flat.withUnsafeMutableBufferPointer { flat in
             a.withUnsafeBufferPointer { a in
                 b.withUnsafeBufferPointer { b in
-                    for row in 0..<a.count { flat[Int(a[row]) * width + Int(b[row])] += 1 }
+                    for row in 0..<a.count { flat[Int(a[row]) &* width &+ Int(b[row])] &+= 1 }
                 }
             }
         }

@@ -77,13 +77,14 @@ struct CorrelatedColumns: Check {
         guard columns.count > 1 || !identical.isEmpty else {
             return .skipped("fewer than two numeric or categorical columns have more than one value")
         }
+        let known = CompleteCorrelations(columns)
         let indexPairs = columns.indices.flatMap { a in columns.indices.filter { $0 > a }.map { (a, $0) } }
         let pairs = parallelMap(indexPairs.count, threads: data.settings.threads) { [columns] index in
             let (a, b) = indexPairs[index]
-            return Pair(a: a, b: b, measures: Association.all(columns[a], columns[b]))
+            return Pair(a: a, b: b, measures: Association.all(columns[a], columns[b], known: known))
         }.sorted { ($1.strength, $0.a, $0.b) < ($0.strength, $1.a, $1.b) }
         let correlated = pairs.filter { $0.strength >= data[Self.warnStrength] }
-        let inflation = Self.inflation(columns)
+        let inflation = Self.inflation(columns, known)
         // Features often follow from one another, as a total does from its parts. That harms no model.
         let related = recoded + correlated.map { (columns[$0.a].name, columns[$0.b].name) }
         let targets = Set(data.schema.targetColumns + [data.labelColumn].compactMap { $0 })
@@ -120,16 +121,21 @@ struct CorrelatedColumns: Check {
     }
 
     /// The variance inflation factors of the numeric columns, or `nil` for perfect collinearity or too few rows.
-    private static func inflation(_ columns: [PairedColumn]) -> [(name: String, factor: Double?)] {
+    private static func inflation(_ columns: [PairedColumn], _ known: CompleteCorrelations) -> [(
+        name: String, factor: Double?
+    )] {
         let numeric = columns.compactMap { column in column.numbers.map { (column.name, $0) } }
         guard numeric.count > 1 else { return [] }
-        let complete = numeric[0].1.indices.filter { row in numeric.allSatisfy { !$0.1[row].isNaN } }
+        let incomplete = columns.filter(\.hasMissing).compactMap(\.numbers)
+        let complete = numeric[0].1.indices.filter { row in incomplete.allSatisfy { !$0[row].isNaN } }
         guard complete.count > numeric.count + 1 else { return numeric.map { ($0.0, nil) } }
         let isComplete = complete.count == numeric[0].1.count
         let kept = numeric.map { entry in
             (name: entry.0, cells: isComplete ? entry.1 : complete.map { entry.1[$0] })
         }.filter { entry in entry.cells.contains { $0 != entry.cells[0] } }
-        return zip(kept, Correlation.varianceInflationFactors(kept.map(\.cells))).map { ($0.name, $1) }
+        let correlations =
+            isComplete && kept.count == numeric.count ? known.pearson : Correlation.matrix(kept.map(\.cells))
+        return zip(kept, Correlation.varianceInflationFactors(correlations: correlations)).map { ($0.name, $1) }
     }
 
     private func summary(_ redundant: [(String, String)], _ correlated: [Pair], _ pairs: [Pair]) -> String {

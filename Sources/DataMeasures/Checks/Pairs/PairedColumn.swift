@@ -6,8 +6,8 @@ internal import TableIO
 /// A column prepared for pairwise comparison, holding the sampled rows in canonical order.
 struct PairedColumn: Sendable {
     enum Kind: Sendable {
-        /// `ranks` is empty if any value is missing, because ranks then depend on the rows that a pair has in common.
-        case numbers([Double], ranks: [Double])
+        /// `order` has the rows that have a value, sorted by it.
+        case numbers([Double], order: [Int32])
         case categories
     }
 
@@ -27,9 +27,10 @@ struct PairedColumn: Sendable {
         switch feature.cells {
         case .numbers(let tables):
             let numbers = tables[0]
-            let sorted = RadixSort.sorted(numbers.filter { !$0.isNaN })
-            hasMissing = sorted.count < numbers.count
-            kind = .numbers(numbers, ranks: hasMissing ? [] : Ranks(numbers).ranks)
+            let order = Ranks.order(of: numbers)
+            let sorted = order.map { numbers[Int($0)] }
+            hasMissing = order.count < numbers.count
+            kind = .numbers(numbers, order: order)
             (codes, codeCount) = Self.binned(numbers, sorted)
         case .categories(let values):
             let rowCodes = values.codes[0]
@@ -48,11 +49,37 @@ struct PairedColumn: Sendable {
         }
         let hasFew = distinct.count <= maxBins
         let bins = hasFew ? QuantileBins(distinct, bins: distinct.count) : QuantileBins(sorted, bins: maxBins)
-        return (numbers.map { $0.isNaN ? -1 : Int32(bins.bin(of: $0)) }, bins.count)
+        return (.tabulating(numbers.count) { numbers[$0].isNaN ? -1 : Int32(bins.bin(of: numbers[$0])) }, bins.count)
     }
 
     var numbers: [Double]? {
         guard case .numbers(let numbers, _) = kind else { return nil }
         return numbers
+    }
+}
+
+/// The correlations between the numeric columns that lack no value.
+struct CompleteCorrelations: Sendable {
+    let pearson: [[Double?]]
+    private let spearman: [[Double?]]
+    private var indices: [String: Int] = [:]
+
+    init(_ columns: [PairedColumn]) {
+        var values: [[Double]] = []
+        var allRanks: [[Float]] = []
+        for column in columns where !column.hasMissing {
+            guard case .numbers(let numbers, let order) = column.kind else { continue }
+            indices[column.name] = values.count
+            values.append(numbers)
+            // Single precision holds the ranks of a sample exactly.
+            allRanks.append(Ranks(numbers, order: order).ranks.map { Float($0) })
+        }
+        pearson = Correlation.matrix(values)
+        spearman = Correlation.matrix(allRanks)
+    }
+
+    subscript(a: PairedColumn, b: PairedColumn) -> (pearson: Double?, spearman: Double?)? {
+        guard let row = indices[a.name], let column = indices[b.name] else { return nil }
+        return (pearson[row][column], spearman[row][column])
     }
 }

@@ -57,23 +57,30 @@ struct RedundantColumns {
             let rows = part.splits[split]
             return parallelMap(names.count, threads: part.settings.threads) { index in
                 let column = rows.table[names[index]]!
-                let words = areNumbers[index] ? numberWords(column) : column.cellHashes
                 var sum = SetHash()
-                for row in words.indices where !column.isNull(row) && words[row] != Double.nan.bitPattern {
-                    sum.merge(SetHash(words[row], UInt64(rows.ordinal(row))))
+                @inline(__always) func add(_ word: (Int) -> UInt64) {
+                    for row in 0..<column.count where !column.isNull(row) {
+                        guard case let word = word(row), word != Double.nan.bitPattern else { continue }
+                        sum.merge(SetHash(word, UInt64(rows.ordinal(row))))
+                    }
+                }
+                if areNumbers[index] {
+                    let (numbers, integers) = (column.asNumbers()!, column.wholeNumbers)
+                    add { word(for: numbers[$0], integer: integers?[$0]) }
+                } else {
+                    let hashes = column.cellHashes
+                    add { hashes[$0] }
                 }
                 return sum
             }
         }.get()
     }
 
-    /// A bit pattern for each number. Integers that a `Double` cannot hold keep their own.
-    private static func numberWords(_ column: Column) -> [UInt64] {
-        let (numbers, integers) = (column.asNumbers()!, column.wholeNumbers)
-        return numbers.indices.map { row in
-            if let integer = integers?[row], Double(exactly: integer) == nil { return UInt64(bitPattern: integer) }
-            return CellBitPatterns.bitPattern(numbers[row] == 0 ? 0 : numbers[row])
-        }
+    /// A bit pattern for a number. Integers that a `Double` cannot hold keep their own.
+    @inline(__always)
+    private static func word(for number: Double, integer: Int64?) -> UInt64 {
+        if let integer, Double(exactly: integer) == nil { return UInt64(bitPattern: integer) }
+        return CellBitPatterns.bitPattern(number == 0 ? 0 : number)
     }
 
     /// The rows with one value.

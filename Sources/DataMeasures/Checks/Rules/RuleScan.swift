@@ -102,6 +102,7 @@ struct RuleScan {
             splits(of: rule).flatMap { split in
                 KeyedCell.keys(
                     of: cells(rule, part.splits[split]), split: split, scope: perSplit ? split : 0,
+                    isWhole: data.parts.job.isLocal && (perSplit || data.splits.count == 1),
                     ordinal: part.splits[split].ordinal)
             }
         }.shuffled(name + ".keys") { (cell: KeyedCell) in cell.key.low }.map(KeyedCell.repeats)

@@ -28,11 +28,15 @@ struct RuledColumns: Sendable {
 
     let names: Set<String>
     private let rules: [Rule]
+    /// Whether nothing but the rules will read the cells.
+    private let isOnlyReader: Bool
     private let declared: [String: DeclaredColumn]
     private let evidence: [String: Evidence]
 
     init(_ data: PartitionedData) throws {
         rules = data.settings.rules
+        isOnlyReader =
+            !data.settings.takesSnapshot && data.settings.checks?.allSatisfy { $0.hasPrefix("rules.") } == true
         declared = rules.declaredColumns
         let names = Set(rules.flatMap(\.columns))
         self.names = names
@@ -54,7 +58,8 @@ struct RuledColumns: Sendable {
         let column = Self.column(name, in: split) ?? Column(nulls: split.rowCount, name: name)
         let isFloat = rules.contains { $0.columns.first == name && $0.condition == .type(.float) }
         var cells = Cells(
-            column, original: split.originals[name], as: rules.reading(of: name) ?? (isText ? .text : .values))
+            isOnlyReader ? column.transient : column, original: split.originals[name],
+            as: rules.reading(of: name) ?? (isText ? .text : .values))
         cells.keep(declared[name]?.values ?? [])
         cells.usualNotation = found.notations[split.name]?.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
         return (cells, isFloat || found.kinds![.real] > 0)

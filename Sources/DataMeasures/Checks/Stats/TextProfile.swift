@@ -53,7 +53,11 @@ struct TextProfile {
         let name = "stats.text.\(split)"
         let counts = data.parts.map { part in
             let texts = part.splits[split].table[column]!
-            return TextCounts.count(texts.asText(), validity: texts.validity, threads: part.settings.threads)
+            let found = TextCounts.count(texts.asText(), validity: texts.validity, threads: part.settings.threads)
+            if data.parts.job.isLocal, column == part.roles.text?.column {
+                part.columnWords[split] = ColumnWords(texts, found)
+            }
+            return found
         }
         let words = counts.map(\.words)
         let totals = counts.reduce("\(name).totals") { Totals($0) }

@@ -59,7 +59,13 @@ extension Dataset.Split {
         guard table.columns.count > 1, table.columns.allSatisfy({ $0.isUTF8 || !$0.validity.isEmpty }) else {
             return []
         }
-        return (0..<rowCount).filter { table.isEmpty(row: $0) && recordings?[$0] == nil }
+        let first = table.columns[0]
+        let candidates =
+            first.isUTF8
+            ? first.asText().withCells { cells in
+                (0..<rowCount).filter { first.isNull($0) || cells[$0].first ?? 0x20 == 0x20 }
+            } : (0..<rowCount).filter(first.isNull)
+        return candidates.filter { table.isEmpty(row: $0) && recordings?[$0] == nil }
     }
 }
 

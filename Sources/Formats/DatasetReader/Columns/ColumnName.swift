@@ -9,6 +9,10 @@ package enum ColumnName {
 
     /// Converts to snake case: `WorkerId`, `worker id` and `worker-id` all become `worker_id`.
     package static func snakeCased(_ name: String) -> String {
+        let parts = name.utf8.split(separator: UInt8(ascii: "_"), omittingEmptySubsequences: false)
+        if parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy { (0x61...0x7A).contains($0) || $0.isASCIIDigit } }) {
+            return name
+        }
         let scalars = Array(name.precomposedStringWithCanonicalMapping.unicodeScalars)
         var words = ""
         for (index, scalar) in scalars.enumerated() {

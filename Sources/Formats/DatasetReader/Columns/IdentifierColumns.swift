@@ -130,7 +130,7 @@ enum IdentifierColumns {
 
     /// Whether a cell is an ASCII token that is neither a number nor a time.
     private static func isToken(_ cell: UnsafeRawBufferPointer) -> Bool {
-        guard codeLength.contains(cell.count), !NumberParser.isNumber(cell), LocalisedDate(cell) == nil,
+        guard codeLength.contains(cell.count), !NumberParser.isNumber(cell), !TimeValues.isDate(cell),
             TimeParser.parse(cell) == nil, !TimeValues.isMonthOrTime(cell)
         else { return false }
         return cell.allSatisfy { byte in
@@ -153,6 +153,16 @@ private enum TimeValues {
     static func couldInclude(_ numbers: ClosedRange<Int64>, _ name: String) -> Bool {
         ranges.contains { $0.contains(numbers.lowerBound) && $0.contains(numbers.upperBound) }
             || RoleNames.suggestsTime(name)
+    }
+
+    /// Whether a token is a date such as `27-Oct-2025`. Parsing one is slow, so most codes are ruled out before.
+    static func isDate(_ token: UnsafeRawBufferPointer) -> Bool {
+        var digits = 0
+        for byte in token {
+            digits = byte.isASCIIDigit ? digits + 1 : 0
+            if digits > 4 { return false }
+        }
+        return token.contains(UInt8(ascii: "-")) && LocalisedDate(token) != nil
     }
 
     /// Whether a cell is a month or a time of day, such as `1949-01`, `Jan-10`, `2020Q1` and `00:01:10`.

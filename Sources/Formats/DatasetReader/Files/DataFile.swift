@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import Crypto
 internal import Foundation
 internal import Glibc
@@ -65,9 +66,10 @@ package struct DataFile: Sendable {
         file: DataFile, sha256: String?
     ) {
         // Only a regular file can be read twice.
-        guard FilePattern.size(of: path) != nil else {
+        guard options.hashesFiles, FilePattern.size(of: path) != nil else {
             return (try DataFile(path, options: options, threads: threads), nil)
         }
+        WorkCounter.hashedFiles.add()
         guard threads > 1 else {
             let file = try DataFile(path, options: options, threads: threads)
             return (file, try BackgroundFileHash.sha256(path))

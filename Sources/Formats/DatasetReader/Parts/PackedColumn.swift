@@ -37,7 +37,7 @@ package struct PackedColumn: Codable, Sendable {
         switch column.storage {
         case .utf8(let cells), .binary(let cells):
             try fields.encode(cells.bytes, forKey: .values)
-            try fields.encode(cells.offsets, forKey: .offsets)
+            try fields.encode(Array(cells.bounds), forKey: .offsets)
         case .int64(let values): try fields.encode(values, forKey: .values)
         case .float64(let values): try fields.encode(values, forKey: .values)
         case .bool(let values): try fields.encode(bytes(values), forKey: .values)

@@ -16,6 +16,8 @@ struct ISO8601Cell {
 
     let dateTime: DateTimeValue
     let spelling: Spelling
+    /// False for a day such as 30 February.
+    private(set) var isCalendarDay = true
 
     init?(_ cell: UnsafeRawBufferPointer) {
         guard (4...40).contains(cell.count), cell[0].isASCIIDigit else { return nil }
@@ -36,6 +38,7 @@ struct ISO8601Cell {
             hasDate: true, separator: parsed.separator, hasSeconds: time.hasSeconds,
             fractionDigits: time.fractionDigits, hasZone: parsed.zone.notation != .absent,
             hasOffset: parsed.zone.notation == .offset)
+        isCalendarDay = date.isValid
     }
 
     /// Parses a time of day to nanoseconds since midnight.

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import MapReduce
 internal import TableIO
 
@@ -38,42 +39,26 @@ struct NumberColumn {
             (self.column, self.isExact) = (column, true)
             return
         }
-        // Values go into `integers` until the first real number, which moves them all to `reals`.
-        var integers: [Int64] = []
-        var reals: [Double] = []
-        var validity: [Bool] = []
-        var isExact = true
-        validity.reserveCapacity(text.count)
-        let areNumbers = text.withCells { cells in
-            for row in 0..<text.count {
-                let cell =
-                    column.isNull(row) || MissingMarkers.contains(cells[row])
-                    ? .missing : NumberParser.parse(cells[row])
-                validity.append(true)
-                switch cell {
-                case .integer(let value):
-                    isExact = isExact && value.magnitude <= Self.maxExact
-                    if reals.isEmpty { integers.append(value) } else { reals.append(Double(value)) }
-                case .real(let value):
-                    isExact = isExact && (value.magnitude < 0x1p53 || !Self.isWhole(cells[row]))
-                    if reals.isEmpty {
-                        reals = integers.map(Double.init)
-                        reals.reserveCapacity(text.count)
-                        integers = []
-                    }
-                    reals.append(value)
-                case .missing:
-                    validity[row] = false
-                    if reals.isEmpty { integers.append(0) } else { reals.append(0) }
-                case .other: return false
-                }
+        let cells = column.typed
+        let numberCount = cells.count(of: .integer, .real)
+        guard numberCount + cells.count(of: .null, .marker, .placeholder) == cells.count else { return nil }
+        let hasReals = cells.count(of: .real) > 0
+        isExact = text.withCells { text in
+            cells.kinds.indices.allSatisfy { row in
+                guard cells.kinds[row].isNumber, cells.reals[row].magnitude >= 0x1p53 else { return true }
+                return cells.kinds[row] == .integer
+                    ? cells.integer(row).magnitude <= Self.maxExact : !Self.isWhole(text[row])
             }
-            return true
         }
-        guard areNumbers, isExact || reals.isEmpty else { return nil }
-        let storage: Column.Storage = reals.isEmpty ? .int64(integers) : .float64(reals)
-        self.column = Column(name: column.name, storage: storage, validity: validity.contains(false) ? validity : [])
-        self.isExact = isExact
+        guard isExact || !hasReals else { return nil }
+        let validity = numberCount == cells.count ? [] : cells.kinds.map(\.isNumber)
+        let storage: Column.Storage =
+            if hasReals {
+                .float64(validity.isEmpty ? cells.reals : cells.reals.map { $0.isNaN ? 0 : $0 })
+            } else {
+                .int64(.tabulating(cells.count) { cells.kinds[$0].isNumber ? cells.integer($0) : 0 })
+            }
+        self.column = Column(name: column.name, storage: storage, validity: validity)
     }
 
     private static func isWhole(_ cell: UnsafeRawBufferPointer) -> Bool { cell.allSatisfy { $0.isASCIIDigit } }

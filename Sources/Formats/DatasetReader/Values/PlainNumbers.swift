@@ -1,3 +1,4 @@
+internal import CByteScans
 internal import MapReduce
 internal import TableIO
 
@@ -90,21 +91,12 @@ extension PlainNumbers {
 
     /// Classifies the bytes of all cells in one pass, ignoring cell boundaries.
     private static func scanBytes(_ bytes: UnsafeBufferPointer<UInt8>) -> (Notation, points: Int, pluses: Int) {
-        var (isOther, hasExponent, hasMinus) = (false, false, false)
-        var (points, pluses) = (0, 0)
-        for byte in bytes {
-            // In ASCII, 0x65 is `e`, 0x2B is `+`, 0x2D is `-` and 0x2E is `.`.
-            let isExponent = byte | 0x20 == 0x65
-            let isPlain = byte.isASCIIDigit || byte == 0x2D || byte == 0x2E || byte == 0x2B
-            // These are logical ORs: `a != (!a && b)` is true if either is.
-            isOther = isOther != (!isOther && !isPlain && !isExponent)
-            hasExponent = hasExponent != (!hasExponent && isExponent)
-            hasMinus = hasMinus != (!hasMinus && byte == 0x2D)
-            points &+= byte == 0x2E ? 1 : 0
-            pluses &+= byte == 0x2B ? 1 : 0
-        }
-        let isSigned = hasMinus || pluses > 0
-        return (isOther ? .invalid : hasExponent ? .exponents : isSigned ? .signed : .unsigned, points, pluses)
+        let found = scan_number_bytes(bytes.baseAddress, bytes.count)
+        let isSigned = found.has_minus || found.pluses > 0
+        return (
+            found.has_other ? .invalid : found.has_exponent ? .exponents : isSigned ? .signed : .unsigned, found.points,
+            found.pluses
+        )
     }
 
     /// How the non-empty cells end.
@@ -135,7 +127,7 @@ extension PlainNumbers {
                         decimals == 0 ? !cell.contains(point) : decimals <= last && cell[last - decimals] == point
                 }
                 cells += 1
-                guard cell[last] == 0x30, last > 0 else { continue }
+                guard !haveZeros || !havePointZero, cell[last] == 0x30, last > 0 else { continue }
                 if cell[last - 1] == point { havePointZero = true } else { haveZeros = true }
             }
         }

@@ -6,9 +6,9 @@ extension PackedTexts {
     package init(_ column: Column) {
         let text = column.asText()
         if let texts = text.composedTexts {
-            self.init(composing: texts, offsets: text.offsets, validity: column.validity)
+            self.init(composing: texts, offsets: Array(text.bounds), validity: column.validity)
         } else {
-            self.init(bytes: text.bytes, offsets: text.offsets, validity: column.validity)
+            self.init(bytes: text.bytes, offsets: Array(text.bounds), validity: column.validity)
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import TableIO
 
 /// A dictionary encoding of a column, shared across several tables: each distinct value gets an integer code.
@@ -56,16 +57,16 @@ package struct ValueCodes: Sendable {
     }
 
     /// Calls `body` with each code and its value. Faster than calling `withValue` in a loop.
-    package func forEachValue(_ body: (Int, UnsafeRawBufferPointer) -> Void) {
+    package func forEachValue(in range: Range<Int>? = nil, _ body: (Int, UnsafeRawBufferPointer) -> Void) {
         let texts = columns.compactMap { column in
             if case .utf8(let text) = column.storage { text } else { nil }
         }
         guard texts.count == columns.count else {
-            for code in 0..<count { withValue(Int32(code)) { body(code, $0) } }
+            for code in range ?? 0..<count { withValue(Int32(code)) { body(code, $0) } }
             return
         }
         UTF8Column.withCells(texts) { cells in
-            for (code, location) in locations.enumerated() { body(code, cells[Int(location.table)][Int(location.row)]) }
+            for code in range ?? 0..<count { body(code, cells[Int(locations[code].table)][Int(locations[code].row)]) }
         }
     }
 
@@ -84,11 +85,10 @@ package struct ValueCodes: Sendable {
 
     /// The number of rows in `table` with each code.
     package func counts(table: Int) -> [Int] {
-        var counts = [Int](repeating: 0, count: count)
-        counts.withUnsafeMutableBufferPointer { counts in
+        Array(count: count) { counts in
+            counts.initialize(repeating: 0)
             for code in codes[table] where code >= 0 { counts[Int(code)] += 1 }
         }
-        return counts
     }
 
     /// The codes with the highest `counts`, with ties ordered by value.

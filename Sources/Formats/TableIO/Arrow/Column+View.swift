@@ -21,7 +21,7 @@ extension Column {
             switch storage {
             case .utf8(let column), .binary(let column):
                 return column.bytes.withUnsafeBytes { bytes in
-                    column.offsets.withUnsafeBytes { offsets in
+                    Array(column.bounds).withUnsafeBytes { offsets in
                         view.values = bytes.baseAddress
                         view.offsets = offsets.bindMemory(to: Int64.self).baseAddress
                         return body(view)

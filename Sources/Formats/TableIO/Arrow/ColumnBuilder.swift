@@ -1,4 +1,5 @@
 internal import CArrow
+internal import CoreAlgorithms
 
 /// Accumulates Arrow batches into one column.
 struct ColumnBuilder {
@@ -17,7 +18,7 @@ struct ColumnBuilder {
     private let isString: Bool
     /// Each kind has its own arrays, so that they grow in place.
     private var bytes: [UInt8] = []
-    private var offsets: [Int] = []
+    private var offsets = CellOffsets()
     private var integers: [Int64] = []
     private var reals: [Double] = []
     private var flags: [Bool] = []
@@ -33,17 +34,16 @@ struct ColumnBuilder {
         switch column.type {
         case quorum_column_int64:
             kind = .int64
-            integers.reserveCapacity(self.expectedRows)
+            integers.reserveLargeCapacity(self.expectedRows)
         case quorum_column_float64:
             kind = .float64
-            reals.reserveCapacity(self.expectedRows)
+            reals.reserveLargeCapacity(self.expectedRows)
         case quorum_column_bool:
             kind = .bool
-            flags.reserveCapacity(self.expectedRows)
+            flags.reserveLargeCapacity(self.expectedRows)
         default:
             kind = column.type == quorum_column_binary ? .binary : .texts
             offsets.reserveCapacity(self.expectedRows + 1)
-            offsets.append(0)
         }
     }
 
@@ -55,21 +55,21 @@ struct ColumnBuilder {
         case .texts, .binary: appendTexts(column, count)
         case .int64: integers.append(contentsOf: cells(of: column, as: Int64.self, count))
         case .float64: reals.append(contentsOf: cells(of: column, as: Double.self, count))
-        case .bool: flags.append(contentsOf: cells(of: column, as: UInt8.self, count).lazy.map { $0 != 0 })
+        case .bool: flags.append(contentsOf: cells(of: column, as: Bool.self, count))
         }
     }
 
     private mutating func appendTexts(_ column: quorum_column, _ count: Int) {
         let source = UnsafeBufferPointer(start: column.offsets, count: count + 1)
         guard let first = source.first, let last = source.last, last > first else {
-            offsets.append(contentsOf: repeatElement(bytes.count, count: count))
+            offsets.append(count: count) { [end = bytes.count] _ in end }
             return
         }
-        if bytes.isEmpty { bytes.reserveCapacity(expectedBytes(Int(last - first), rows: count)) }
+        if bytes.isEmpty { bytes.reserveLargeCapacity(expectedBytes(Int(last - first), rows: count)) }
         let base = column.values.assumingMemoryBound(to: UInt8.self)
         let shift = bytes.count - Int(first)
         bytes.append(contentsOf: UnsafeBufferPointer(start: base + Int(first), count: Int(last - first)))
-        offsets.append(contentsOf: source.dropFirst().lazy.map { Int($0) + shift })
+        offsets.append(count: count) { Int(source[$0 + 1]) &+ shift }
     }
 
     /// Extrapolates the total text size from the first batch, plus 5% to avoid reallocating.
@@ -81,8 +81,8 @@ struct ColumnBuilder {
     consuming func finish() -> Column {
         let storage: Column.Storage =
             switch kind {
-            case .texts: .utf8(UTF8Column(bytes: bytes, offsets: offsets))
-            case .binary: .binary(UTF8Column(bytes: bytes, offsets: offsets))
+            case .texts: .utf8(UTF8Column(bytes: bytes, bounds: offsets))
+            case .binary: .binary(UTF8Column(bytes: bytes, bounds: offsets))
             case .int64: .int64(integers)
             case .float64: .float64(reals)
             case .bool: .bool(flags)
@@ -100,7 +100,7 @@ struct ColumnBuilder {
     private mutating func appendValidity(_ bytes: UnsafePointer<UInt8>?, rows count: Int) {
         if let bytes {
             if validity.isEmpty { validity = Array(repeating: true, count: rows) }
-            validity.append(contentsOf: UnsafeBufferPointer(start: bytes, count: count).lazy.map { $0 != 0 })
+            validity.append(contentsOf: [Bool].tabulating(count) { bytes[$0] != 0 })
         } else if !validity.isEmpty {
             validity.append(contentsOf: repeatElement(true, count: count))
         }

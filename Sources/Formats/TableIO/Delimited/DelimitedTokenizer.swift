@@ -1,7 +1,7 @@
 internal import QuorumCore
 
-/// The state machine that splits delimited text into cells once the dialect and columns are known. Each cell is copied
-/// once.
+/// The state machine that splits delimited text into cells once the dialect and columns are known. It leaves
+/// `SimpleRows` to a faster path.
 ///
 /// Rows end with LF, CRLF or CR. Blank lines are skipped, except in single-column tables, where they are rows.
 struct DelimitedTokenizer {
@@ -18,6 +18,7 @@ struct DelimitedTokenizer {
     private(set) var table: RowBuilder
     let dialect: DelimitedDialect
     private let scanner: CellScanner
+    private var simpleRows: SimpleRows?
     private var state = State.cellStart
     private var skipsLineFeed = false
     /// The current line number, and the lines on which the current row and quoted cell started.
@@ -43,6 +44,7 @@ struct DelimitedTokenizer {
         self.offset = offset
         self.dialect = dialect
         scanner = CellScanner(dialect)
+        if !layout.names.contains(where: options.tracksOffsets(of:)) { simpleRows = SimpleRows(dialect, layout) }
         self.line = line
         rowLine = line
     }
@@ -65,6 +67,7 @@ struct DelimitedTokenizer {
                         continue
                     }
                 }
+                if table.takesSimpleRows, readSimpleRows(in: raw, at: &position) { continue }
                 if dialect.isPadded, byte == .space, table.cell > 0 || dialect.isIndented {
                     position += 1
                     continue
@@ -138,6 +141,18 @@ struct DelimitedTokenizer {
         case .quoteInQuoted: try endCell(before: .lineFeed, at: lastMark)
         }
         return try table.finish()
+    }
+
+    /// - Returns: Whether there were any.
+    private mutating func readSimpleRows(in chunk: UnsafeRawBufferPointer, at position: inout Int) -> Bool {
+        let text = UnsafeRawBufferPointer(rebasing: chunk[position...])
+        simpleRows?.find(in: text)
+        guard let run = simpleRows, run.count > 0 else { return false }
+        table.append(run, in: text, line: line)
+        line += run.count
+        rowLine = line
+        position += run.byteCount
+        return true
     }
 
     private mutating func appendBackslash() {

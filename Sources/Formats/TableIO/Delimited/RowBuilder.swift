@@ -78,6 +78,18 @@ struct RowBuilder {
 
     // MARK: - Rows
 
+    /// Whether a row that has all its cells is simply appended.
+    var takesSimpleRows: Bool { cell == 0 && footnotes == nil }
+
+    /// - Parameter line: That of the first row. Each row is one line.
+    mutating func append(_ run: SimpleRows, in text: UnsafeRawBufferPointer, line: Int) {
+        for column in columns.indices { columns[column].append(column, of: run, in: text) }
+        lines.append(row: rows - takenRows, line: line)
+        rows += run.count
+        lastLine = line + run.count - 1
+        isAfterBlank = false
+    }
+
     mutating func endRow(isQuoted: Bool, line: Int, lastLine: Int) throws(TableError) {
         self.lastLine = lastLine
         if cell == layout.headerCells.count, repeatsHeader() {

@@ -1,8 +1,10 @@
+internal import CoreAlgorithms
+
 /// Builds a text column cell by cell. An empty cell may be null.
 struct TextColumnBuilder {
     /// The finished cells, followed by the open cell, which is the one being parsed.
     private var bytes: [UInt8] = []
-    private var offsets: [Int] = [0]
+    private var offsets = CellOffsets()
     /// Empty until the first null, then one element per cell.
     private var validity: [Bool] = []
     /// Only used if `tracksOffsets`. It is not an optional because the nil check would copy it for every cell.
@@ -44,7 +46,7 @@ struct TextColumnBuilder {
 
     /// Reserves capacity for `factor` times the current size.
     mutating func reserve(_ factor: Double) {
-        bytes.reserveCapacity(Int(Double(bytes.count) * factor))
+        bytes.reserveLargeCapacity(Int(Double(bytes.count) * factor))
         offsets.reserveCapacity(Int(Double(offsets.count) * factor))
     }
 
@@ -52,6 +54,33 @@ struct TextColumnBuilder {
     mutating func append(_ part: UnsafeBufferPointer<UInt8>, at offset: Int) {
         bytes.append(contentsOf: part)
         if tracksOffsets { sourceOffsets.append(count: part.count, at: offset) }
+    }
+
+    /// Appends one column of the rows. No cell may be open.
+    mutating func append(_ column: Int, of rows: SimpleRows, in text: UnsafeRawBufferPointer) {
+        let vectorLength = 16
+        let (start, cellCount) = (bytes.count, offsets.count - 1)
+        var nulls = 0
+        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: rows.byteCount + vectorLength) { buffer in
+            let (source, target) = (text.baseAddress!, UnsafeMutableRawPointer(buffer.baseAddress!))
+            var length = 0
+            offsets.append(count: rows.count) { row in
+                let cell = rows[row, column]
+                // Copying a fixed length takes one instruction. The next cell overwrites the excess.
+                if cell.count <= vectorLength, cell.lowerBound &+ vectorLength <= text.count {
+                    (target + length).copyMemory(from: source + cell.lowerBound, byteCount: vectorLength)
+                } else {
+                    (target + length).copyMemory(from: source + cell.lowerBound, byteCount: cell.count)
+                }
+                nulls &+= cell.isEmpty ? 1 : 0
+                length &+= cell.count
+                return start &+ length
+            }
+            bytes += UnsafeBufferPointer(rebasing: buffer[..<length])
+        }
+        guard nulls > 0 || !validity.isEmpty else { return }
+        if validity.isEmpty { validity = Array(repeating: true, count: cellCount) }
+        validity += [Bool].tabulating(rows.count) { !rows[$0, column].isEmpty }
     }
 
     /// Restores the quotes around the open cell's content. `quotes` has their offsets in the text.
@@ -89,7 +118,9 @@ struct TextColumnBuilder {
     mutating func insertNulls(_ count: Int) {
         if validity.isEmpty { validity = Array(repeating: true, count: offsets.count - 1) }
         validity.insert(contentsOf: repeatElement(false, count: count), at: validity.count - 1)
-        offsets.insert(contentsOf: repeatElement(offsets[offsets.count - 2], count: count), at: offsets.count - 1)
+        let (start, end) = (offsets[offsets.count - 2], offsets[offsets.count - 1])
+        offsets.removeLast()
+        offsets.append(count: count + 1) { $0 < count ? start : end }
         if tracksOffsets { sourceOffsets.insertMissingCells(count) }
     }
 
@@ -112,15 +143,15 @@ struct TextColumnBuilder {
             taken.bytes.removeSubrange(end...)
         }
         if rows + 1 < taken.offsets.count {
-            offsets = taken.offsets[rows...].map { $0 - end }
-            taken.offsets.removeSubrange((rows + 1)...)
+            offsets = CellOffsets(taken.offsets[rows...].map { $0 - end })
+            taken.offsets.removeLast(taken.offsets.count - rows - 1)
         }
         if rows < taken.validity.count {
             if taken.validity[rows...].contains(false) { validity = Array(taken.validity[rows...]) }
             taken.validity.removeSubrange(rows...)
         }
         var column = Column(
-            name: name, storage: .utf8(UTF8Column(bytes: taken.bytes, offsets: taken.offsets)),
+            name: name, storage: .utf8(UTF8Column(bytes: taken.bytes, bounds: taken.offsets)),
             validity: taken.validity.contains(false) ? taken.validity : [])
         if tracksOffsets {
             column.sourceOffsets = taken.sourceOffsets.take(rows, bytes: end)

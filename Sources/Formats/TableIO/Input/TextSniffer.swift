@@ -1,3 +1,4 @@
+internal import CByteScans
 internal import QuorumCore
 
 /// Checks on the first bytes of a text file.
@@ -17,5 +18,5 @@ enum TextSniffer {
 }
 
 func isUTF8(_ bytes: Span<UInt8>) -> Bool {
-    (try? UTF8Span(validating: bytes)) != nil
+    bytes.withUnsafeBytes { scan_is_utf8($0.baseAddress, $0.count) }
 }

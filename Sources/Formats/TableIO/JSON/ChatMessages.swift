@@ -41,8 +41,8 @@ package struct ChatTurn {
         case unknown(NestedCell)
     }
 
-    private static let userRoles: Set<String> = ["user", "human", "prompter", "customer"]
-    private static let assistantRoles: Set<String> = ["assistant", "gpt", "model", "bot", "chatgpt", "bard", "agent"]
+    private static let userRoles = ["user", "human", "prompter", "customer"]
+    private static let assistantRoles = ["assistant", "gpt", "model", "bot", "chatgpt", "bard", "agent"]
 
     /// The role as it is written.
     package let statedRole: String

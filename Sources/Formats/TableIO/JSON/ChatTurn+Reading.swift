@@ -19,8 +19,12 @@ extension ChatTurn {
         let message = Members(value)
         let type = try message.string(["type"])
         // OpenAI's Responses API lists calls and their results as items without a role.
-        let implied = ["function_call": "assistant", "reasoning": "assistant", "function_call_output": "tool"][
-            type ?? ""]
+        let implied: String? =
+            switch type {
+            case "function_call", "reasoning": "assistant"
+            case "function_call_output": "tool"
+            default: nil
+            }
         let speaker = message[Self.roleKeys].flatMap { $0.isObject ? Members($0) : nil }
         guard let role = try speaker?.string(["role", "name"]) ?? message.string(Self.roleKeys) ?? implied else {
             throw JSONError("expected a chat message")
@@ -47,7 +51,7 @@ extension ChatTurn {
         if let listed = message[Self.callKeys]?.unpacked, try listed.cell().contains(where: { $0 > 0x20 }) {
             for call in listed.children { try addCall(call) }
         }
-        let known = Self.roleKeys + Self.otherKeys + Self.callKeys + Self.reasoningKeys
+        var known: [String] { Self.roleKeys + Self.otherKeys + Self.callKeys + Self.reasoningKeys }
         guard !parts.isEmpty || implied != nil || hasContent || message.all.allSatisfy({ known.contains($0.key) })
         else {
             throw JSONError("expected the text of a chat message")
@@ -147,7 +151,10 @@ private struct Members {
 
     /// The first of these members that is not null.
     subscript(keys: [String]) -> NestedCell? {
-        keys.lazy.compactMap { key in all.last { $0.key == key }?.value }.first { !$0.isNull }
+        for key in keys {
+            if let index = all.lastIndex(where: { $0.key == key }), !all[index].value.isNull { return all[index].value }
+        }
+        return nil
     }
 
     /// The same as text, unless it is empty, a list or an object.

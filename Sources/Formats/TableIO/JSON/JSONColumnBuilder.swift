@@ -34,6 +34,9 @@ struct JSONColumnBuilder {
     var name: String { String(decoding: key, as: UTF8.self) }
     var count: Int { validity.count }
 
+    /// Reserves room for `factor` times as much text.
+    mutating func reserve(_ factor: Int) { bytes.reserveCapacity(bytes.count * factor) }
+
     /// Adds nulls until there are `rows` rows.
     mutating func fill(to rows: Int) {
         while validity.count < rows { appendNull() }

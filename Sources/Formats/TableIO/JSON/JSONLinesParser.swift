@@ -46,6 +46,9 @@ struct JSONLinesParser {
         }
     }
 
+    /// Reserves room for `factor` times as much text.
+    mutating func reserve(_ factor: Int) { records.reserve(factor) }
+
     mutating func finish() throws(TableError) -> Table {
         guard rows > 0 else { throw TableError(.empty, path, "there are no rows; write one JSON object per line") }
         return takeRows()

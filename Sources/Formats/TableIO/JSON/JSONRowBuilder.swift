@@ -66,6 +66,10 @@ struct JSONRowBuilder {
         endRow(line: line)
     }
 
+    mutating func reserve(_ factor: Int) {
+        for index in columns.indices { columns[index].reserve(factor) }
+    }
+
     mutating func skipBlankLine(_ line: Int) { lines.skip(SkippedLines(.blank, line: line)) }
 
     /// Returns the rows read since the last call, with a column for each key they use.

@@ -7,7 +7,11 @@ internal import Synchronization
 /// Anything unusual (a pipe, a malformed line, mixed types under one key) falls back to the sequential reader, so that
 /// errors have the right line number and cells are formatted consistently.
 enum ParallelJSONLinesReader {
-    static let blockLength = 2 << 20
+    static let blockLength = 1 << 19
+    /// The size of a block's columns is estimated from this many lines.
+    private static let sampledLines = 16
+    /// How far to read at a time for the end of a block's last line.
+    private static let overrun = 1 << 14
 
     private struct Part {
         let table: Table
@@ -64,7 +68,7 @@ enum ParallelJSONLinesReader {
     private struct Block: ~Copyable {
         private let descriptor: Int32
         private let fileLength: Int
-        private var capacity = blockLength + InputFile.chunkLength
+        private var capacity = blockLength + overrun
         private var buffer: UnsafeMutablePointer<UInt8>
 
         init(_ descriptor: Int32, fileLength: Int) {
@@ -92,7 +96,7 @@ enum ParallelJSONLinesReader {
             // The last line may end in another block.
             while from + filled < fileLength, buffer[filled - 1] != 0x0A {
                 let before = filled
-                guard let more = fill(before, from, until: min(from + before + InputFile.chunkLength, fileLength))
+                guard let more = fill(before, from, until: min(from + before + overrun, fileLength))
                 else {
                     return nil
                 }
@@ -137,6 +141,7 @@ enum ParallelJSONLinesReader {
                     return nil
                 }
                 start = end + 1
+                if parser.line == sampledLines { parser.reserve(range.count / (start - range.lowerBound) * 9 / 8) }
             }
             if parser.hasDoublesAsText { return nil }
             let table = parser.takeRows()

@@ -1,16 +1,17 @@
 internal import MapReduce
+package import TableIO
 
 /// The number of a column's cells of each kind.
 package struct KindCounts: Mergeable, Equatable, Sendable {
-    private var counts = [Int](repeating: 0, count: Cells.Kind.allCases.count)
+    private var counts: [Int]
 
     package init(_ cells: Cells) {
-        counts.withUnsafeMutableBufferPointer { counts in for kind in cells.kinds { counts[Int(kind.rawValue)] += 1 } }
+        counts = cells.typed.counts
     }
 
     package mutating func merge(_ other: KindCounts) { counts.merge(other.counts) }
 
-    package subscript(_ kinds: Cells.Kind...) -> Int { kinds.reduce(0) { $0 + counts[Int($1.rawValue)] } }
+    package subscript(_ kinds: TypedCells.Kind...) -> Int { kinds.reduce(0) { $0 + counts[$1.index] } }
 
     package var total: Int { counts.reduce(0, +) }
 

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 package import MapReduce
+internal import TableIO
 
 /// A row's key and time, which the rules across rows exchange between the parts of a dataset.
 package struct KeyedCell: BitwiseCopyable, Sendable {
@@ -12,12 +13,18 @@ package struct KeyedCell: BitwiseCopyable, Sendable {
 
     /// The keys of one split's rows. A row in which every cell of the key is missing has none.
     ///
-    /// - Parameter scope: Keys of different scopes differ.
-    package static func keys(of columns: [Cells], split: Int, scope: Int, ordinal: (Int) -> Int) -> [KeyedCell] {
-        let keys = keys(of: columns, count: columns[0].count, scope: scope)
-        return keys.indices.compactMap { row in
+    /// - Parameters:
+    ///   - scope: Keys of different scopes differ.
+    ///   - isWhole: Whether these are all rows of the scope, so that keys that occur once can be left out.
+    package static func keys(of columns: [Cells], split: Int, scope: Int, isWhole: Bool, ordinal: (Int) -> Int)
+        -> [KeyedCell]
+    {
+        let count = columns[0].count
+        let high = hashes(of: columns, count: count, scope: scope, seed: seeds.0)
+        let low = hashes(of: columns, count: count, scope: scope, seed: seeds.1)
+        return (isWhole ? high.possiblyRepeatedIndices.map { Int($0) } : Array(0..<count)).compactMap { row in
             columns.allSatisfy { $0.kinds[row].isMissing }
-                ? nil : KeyedCell(key: keys[row], split: split, ordinal: ordinal(row))
+                ? nil : KeyedCell(key: Key128(high: high[row], low: low[row]), split: split, ordinal: ordinal(row))
         }
     }
 
@@ -72,15 +79,20 @@ package struct KeyedCell: BitwiseCopyable, Sendable {
     }
 
     private static func keys(of columns: [Cells], count: Int, scope: Int) -> [Key128] {
-        var keys = [Key128](repeating: Key128(high: UInt64(scope), low: UInt64(scope)), count: count)
-        for column in columns {
-            let (high, low) = (column.hashes(seed: seeds.0), column.hashes(seed: seeds.1))
-            for row in 0..<count {
-                keys[row] = Key128(
-                    high: ByteHash.hash(word: high[row], seed: keys[row].high),
-                    low: ByteHash.hash(word: low[row], seed: keys[row].low))
+        let halves = [seeds.0, seeds.1].map { hashes(of: columns, count: count, scope: scope, seed: $0) }
+        return zip(halves[0], halves[1]).map { Key128(high: $0, low: $1) }
+    }
+
+    private static func hashes(of columns: [Cells], count: Int, scope: Int, seed: UInt64) -> [UInt64] {
+        Array(count: count) { hashes in
+            hashes.initialize(repeating: UInt64(scope))
+            for column in columns {
+                for rows in (0..<count).blocks(of: 4096) {
+                    for (row, cell) in zip(rows, column.hashes(of: rows, seed: seed)) {
+                        hashes[row] = ByteHash.hash(word: cell, seed: hashes[row])
+                    }
+                }
             }
         }
-        return keys
     }
 }

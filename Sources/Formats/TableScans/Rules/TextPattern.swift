@@ -1,4 +1,5 @@
 internal import CPattern
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -23,19 +24,21 @@ final class TextPattern {
     deinit { pattern_close(pattern) }
 
     func violations(in cells: Cells) -> Violations {
-        var (found, limit) = (Violations(), WorkLimit())
-        cells.texts.withCells { texts in
-            for row in 0..<cells.count where !cells.kinds[row].isMissing {
-                let text = texts[row].assumingMemoryBound(to: UInt8.self)
-                let maxSteps = Self.maxSteps + Self.maxStepsPerByte * text.count
-                let result = pattern_matches(pattern, text.baseAddress, Int64(text.count), Int64(maxSteps))
-                guard result >= 0, !limit.isExceeded(after: text.count) else {
-                    found = .abandoned
-                    return
-                }
-                if result == 0 { found.rows.append(row) }
-            }
+        let validity = cells.typed.count(of: .null, .marker, .placeholder) == 0 ? [] : cells.kinds.map { !$0.isMissing }
+        let values = ValueCodes([Column(name: "", storage: .utf8(cells.texts), validity: validity)])
+        var limit = WorkLimit()
+        var isAbandoned = false
+        var matches: [Bool] = []
+        values.forEachValue { _, value in
+            guard !isAbandoned else { return }
+            let text = value.assumingMemoryBound(to: UInt8.self)
+            let maxSteps = Self.maxSteps + Self.maxStepsPerByte * text.count
+            let result = pattern_matches(pattern, text.baseAddress, Int64(text.count), Int64(maxSteps))
+            isAbandoned = result < 0 || limit.isExceeded(after: text.count)
+            matches.append(result > 0)
         }
-        return found
+        guard !isAbandoned else { return .abandoned }
+        let codes = values.codes[0]
+        return Violations(rows: codes.indices.filter { codes[$0] >= 0 && !matches[Int(codes[$0])] })
     }
 }

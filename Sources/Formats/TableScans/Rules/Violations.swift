@@ -26,7 +26,7 @@ extension Violations {
         case .range(let bounds): self.init(rows: cells.rows(outside: bounds, orOfOtherType: !isTyped))
         case .values(let values): self.init(rows: cells.rows(notAmong: values))
         case .length(let unit, let bounds): self.init(rows: cells.rows(withLengthOutside: bounds, in: unit))
-        case .missing: self.init(rows: cells.rows { cells.kinds[$0].isMissing })
+        case .missing: self.init(rows: cells.missingRows)
         case .pattern(let pattern): self = (try? TextPattern(pattern))?.violations(in: cells) ?? .abandoned
         case .sql(let sql):
             self = (try? RowExpression(sql, columns: rule.columns))?.violations(in: columns) ?? .abandoned
@@ -43,21 +43,24 @@ extension Cells {
         return rows
     }
 
+    fileprivate var missingRows: [Int] {
+        typed.count(of: .null, .marker, .placeholder) == 0 ? [] : rows { kinds[$0].isMissing }
+    }
+
     /// `3.0` is an integer, since that is how pandas writes integers next to missing values.
     fileprivate func rows(notOf type: CellType) -> [Int] {
         let notations = usualNotation == nil || type == .category ? [] : notations
+        let areAllAdmitted = TypedCells.Kind.allCases.allSatisfy { type.admits($0) || typed.count(of: $0) == 0 }
+        if areAllAdmitted, notations.isEmpty, storedTypes.isEmpty { return [] }
         return rows { row in
             if !notations.isEmpty, let notation = notations[row], notation != usualNotation { return true }
             if !storedTypes.isEmpty, kinds[row] != .null, kinds[row] != .marker, !type.admits(storedTypes[row]) {
                 return true
             }
             return switch (type, kinds[row]) {
-            case (_, .null), (_, .marker), (.category, _), (.string, .text), (.text, .text): false
-            case (.integer, .integer), (.float, .integer), (.float, .real), (.boolean, .boolean): false
-            case (.date, .date), (.timestamp, .date), (.timestamp, .timestamp): false
             case (.integer, .real): !number(row).isFinite || number(row) != number(row).rounded()
             case (.boolean, .integer), (.boolean, .real): number(row) != 0 && number(row) != 1
-            default: true
+            default: !type.admits(kinds[row])
             }
         }
     }
@@ -81,10 +84,10 @@ extension Cells {
         let allowed = Cells(texts: values)
         let spellings = Cells(allowed.column, as: .text).hashes()
         let meanings = zip(allowed.kinds, allowed.hashes(rounds: true)).filter { !$0.0.isMissing }.map(\.1)
-        let (known, hashes) = (Set(spellings + meanings), hashes(rounds: true))
-        let unknown = rows { !kinds[$0].isMissing && !known.contains(hashes[$0]) }
+        let (known, hashes) = (KeyNumbers(spellings + meanings), hashes(rounds: true))
+        let unknown = rows { !kinds[$0].isMissing && known[hashes[$0]] == nil }
         guard let written, !unknown.isEmpty else { return unknown }
-        return written.withCells { texts in unknown.filter { !known.contains(ByteHash.hash(texts[$0], seed: 0)) } }
+        return written.withCells { texts in unknown.filter { known[ByteHash.hash(texts[$0], seed: 0)] == nil } }
     }
 
     /// Empty text is too short, although it also counts as missing.
@@ -100,6 +103,16 @@ extension Cells {
 }
 
 extension CellType {
+    /// Whether every cell of the kind has this type, whatever its value.
+    fileprivate func admits(_ kind: TypedCells.Kind) -> Bool {
+        switch (self, kind) {
+        case (_, .null), (_, .marker), (.category, _), (.string, .text), (.text, .text): true
+        case (.integer, .integer), (.float, .integer), (.float, .real), (.boolean, .boolean): true
+        case (.date, .date), (.timestamp, .date), (.timestamp, .timestamp): true
+        default: false
+        }
+    }
+
     /// JSON has no dates, so strings can be.
     fileprivate func admits(_ stored: Column.StoredType) -> Bool {
         switch (self, stored) {
@@ -114,11 +127,8 @@ extension CellType {
 
 extension TextUnit {
     func count(in text: UnsafeRawBufferPointer) -> Int {
+        guard self != .character else { return text.scalarCount }
         var count = 0
-        if self == .character {
-            for byte in text { count += byte & 0xC0 == 0x80 ? 0 : 1 }
-            return count
-        }
         var isInWord = false
         for byte in text {
             if byte > 0x20, !isInWord { count += 1 }

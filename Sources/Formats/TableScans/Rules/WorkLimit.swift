@@ -14,6 +14,7 @@ struct WorkLimit {
     private static let (rowsPerCheck, bytesPerCheck) = (64, 1 << 14)
 
     private var deadline = Self.now + Self.initialSeconds
+    private var nextCheck = 0.0
     private var (rows, uncheckedBytes) = (0, 0)
 
     /// Accounts for one more row, of this many bytes.
@@ -24,12 +25,18 @@ struct WorkLimit {
             return false
         }
         uncheckedBytes = 0
-        return Self.now > deadline
+        // The thread's own time takes a system call, and it cannot pass faster than the wall clock.
+        guard case let wallTime = Self.seconds(on: CLOCK_MONOTONIC), wallTime >= nextCheck else { return false }
+        let remaining = deadline - Self.now
+        nextCheck = wallTime + remaining
+        return remaining < 0
     }
 
-    private static var now: Double {
+    private static var now: Double { seconds(on: CLOCK_THREAD_CPUTIME_ID) }
+
+    private static func seconds(on clock: clockid_t) -> Double {
         var time = timespec()
-        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+        clock_gettime(clock, &time)
         return Double(time.tv_sec) + Double(time.tv_nsec) * 1e-9
     }
 }

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import MapReduce
 internal import TableIO
 
@@ -24,24 +25,33 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
     /// The cells that are not missing, by their hash. Nil if too many of them are distinct.
     package var values: [UInt32: Value]? { kinds.type == .string ? spellings : spellings?.filter { !$1.isMarker } }
 
-    /// - Parameter hashes: Those of `cells`.
-    init(_ cells: Cells, hashes: [UInt64]) {
+    /// - Parameter onHashes: Gets the hashes of the cells, a block of rows at a time.
+    init(_ cells: Cells, onHashes: (Range<Int>, [UInt64]) -> Void) {
         kinds = KindCounts(cells)
         numbers = Histogram(rows: kinds[.integer, .real] == 0 ? 0 : cells.count) {
             cells.kinds[$0].isNumber ? cells.number($0) : .nan
         }
+        var (table, firstRows) = (CountTable(), [UInt64: Int]())
+        for rows in (0..<cells.count).blocks(of: 1 << 14) {
+            let hashes = cells.hashes(of: rows, rounds: true, spellsOutMarkers: true)
+            onHashes(rows, hashes)
+            guard kinds[.binary] == 0, !table.isOverfull else { continue }
+            table.add(rows) { row in
+                cells.kinds[row] == .null ? nil : hashes[row &- rows.lowerBound] >> 32
+            } onNew: { row in
+                firstRows[hashes[row - rows.lowerBound] >> 32] = row
+            }
+        }
         let texts = kinds[.text, .marker, .placeholder] == 0 ? UTF8Column() : cells.texts
         lengths = texts.withCells { text in
             Histogram(rows: texts.count) { row in
-                cells.kinds[row] == .text || cells.kinds[row] == .marker || cells.kinds[row] == .placeholder
-                    ? Double(TextUnit.character.count(in: text[row])) : .nan
+                guard cells.kinds[row] == .text || cells.kinds[row] == .marker || cells.kinds[row] == .placeholder
+                else { return .nan }
+                if let key = text.shortKey(row), ByteChunk(bits: key).nonASCII == 0 { return Double(Int(key >> 56)) }
+                return Double(text[row].scalarCount)
             }
         }
-        var (table, firstRows) = (CountTable(), [UInt64: Int]())
-        for row in 0..<(kinds[.binary] == 0 ? cells.count : 0) where cells.kinds[row] != .null {
-            if table.add(hashes[row] >> 32) { firstRows[hashes[row] >> 32] = row }
-            if table.isOverfull { return }
-        }
+        guard !table.isOverfull else { return }
         spellings = Dictionary(
             uniqueKeysWithValues: table.entries.map { key, rows in
                 let text = cells.column.text(firstRows[key]!) ?? ""

@@ -13,14 +13,15 @@ package struct Histogram: Mergeable, Equatable, Sendable {
     @inline(__always)
     init(rows: Int, _ number: (Int) -> Double) {
         var table = CountTable()
-        for row in 0..<rows {
-            let value = number(row)
-            guard value.isFinite else { continue }
-            table.add(SortKey.of(value) >> shift)
+        var remaining = 0..<rows
+        while !remaining.isEmpty {
+            remaining = table.add(remaining) { [shift] row in
+                let value = number(row)
+                return value.isFinite ? SortKey.of(value) &>> shift : nil
+            }
             while table.isOverfull {
-                let finer = table.entries
-                (table, shift) = (CountTable(), shift + 1)
-                for (key, count) in finer { table.add(key >> 1, times: count) }
+                table.coarsen()
+                shift += 1
             }
         }
         counts = table.entries

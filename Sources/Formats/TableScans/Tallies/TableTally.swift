@@ -1,6 +1,5 @@
 internal import CoreAlgorithms
 internal import MapReduce
-internal import Synchronization
 package import TableIO
 
 /// What one pass finds out about a table.
@@ -14,27 +13,33 @@ package struct TableTally: Mergeable, Equatable, Sendable {
     ///   - inputs: The columns by which a row is recognised in another version. Their order does not matter.
     ///   - targets: The columns with its label or other targets.
     package init(_ table: Table, inputs: Set<String>, targets: Set<String>, threads: Int) {
-        let zeros = [UInt64](repeating: 0, count: table.rowCount)
-        let sums = Mutex((halves: [zeros, zeros], targets: zeros))
+        var zeros: [UInt64] { .tabulating(table.rowCount) { _ in 0 } }
+        let sums = SleepingMutex((halves: [zeros, zeros], targets: zeros))
         let all = table.columns + table.derived.filter { inputs.contains($0.name) || targets.contains($0.name) }
         let tallies = parallelMap(all.count, threads: threads) { index -> ColumnTally? in
             let (name, cells) = (all[index].name, Cells(all[index], as: .values))
-            let hashes = cells.hashes(rounds: true, spellsOutMarkers: true)
-            let seed = Self.hash(of: name)
-            // Formats spell a missing input differently, but a label such as `None` may be a class.
-            func add(to sums: inout [UInt64], withMarkers: Bool) {
-                for row in hashes.indices where withMarkers ? cells.kinds[row] != .null : !cells.kinds[row].isMissing {
-                    sums[row] &+= ByteHash.hash(word: hashes[row], seed: seed)
+            let (seed, half, kinds) = (Self.hash(of: name), Self.half(of: name), cells.kinds)
+            func add(_ rows: Range<Int>, _ hashes: [UInt64]) {
+                // Formats spell a missing input differently, but a label such as `None` may be a class.
+                func add(to sums: inout [UInt64], withMarkers: Bool) {
+                    sums.withUnsafeMutableBufferPointer { sums in
+                        for row in rows where withMarkers ? kinds[row] != .null : !kinds[row].isMissing {
+                            sums[row] &+= ByteHash.hash(word: hashes[row &- rows.lowerBound], seed: seed)
+                        }
+                    }
                 }
+                if inputs.contains(name) { sums.withLock { add(to: &$0.halves[half], withMarkers: false) } }
+                if targets.contains(name) { sums.withLock { add(to: &$0.targets, withMarkers: true) } }
             }
-            if inputs.contains(name) { sums.withLock { add(to: &$0.halves[Self.half(of: name)], withMarkers: false) } }
-            if targets.contains(name) { sums.withLock { add(to: &$0.targets, withMarkers: true) } }
-            return index < table.columns.count ? ColumnTally(cells, hashes: hashes) : nil
+            guard index >= table.columns.count else { return ColumnTally(cells, onHashes: add) }
+            add(0..<cells.count, cells.hashes(rounds: true, spellsOutMarkers: true))
+            return nil
         }
         columns = tallies.compactMap(\.self)
         let views = inputs.isEmpty ? 0 : Set(inputs.map(Self.half)).count == 2 ? 3 : 1
         samples = sums.withLock { sums in
-            ([zip(sums.halves[0], sums.halves[1]).map(&+)] + sums.halves).prefix(views).map {
+            let (first, second) = (sums.halves[0], sums.halves[1])
+            return ([[UInt64].tabulating(first.count) { first[$0] &+ second[$0] }] + sums.halves).prefix(views).map {
                 InputSample(inputs: $0, targets: sums.targets)
             }
         }

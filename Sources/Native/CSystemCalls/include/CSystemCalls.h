@@ -1,4 +1,5 @@
 #pragma once
+#include <stdbool.h>
 
 // C library functions that Swift's Glibc module does not expose.
 
@@ -15,6 +16,15 @@ void keep_free_memory(int bytes);
 
 /// Makes malloc return blocks of at least this size to the system as soon as they are freed: mallopt(3).
 void return_blocks_from(int bytes);
+
+/// Declares that the process has ample memory, and that none of its heap spills to a file.
+void declare_heap_unbounded(void);
+
+bool is_heap_unbounded(void);
+
+/// Asks for transparent huge pages in a buffer that is about to be filled, which saves page faults: madvise(2).
+/// It does nothing unless the heap is unbounded.
+void request_huge_pages(const void *start, long length);
 
 /// Returns malloc's free pages to the system: malloc_trim(3).
 void return_free_memory(void);

@@ -34,7 +34,7 @@ struct PartReader: Sendable {
             zip(parts, read(blocks[block], isQuoted: isQuoted)).map { Column(name: $0.column, storage: .utf8($1)) }
         } combine: { table, columns, block in
             let end = blocks[block].upperBound
-            table.append(columns, progress: Double(source.offsets[end] + end) / Double(source.byteCount + source.count))
+            table.append(columns, progress: Double(source.bounds[end] + end) / Double(source.byteCount + source.count))
         }
         return zip(table.takeColumns(), isQuoted).map { column, isQuoted in
             let cells = column.asText()

@@ -1,0 +1,43 @@
+internal import CByteScans
+
+/// A sum of sparse vectors with a place for every dimension, so that products with it need no merging.
+package struct ScatteredVector {
+    private var weights: [Float]
+
+    package init(dimension: Int) { weights = Array(repeating: 0, count: dimension) }
+
+    package mutating func add(_ vector: Int32, of vectors: SparseVectors) {
+        weights.withUnsafeMutableBufferPointer { weights in
+            vectors.withEntries(of: vector) { for entry in $0 { weights[Int(entry.index)] += entry.weight } }
+        }
+    }
+
+    /// Sets the dimensions that a vector has to zero.
+    package mutating func clear(_ vector: Int32, of vectors: SparseVectors) {
+        weights.withUnsafeMutableBufferPointer { weights in
+            vectors.withEntries(of: vector) { for entry in $0 { weights[Int(entry.index)] = 0 } }
+        }
+    }
+
+    package func product(with vector: Int32, of vectors: SparseVectors) -> Float {
+        weights.withUnsafeBufferPointer { weights in
+            vectors.withEntries(of: vector) { $0.reduce(0) { $0 + $1.weight * weights[Int($1.index)] } }
+        }
+    }
+}
+
+extension SparseVectors {
+    /// Starts loading a vector from memory.
+    func prefetch(_ vector: Int32) {
+        withEntries(of: vector) { entries in
+            for index in stride(from: 0, to: min(32, entries.count), by: 8) {
+                prefetch_cache_line(entries.baseAddress! + index)
+            }
+        }
+    }
+
+    @inline(__always)
+    fileprivate func withEntries<Result>(of vector: Int32, _ body: (UnsafeBufferPointer<Entry>) -> Result) -> Result {
+        entries.withUnsafeBufferPointer { body(UnsafeBufferPointer(rebasing: $0[range(of: vector)])) }
+    }
+}

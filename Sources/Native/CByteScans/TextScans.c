@@ -1,0 +1,136 @@
+#include <stdlib.h>
+
+#include "CByteScans.h"
+#include "Vectors.h"
+
+bool scans_are_scalar;
+
+__attribute__((constructor)) static void read_environment(void) { scans_are_scalar = getenv("QUORUM_SCALAR_SCANS"); }
+
+/// The length of the multibyte sequence at the start, or 0 if it is ill-formed (table 3-7 of the Unicode Standard).
+static inline long sequence_length(const uint8_t *bytes, long count) {
+    uint8_t lead = bytes[0];
+    if (is_within(lead, 0xC2, 0xDF)) return count >= 2 && is_within(bytes[1], 0x80, 0xBF) ? 2 : 0;
+    long length = lead < 0xF0 ? 3 : 4;
+    if (!is_within(lead, 0xE0, 0xF4) || count < length) return 0;
+    uint8_t lowest = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
+    uint8_t highest = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
+    bool continues = is_within(bytes[2], 0x80, 0xBF) && is_within(bytes[length - 1], 0x80, 0xBF);
+    return is_within(bytes[1], lowest, highest) && continues ? length : 0;
+}
+
+/// Validates UTF-8 up to the end, or up to a byte that a JSON string cannot hold as it is.
+static inline __attribute__((always_inline)) long validate(const uint8_t *text, long count, bool is_json, bool *is_invalid) {
+    long position = 0, last = last_vector(count);
+    while (position < count) {
+        if (position <= last) {
+            Bytes bytes = load(text + position);
+            Matches stops = bytes >= 0x80;
+            if (is_json) stops |= (bytes == '"') | (bytes == '\\') | (bytes < ' ');
+            if (!bits(stops)) {
+                position += WIDTH;
+                continue;
+            }
+            position += __builtin_ctz(bits(stops));
+        }
+        uint8_t byte = text[position];
+        if (is_json && (byte == '"' || byte == '\\' || byte < ' ')) break;
+        if (byte < 0x80) position++;
+        while (position < count && text[position] >= 0x80) {
+            long length = sequence_length(text + position, count - position);
+            if (length == 0) *is_invalid = true;
+            position += length ? length : 1;
+        }
+    }
+    return position;
+}
+
+long scan_json_text(const void *text, long count, bool *is_invalid) { return validate(text, count, true, is_invalid); }
+
+bool scan_is_utf8(const void *text, long count) {
+    bool is_invalid = false;
+    validate(text, count, false, &is_invalid);
+    return !is_invalid;
+}
+
+/// Counts the bytes that are in a range once the bit of lower case is set.
+static inline long count_within(const uint8_t *text, long count, uint8_t first, uint8_t last) {
+    long found = 0, position = 0;
+    for (; position <= last_vector(count); position += WIDTH) {
+        found += count_of(within(load(text + position) | 0x20, first, last));
+    }
+#pragma clang loop vectorize(disable)
+    for (; position < count; position++) found += is_within(text[position] | 0x20, first, last);
+    return found;
+}
+
+long scan_scalar_count(const void *text, long count) { return count - count_within(text, count, 0x80, 0xBF); }
+
+long scan_ascii_letter_count(const void *text, long count) { return count_within(text, count, 'a', 'z'); }
+
+long scan_lowercase(const void *source, long count, bool follows_space, void *target) {
+    const uint8_t *text = source;
+    uint8_t *output = target;
+    long position = 0;
+    for (long last = last_vector(count); position <= last; position += WIDTH) {
+        Bytes bytes = load(text + position);
+        *(Bytes *)(output + position) = bytes | ((Bytes)within(bytes, 'A', 'Z') & 0x20);
+        uint32_t spaces = bits(bytes == ' ');
+        uint32_t stops = bits((bytes >= 0x80) | within(bytes, '\t', '\r')) | (spaces & (spaces << 1 | follows_space));
+        if (stops) return position + __builtin_ctz(stops);
+        follows_space = spaces >> (WIDTH - 1);
+    }
+    for (; position < count; position++) {
+        uint8_t byte = text[position];
+        if ((byte >= 0x80) | is_within(byte, '\t', '\r') | ((byte == ' ') & follows_space)) break;
+        output[position] = is_within(byte, 'A', 'Z') ? byte | 0x20 : byte;
+        follows_space = byte == ' ';
+    }
+    return position;
+}
+
+static inline uint64_t word_bits(Bytes bytes) {
+    return bits(within(bytes | 0x20, 'a', 'z') | within(bytes, '0', '9') | (bytes == '_') | (bytes >= 0x80));
+}
+
+uint64_t scan_word_bytes(const void *source, long count) {
+    const uint8_t *text = source;
+    uint64_t found = 0;
+    long last = last_vector(count);
+    if (last >= 0) {
+        for (long position = 0; position < last; position += WIDTH) found |= word_bits(load(text + position)) << position;
+        return found | word_bits(load(text + last)) << last;
+    }
+    for (long position = 0; position < count; position++) {
+        uint8_t byte = text[position];
+        bool is_letter = is_within(byte | 0x20, 'a', 'z'), is_digit = is_within(byte, '0', '9');
+        found |= (uint64_t)(is_letter | is_digit | (byte == '_') | (byte >= 0x80)) << position;
+    }
+    return found;
+}
+
+NumberBytes scan_number_bytes(const void *source, long count) {
+    const uint8_t *text = source;
+    long points = 0, pluses = 0, position = 0;
+    Matches minuses = {0}, exponents = {0}, others = {0};
+    for (; position <= last_vector(count); position += WIDTH) {
+        Bytes bytes = load(text + position);
+        points += count_of(bytes == '.');
+        pluses += count_of(bytes == '+');
+        minuses |= bytes == '-';
+        exponents |= (bytes | 0x20) == 'e';
+        others |= ~(within(bytes, '0', '9') | within(bytes, '-', '.') | (bytes == '+') | ((bytes | 0x20) == 'e'));
+    }
+    NumberBytes found = {points, pluses, bits(minuses), bits(exponents), bits(others)};
+    for (; position < count; position++) {
+        switch (text[position]) {
+            case '.': found.points++; break;
+            case '+': found.pluses++; break;
+            case '-': found.has_minus = true; break;
+            case 'e':
+            case 'E': found.has_exponent = true; break;
+            default: found.has_other |= !is_within(text[position], '0', '9');
+        }
+    }
+    return found;
+}
