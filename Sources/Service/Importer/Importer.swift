@@ -5,13 +5,16 @@ package import QuorumCore
 
 /// Imports items, predictions and annotations from files into a project.
 ///
-/// A file is streamed twice. The first pass validates every row, so that nothing is imported from an invalid file; it
-/// keeps about 30 bytes per new item. The second pass inserts the rows in batches. Existing rows are left unchanged, so
-/// an import can be repeated, for example after a crash.
+/// The first pass validates every row, so that nothing is imported from an invalid file. The second pass inserts the rows
+/// in batches. A table's rows are kept between the two if they fit `maxKeptWork`. Otherwise the file is streamed again, and
+/// only about 30 bytes per new item are kept. Existing rows are left unchanged, so an import can be repeated, for example
+/// after a crash.
 package struct Importer: Sendable {
     /// The most rows and the most `ImportedItem.work` in a transaction. Other writers wait for at most one.
     static let batchSize = 4000
     private static let maxWork = 25_000
+    /// Rows with this much `ImportedItem.work` take at most about 200 MB.
+    private static let maxKeptWork = 2_000_000
 
     let store: LabelStore
     let project: Project
@@ -64,19 +67,30 @@ package struct Importer: Sendable {
             format)
     }
 
-    private func check(_ input: ImportInput, _ format: ImportFormat?) async throws -> ImportCheck {
+    private func check(_ input: ImportInput, _ format: ImportFormat?, keepsRows: Bool = false) async throws
+        -> ImportCheck
+    {
+        var kept: [[ImportedItem]]? = keepsRows ? [] : nil
+        var work = 0
         var rows = 0
         var seenItems = SeenItems()
-        let (account, header) = try await forEachBatch(of: input, format, .check) { items in
+        let (account, header, isTable) = try await forEachBatch(of: input, format, .check) { items in
             try await store.sources.check(items, into: project, &seenItems)
             try await checkTypes(of: items.flatMap { $0.content?.files ?? [] }, in: input.path)
             rows += items.count
+            work += items.reduce(0) { $0 + $1.work }
+            if work > Self.maxKeptWork || items.contains(where: { $0.content?.files.isEmpty == false }) { kept = nil }
+            kept?.append(items)
         }
         guard rows > 0 || account.keepsMore else {
             throw ImportError(
                 "empty", input.path, ([Message("there are no rows to import")] + account.leftOutLines).joined(by: "; "))
         }
-        return ImportCheck(rows: rows, account: account, header: header)
+        // Other formats, and predictions for recordings, also change the project while they are read for the second pass.
+        let batches = isTable && settings.subject != .predictions ? kept : nil
+        return ImportCheck(
+            rows: rows, account: account, header: header, batches: batches,
+            areAllNew: isTable && seenItems.count == rows)
     }
 
     /// Validates every row, then imports them.
@@ -93,26 +107,38 @@ package struct Importer: Sendable {
         let input = ImportInput(
             path, named: name, options: settings.tables, columns: settings.columns, kind: project.form.plainKind)
         try await store.operations.finish(in: project.id, at: now())
-        let check = try await check(input, format)
+        let check = try await check(input, format, keepsRows: true)
         let digest = try Self.digest(of: path)
         let file = ImportFile(
             name: name ?? input.baseName, sha256: digest.hexadecimal, bytes: digest.byteCount, details: details,
             header: check.header)
         var counts = ImportCounts()
         var importedRows = 0
-        do {
-            var (account, _) = try await forEachBatch(of: input, check.account.format, .add(actor: actor, at: now())) {
-                items in
-                for part in Self.transactions(of: items.withMajorityFirst(in: project)) {
-                    // SQLite has no queue for its write lock, so other processes need a moment to take it.
-                    if importedRows > 0 { try await Task.sleep(for: .milliseconds(2)) }
-                    let time = now()
-                    counts += try await keep(part.flatMap { $0.content?.files ?? [] }) {
-                        try await store.sources.add(part, from: file, to: project.id, by: actor, at: time)
+        func add(_ items: [ImportedItem]) async throws {
+            for part in Self.transactions(of: items.withMajorityFirst(in: project)) {
+                // SQLite has no queue for its write lock, so other processes need a moment to take it.
+                if importedRows > 0 { try await Task.sleep(for: .milliseconds(2)) }
+                let time = now()
+                counts += try await keep(part.flatMap { $0.content?.files ?? [] }) {
+                    // Whatever fails under the assumption is decided, or reported, by the careful way.
+                    if check.areAllNew,
+                        let added = try? await store.sources.add(
+                            part, from: file, to: project.id, by: actor, at: time, areNew: true)
+                    {
+                        return added
                     }
-                    importedRows += part.count
+                    return try await store.sources.add(part, from: file, to: project.id, by: actor, at: time)
                 }
-                progress(Double(importedRows) / Double(max(check.rows, importedRows)))
+                importedRows += part.count
+            }
+            progress(Double(importedRows) / Double(max(check.rows, importedRows)))
+        }
+        do {
+            var account = check.account
+            if let batches = check.batches {
+                for items in batches { try await process(items, of: input, add) }
+            } else {
+                (account, _, _) = try await forEachBatch(of: input, account.format, .add(actor: actor, at: now()), add)
             }
             counts += account.stored
             account.addNotes(on: counts, in: project)
@@ -142,11 +168,11 @@ package struct Importer: Sendable {
         }
     }
 
-    /// - Returns: the reader's account, and the header to record.
+    /// - Returns: the reader's account, the header to record, and whether the file is a plain table.
     private func forEachBatch(
         of input: ImportInput, _ format: ImportFormat?, _ pass: ImportContext.Pass,
         _ body: ([ImportedItem]) async throws -> Void
-    ) async throws -> (ImportAccount, [HeaderColumn]) {
+    ) async throws -> (ImportAccount, [HeaderColumn], Bool) {
         let context = ImportContext(
             project: project, store: store, settings: settings, pass: pass, recordings: recordings)
         let format = try format ?? ImportFormat(detectedIn: input, context)
@@ -157,23 +183,29 @@ package struct Importer: Sendable {
         var ofContents = ImportAccount()
         var batch = try await batches.next()
         while let items = batch {
-            try Task.checkCancellation()
             groups.add(items)
             for note in items.flatMap({ $0.content?.notes ?? [] }) { ofContents.note(note) }
             // Read the next batch while the database processes this one.
             async let nextBatch = batches.next()
-            do {
-                try await body(items)
-            } catch let error as StoreError {
-                throw ImportError(error, path: input.path)
-            }
+            try await process(items, of: input, body)
             batch = try await nextBatch
         }
         var account = await batches.account()
         account += ofContents
         account.format = format
         if let note = groups.note { account.note(note) }
-        return await (account, batches.header)
+        return await (account, batches.header, batches.isTable)
+    }
+
+    private func process(_ items: [ImportedItem], of input: ImportInput, _ body: ([ImportedItem]) async throws -> Void)
+        async throws
+    {
+        try Task.checkCancellation()
+        do {
+            try await body(items)
+        } catch let error as StoreError {
+            throw ImportError(error, path: input.path)
+        }
     }
 }
 
@@ -182,6 +214,10 @@ package struct ImportCheck: Sendable {
     package let rows: Int
     package let account: ImportAccount
     let header: [HeaderColumn]
+    /// The converted rows, if the import can use them again.
+    var batches: [[ImportedItem]]?
+    /// Whether every row has an item of its own that the project lacks.
+    var areAllNew = false
 }
 
 /// The result of importing a file.
@@ -207,6 +243,7 @@ private actor ItemBatches {
     }
 
     var header: [HeaderColumn] { reader.header }
+    var isTable: Bool { reader is TableItemReader }
 
     func account() async -> ImportAccount {
         var account = reader.account

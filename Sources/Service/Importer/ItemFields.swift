@@ -206,7 +206,7 @@ struct ItemFields {
     }
 
     static func defaultGroup(_ text: String, _ pair: TextPair?) -> String {
-        groupPrefix + digest(text, pair).prefix(8).hexadecimal
+        groupPrefix + digest(text, pair).withUnsafeBytes { $0.prefix(8).hexadecimal }
     }
 
     static func digest(_ text: String, _ pair: TextPair?) -> SHA256Digest {

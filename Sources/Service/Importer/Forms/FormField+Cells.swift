@@ -12,6 +12,7 @@ extension FormField {
         of cell: JSONTree, note: (Message) -> Void = { _ in }, file: (JSONTree) throws(CellError) -> JSONTree
     ) throws(CellError) -> JSONTree? {
         guard !cell.isBlank else { return nil }
+        if case .string(let text) = cell, type.isText, !isList, !text.containsNUL { return cell }
         var values: [JSONTree] = []
         for item in isList ? try items(of: cell) : [cell] {
             switch type {

@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import Crypto
 internal import DatasetReader
 internal import LabelStore
@@ -12,6 +13,7 @@ extension ItemFields {
     func content(cells: [String: JSONTree], group: String?, metadata: String?, row: Int) throws(ImportError)
         -> ImportedContent
     {
+        WorkCounter.importedRows.add()
         let (form, main) = (project.form, project.form.fields[0])
         func column(_ field: String) -> String { form.role(of: field).map { settings.columns[$0] } ?? field }
         var values: [String: JSONTree] = [:]
@@ -40,16 +42,15 @@ extension ItemFields {
             try isText ? text(of: main.name) : validated(main.plainText(of: values[main.name] ?? .null), row, main.name)
         let group = try group.map { (name) throws(ImportError) in try validatedName(name, row, settings.columns.group) }
         let (json, notes) = adding(values, readFrom: cells, to: metadata)
-        var content = ImportedContent(
+        return ImportedContent(
             text: shown, pair: pair,
             group: group ?? settings.details.group
                 ?? Self.defaultGroup(pair == nil ? form.groupKey(of: values) : shown, pair),
             metadata: try json.map { (json) throws(ImportError) in try validated(json, row, "the other columns") },
-            form: form, files: files, notes: guesses + notes)
-        content.formerIDs = form.formerIdentities(text: shown, metadata: json).map {
-            Self.defaultID(Self.digest($0, pair))
-        }
-        return content
+            form: form, files: files, notes: guesses + notes,
+            formerIDs: form.formerIdentities(text: shown, metadata: json).map {
+                Self.defaultID(Self.digest($0, pair))
+            })
     }
 
     /// The metadata with the fields that are stored in it, and what the user should know about how they were read.

@@ -48,7 +48,10 @@ extension JSONTree {
     /// The first of these members that is not null.
     func member(_ names: String...) -> JSONTree? { names.compactMap { self[$0] }.first { $0 != .null } }
 
-    var isBlank: Bool { self == .null || text?.allSatisfy(\.isWhitespace) == true }
+    var isBlank: Bool {
+        guard let text else { return self == .null }
+        return !(0x21..<0x7F).contains(text.utf8.first ?? 0) && text.allSatisfy(\.isWhitespace)
+    }
 
     var containsNUL: Bool {
         text?.containsNUL ?? elements?.contains(where: \.containsNUL) ?? members?.values.contains(where: \.containsNUL)

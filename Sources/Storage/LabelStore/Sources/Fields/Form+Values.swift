@@ -31,9 +31,10 @@ extension Form {
     /// Why the questions cannot be asked about these values, if so.
     package func fault(in values: [String: JSONTree]) -> (field: String, message: Message)? {
         // The prompt of a pair may be empty.
-        let needed =
+        var needed: [String] {
             (hasPair ? ["a", "b"] : [fields[0].name])
-            + questions.flatMap { $0.options + ($0.on == $0.each ? [] : [$0.on ?? ""]) }
+                + questions.flatMap { $0.options + ($0.on == $0.each ? [] : [$0.on ?? ""]) }
+        }
         if let empty = fieldsOfCells.first(where: { values[$0.name] == nil && needed.contains($0.name) }) {
             return (empty.name, "it is empty; fill it in, or leave the row out")
         }
@@ -55,6 +56,7 @@ extension Form {
                 )
             }
         }
+        guard questions.contains(where: { $0.each != nil }) else { return nil }
         let first = questions.filter { $0.isVoted && $0.when.isEmpty }
         let isAnyAsked = first.contains { question in
             guard let list = question.each else { return true }

@@ -31,7 +31,7 @@ package struct ImportedItem: Sendable {
     /// About how many microseconds it takes to store. Answers cost most, because they are voted on.
     package var work: Int {
         let stored = (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0)
-        return 20 + stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
+        return 12 + stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
             + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count } + 100 * timings.count
     }
 }
@@ -54,8 +54,8 @@ package enum ItemReference: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-/// The content to label.
-package struct ImportedContent: Sendable, Hashable {
+/// The content to label. It is a class because every step of an import copies its rows.
+package final class ImportedContent: Sendable {
     package let text: String
     package let pair: TextPair?
     /// Items with the same group always go into the same split.
@@ -71,12 +71,13 @@ package struct ImportedContent: Sendable, Hashable {
     /// What the user should know about how it was read. They are not stored.
     package let notes: [Message]
     /// The IDs that it would have got for lack of its own, before the project's fields changed.
-    package var formerIDs: [String] = []
+    package let formerIDs: [String]
 
     package init(
         text: String, pair: TextPair? = nil, group: String, metadata: String? = nil, form: Form? = nil,
-        files: [NewFieldFile] = [], notes: [Message] = []
+        files: [NewFieldFile] = [], notes: [Message] = [], formerIDs: [String] = []
     ) {
+        self.formerIDs = formerIDs
         self.form = form
         self.files = files
         self.notes = notes

@@ -5,28 +5,48 @@ package struct SeenItems: Sendable {
     /// Maps the hash of a reference to the hash of its content.
     private var contents: [Int: Int] = [:]
 
+    /// The same for the latest items. Hashing a text is slow, so it waits until they take too much memory.
+    private var recent: [Int: ImportedContent] = [:]
+
+    private var recentBytes = 0
+    private static let maxRecentBytes = 64 << 20
+
+    /// The number of rows that introduced an item.
+    package var count: Int { contents.count + recent.count }
+
+    enum Sighting { case first, repeated, contradicting }
+
     package init() {}
 
-    /// Whether an earlier row introduced the item.
-    func contains(_ reference: ItemReference) -> Bool { contents[reference.hashValue] != nil }
-
-    /// Whether an earlier row introduced the item with different content.
-    func contradicts(_ reference: ItemReference, _ content: ImportedContent) -> Bool {
-        contents[reference.hashValue].map { $0 != Self.hash(content) } ?? false
-    }
-
-    mutating func add(_ reference: ItemReference, _ content: ImportedContent) {
-        contents[reference.hashValue] = Self.hash(content)
+    /// Compares a row with the earlier one that introduced its item. If there is none, this row introduces it.
+    mutating func see(_ item: ImportedItem) -> Sighting {
+        let key = item.reference.hashValue
+        guard let earlier = contents[key] ?? recent[key].map(Self.hash) else {
+            recent[key] = item.content
+            return .first
+        }
+        return item.content.map(Self.hash) ?? earlier == earlier ? .repeated : .contradicting
     }
 
     /// Returns the entries that `items` refer to.
     func subset(for items: [ImportedItem]) -> SeenItems {
         var subset = SeenItems()
-        for item in items { subset.contents[item.reference.hashValue] = contents[item.reference.hashValue] }
+        for key in items.lazy.map(\.reference.hashValue) {
+            if let hash = contents[key] ?? recent[key].map(Self.hash) { subset.contents[key] = hash }
+        }
         return subset
     }
 
-    mutating func add(_ more: SeenItems) { contents.merge(more.contents) { $1 } }
+    mutating func add(_ more: SeenItems) {
+        recent.merge(more.recent) { $1 }
+        recentBytes += more.recent.values.reduce(0) { $0 + 300 + 2 * ($1.bytes + ($1.metadata?.utf8.count ?? 0)) }
+        guard recentBytes > Self.maxRecentBytes || more.recent.values.contains(where: { !$0.files.isEmpty }) else {
+            return
+        }
+        for (key, content) in recent { contents[key] = Self.hash(content) }
+        recent = [:]
+        recentBytes = 0
+    }
 
     /// Hashes only what annotators see. The group and other columns may differ between rows.
     private static func hash(_ content: ImportedContent) -> Int {

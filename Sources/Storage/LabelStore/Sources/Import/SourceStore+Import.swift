@@ -24,10 +24,14 @@ extension SourceStore {
     /// New predictions are appended. Each task is decided once, from its answers in order, and tasks that are already
     /// decided stay so.
     ///
-    /// - Parameter actor: nil for the operator on the command line.
+    /// - Parameters:
+    ///   - actor: nil for the operator on the command line.
+    ///   - areNew: Whether `check` found all items new, which saves looking them up. If another import has added one
+    ///     since, its unique ID makes this throw.
     /// - Throws: `.invalid` or `.conflict` with the row. In that case, none of the rows are added.
     package func add(
-        _ items: [ImportedItem], from file: ImportFile, to project: ProjectID, by actor: UserID?, at: Timestamp
+        _ items: [ImportedItem], from file: ImportFile, to project: ProjectID, by actor: UserID?, at: Timestamp,
+        areNew: Bool = false
     ) async throws(StoreError) -> ImportCounts {
         try await write { (db) throws(StoreError) in
             // Without the lock, two imports of the same file would both find its rows new.
@@ -35,7 +39,7 @@ extension SourceStore {
             let project = try db.lockProjectSettings(project)
             try db.requireActive(project.id)
             var seenItems = SeenItems()
-            var validated = try db.validated(items, in: project, &seenItems)
+            var validated = try db.validated(items, in: project, &seenItems, areNew: areNew)
             var counts = ImportCounts()
             try db.addItems(&validated, from: file, to: project, by: actor, &counts, at: at)
             try db.addPredictions(of: validated, in: project, &counts, at: at)

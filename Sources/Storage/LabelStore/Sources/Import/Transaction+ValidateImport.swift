@@ -33,43 +33,42 @@ extension ExistingItem: RowRecord {
 extension PredictionWriting {
     /// Validates imported rows against the project's settings and its existing tasks.
     ///
-    /// - Parameter seenItems: The new items from earlier rows. New items from these rows are added.
+    /// - Parameters:
+    ///   - seenItems: The new items from earlier rows. New items from these rows are added.
+    ///   - areNew: Whether to assume that every row has an item of its own that the project lacks.
     /// - Throws: `.invalid` or `.conflict` with the row and, if known, the field.
     func validated(
-        _ items: [ImportedItem], in project: Project, _ seenItems: inout SeenItems
+        _ items: [ImportedItem], in project: Project, _ seenItems: inout SeenItems, areNew: Bool = false
     ) throws(StoreError) -> [ValidatedItem] {
-        let existing = try existing(items, in: project.id)
+        let existing = try areNew ? [:] : existing(items, in: project.id)
         let labels = try projectLabels(of: project.id)
         let project = project.withLabels(labels.current)
+        var fields = project.form.fields
         var checked: [ValidatedItem] = []
         checked.reserveCapacity(items.count)
         for item in items {
             let stored = existing[item.reference]
+            let sighting: SeenItems.Sighting? = areNew ? .first : stored == nil ? seenItems.see(item) : nil
             if let content = item.content {
-                guard content.form?.fields ?? project.form.fields == project.form.fields else {
+                guard content.form?.fields ?? fields == fields else {
                     throw StoreError(.conflict, "The project's fields changed during the import.", row: item.row)
                 }
-                let hasDifferentText =
-                    if let stored {
-                        !stored.hasText(of: content)
-                    } else {
-                        seenItems.contradicts(item.reference, content)
-                    }
-                guard !hasDifferentText else {
+                // The next comparison is of one array with itself, which costs nothing.
+                fields = content.form?.fields ?? fields
+                guard stored?.hasText(of: content) ?? (sighting != .contradicting) else {
                     throw StoreError(
                         .conflict,
                         "\(item.reference) already exists with a different text; give each item a unique ID.",
                         field: "id", row: item.row)
                 }
             }
-            let isNew = stored == nil && !seenItems.contains(item.reference)
+            let isNew = sighting == .first
             if isNew {
-                guard let content = item.content, case .item = item.reference else {
+                guard item.content != nil, case .item = item.reference else {
                     throw StoreError(
                         .invalid, "There is no \(item.reference) in the project; import the items first.", field: "id",
                         row: item.row)
                 }
-                seenItems.add(item.reference, content)
             }
             checked.append(
                 try ValidatedItem(
@@ -88,7 +87,9 @@ extension PredictionWriting {
         var tasks: [TaskID] = []
         for item in items {
             switch item.reference {
-            case .item(let name): names += [name] + item.formerIDs
+            case .item(let name):
+                names.append(name)
+                names += item.formerIDs
             case .task(let id): tasks.append(id)
             }
         }
@@ -107,7 +108,7 @@ extension PredictionWriting {
             let (item, name) = try row.decode(ExistingItem.self, String.self)
             existing[.item(name)] = item
         }
-        for item in items where existing[item.reference] == nil {
+        for item in items where !existing.isEmpty && existing[item.reference] == nil {
             existing[item.reference] = item.formerIDs.compactMap { existing[.item($0)] }.first {
                 item.content.map($0.hasText) == true
             }
