@@ -99,9 +99,11 @@ extension ExportRun {
         of example: Example, in page: LineagePage, mediaSize: Int64, extras: [ExportColumn]
     ) -> Int64 {
         var json = JSONBuilder()
-        json.members(of: ExportRecord(example: example, votes: page.votes(on: example)), columns: extras)
+        if !extras.isEmpty {
+            json.members(of: ExportRecord(example: example, votes: page.votes(on: example)), columns: extras)
+        }
         return format.implementation.footprint(
-            of: example, mediaSize: mediaSize, extraSize: Int64(json.bytes.count), kind: project.kind)
+            of: example, mediaSize: mediaSize, extraSize: Int64(json.count), kind: project.kind)
     }
 
     private func checkRowCounts(of survey: ExportSurvey, found: Int) throws(ExportError) {

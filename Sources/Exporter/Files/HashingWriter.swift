@@ -27,6 +27,9 @@ final class HashingWriter {
 
     func write(_ bytes: [UInt8]) throws(ExportError) {
         if bytes.count < Self.minRetainedSize {
+            if tail.isEmpty, buffers.isEmpty, count > Self.blockSize {
+                tail.reserveCapacity(Self.blockSize + Self.minRetainedSize)
+            }
             tail.append(contentsOf: bytes)
         } else {
             sealTail()

@@ -1,5 +1,5 @@
 internal import Consensus
-internal import Crypto
+internal import CoreAlgorithms
 internal import LabelStore
 internal import QuorumCore
 internal import Statistics
@@ -81,12 +81,10 @@ struct ExportMeasures {
     }
 
     private static func hash(_ texts: [String]) -> UInt64 {
-        var hash = SHA256()
-        for var text in texts {
-            text.withUTF8 { hash.update(bufferPointer: UnsafeRawBufferPointer($0)) }
-            withUnsafeBytes(of: UInt8(0)) { hash.update(bufferPointer: $0) }
+        texts.reduce(0) { hash, text in
+            var text = text
+            return text.withUTF8 { ByteHash.hash(UnsafeRawBufferPointer($0), seed: hash) }
         }
-        return hash.finalize().withUnsafeBytes { $0.loadUnaligned(as: UInt64.self) }
     }
 
     private func agreement(with unsettled: UnsettledVotes) -> [MeasuredValue] {

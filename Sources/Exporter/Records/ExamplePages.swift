@@ -13,8 +13,6 @@ struct ExamplePages: Sendable {
     /// The count when the version was frozen. Erased examples leave their pages short.
     private let exampleCount: Int
     private let selection: [Split?]?
-    /// `selection` with a placeholder for unselected examples, because the store needs a split for every row.
-    private let splits: [Split?]?
 
     /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
@@ -29,7 +27,6 @@ struct ExamplePages: Sendable {
         self.pageLength = pageLength
         exampleCount = version.exampleCount
         self.selection = selection
-        splits = selection?.map { $0 ?? .train }
     }
 
     /// Calls `body` with each page in order, reading ahead in the background.
@@ -43,13 +40,21 @@ struct ExamplePages: Sendable {
         _ body: (Page) async throws(ExportError) -> Void
     ) async throws(ExportError) {
         let count = (exampleCount + pageLength - 1) / pageLength
+        let splits: GroupSplits
+        do {
+            splits = try await store.versions.groupSplits(of: version)
+        } catch {
+            throw ExportError(store: error)
+        }
         try await readAhead(
             count,
-            read: { (number) throws(ExportError) in try await transform(try await page(number, withVotes: withVotes)) },
+            read: { (number) throws(ExportError) in
+                try await transform(try await page(number, splits, withVotes: withVotes))
+            },
             body)
     }
 
-    private func page(_ number: Int, withVotes: Bool) async throws(ExportError) -> [Example] {
+    private func page(_ number: Int, _ splits: GroupSplits, withVotes: Bool) async throws(ExportError) -> [Example] {
         try ExportError.checkCancellation()
         let first = number * pageLength
         let ordinals = first..<min(first + pageLength, exampleCount)

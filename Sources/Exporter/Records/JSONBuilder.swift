@@ -1,12 +1,17 @@
+internal import CoreAlgorithms
 internal import QuorumCore
 
 /// Appends JSON to a reusable buffer. Members keep their order, so equal input gives equal bytes.
 struct JSONBuilder {
-    private(set) var bytes: [UInt8] = []
+    /// Only the first `count` bytes are in use. Appending to an array would test its capacity several times for each token.
+    private var buffer: [UInt8] = []
+    private(set) var count = 0
     private var needsComma = false
 
+    var bytes: [UInt8] { Array(buffer[..<count]) }
+
     mutating func removeAll() {
-        bytes.removeAll(keepingCapacity: true)
+        count = 0
         needsComma = false
     }
 
@@ -23,8 +28,7 @@ struct JSONBuilder {
     }
 
     mutating func key(_ name: String) {
-        string(name)
-        bytes.append(UInt8(ascii: ":"))
+        quote(name, isKey: true)
         needsComma = false
     }
 
@@ -68,13 +72,11 @@ struct JSONBuilder {
     }
 
     mutating func string(_ value: String) {
-        separate()
-        bytes.appendJSONString(value)
+        quote(value, isKey: false)
     }
 
     mutating func number(_ value: some FixedWidthInteger) {
-        separate()
-        bytes.appendDecimal(Int64(value))
+        raw(String(Int64(value)))
     }
 
     /// Writes null for infinity and NaN, which JSON cannot represent.
@@ -87,28 +89,64 @@ struct JSONBuilder {
     mutating func null() { raw("null") }
 
     mutating func newline() {
-        bytes.append(UInt8(ascii: "\n"))
+        close(UInt8(ascii: "\n"))
         needsComma = false
     }
 
+    private mutating func quote(_ text: String, isKey: Bool) {
+        var utf8 = text
+        let isPlain = utf8.withUTF8 { utf8 in
+            let source = UnsafeRawBufferPointer(utf8)
+            guard !Self.needsEscapes(source) else { return false }
+            append(source.count + (isKey ? 3 : 2)) { token in
+                token[0] = UInt8(ascii: "\"")
+                UnsafeMutableRawBufferPointer(rebasing: token[1...]).copyMemory(from: source)
+                token[source.count + 1] = UInt8(ascii: "\"")
+                if isKey { token[source.count + 2] = UInt8(ascii: ":") }
+            }
+            return true
+        }
+        guard !isPlain else { return }
+        var escaped: [UInt8] = []
+        escaped.appendJSONString(text)
+        if isKey { escaped.append(UInt8(ascii: ":")) }
+        escaped.withUnsafeBytes { source in append(source.count) { $0.copyMemory(from: source) } }
+    }
+
+    private static func needsEscapes(_ text: UnsafeRawBufferPointer) -> Bool {
+        stride(from: 0, to: text.count, by: 8).contains { start in
+            let chunk = ByteChunk(text, in: start..<text.count)
+            let special =
+                chunk.matches("\0", "\u{1F}") | chunk.matches("\"") | chunk.matches("\\") | chunk.matches("\u{7F}")
+            return ByteChunk.count(before: special) < min(8, text.count - start)
+        }
+    }
+
     private mutating func raw(_ text: String) {
-        separate()
-        bytes.append(contentsOf: text.utf8)
+        var text = text
+        text.withUTF8 { source in append(source.count) { $0.copyMemory(from: UnsafeRawBufferPointer(source)) } }
     }
 
     private mutating func open(_ bracket: UInt8) {
-        separate()
-        bytes.append(bracket)
+        append(1) { $0[0] = bracket }
         needsComma = false
     }
 
     private mutating func close(_ bracket: UInt8) {
-        bytes.append(bracket)
-        needsComma = true
+        needsComma = false
+        append(1) { $0[0] = bracket }
     }
 
-    private mutating func separate() {
-        if needsComma { bytes.append(UInt8(ascii: ",")) }
+    /// Appends a token of this length, after a comma if one is due.
+    @inline(__always)
+    private mutating func append(_ length: Int, _ write: (UnsafeMutableRawBufferPointer) -> Void) {
+        let start = count + (needsComma ? 1 : 0)
+        if start + length >= buffer.count { buffer += [UInt8](repeating: 0, count: buffer.count + length + 64) }
+        buffer.withUnsafeMutableBytes { [count] buffer in
+            buffer[count] = UInt8(ascii: ",")
+            write(UnsafeMutableRawBufferPointer(rebasing: buffer[start..<start + length]))
+        }
+        count = start + length
         needsComma = true
     }
 

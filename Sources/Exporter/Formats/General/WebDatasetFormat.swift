@@ -20,7 +20,7 @@ struct WebDatasetFormat: DatasetFormat {
     static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
         var strings = JSONBuilder()
         for case let text? in example.strings { strings.string(text) }
-        var total = TarFile.footprint(of: Int64(strings.bytes.count + jsonOverhead) + extraSize)
+        var total = TarFile.footprint(of: Int64(strings.count + jsonOverhead) + extraSize)
         let files = example.task.files.map { Int64($0.bytes) }
         total += files.reduce(0) { $0 + TarFile.footprint(of: $1) }
         if example.audio != nil { total += TarFile.footprint(of: mediaSize - files.reduce(0, +)) }

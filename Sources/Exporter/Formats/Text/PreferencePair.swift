@@ -56,7 +56,7 @@ extension Example {
     /// The texts that its label puts in order, and the question that reads the label.
     var orderedTexts: (question: QuestionSettings, texts: [String])? {
         if let pair = passage?.pair { return (Self.comparison, [pair.a, pair.b]) }
-        guard let question = task.view.question, question.kind == .ranking, question.ordersOptions else {
+        guard task.view.question?.kind == .ranking, let question = task.view.question, question.ordersOptions else {
             return nil
         }
         return (question, task.fields.options(of: question).map { $0.answer ?? "" })

@@ -1,4 +1,5 @@
 internal import Consensus
+internal import CoreAlgorithms
 package import QuorumCore
 
 extension VersionStore {
@@ -39,16 +40,16 @@ extension VersionStore {
     /// Returns a range of a version's examples in order, without erased ones.
     ///
     /// - Parameters:
-    ///   - splits: The split of each ordinal, if known from an earlier pass. Looking splits up doubles the time.
+    ///   - splits: Those of the version, for reading many pages. Looking splits up doubles the time.
     ///   - withAnnotations: Whether to list each label's supporting answers.
     package func examples(
-        of version: VersionID, ordinals: Range<Int>, splits: [Split?]? = nil, withAnnotations: Bool = false
+        of version: VersionID, ordinals: Range<Int>, splits: GroupSplits? = nil, withAnnotations: Bool = false
     ) async throws(StoreError) -> [VersionExample] {
         try await read { (db) throws(StoreError) in
             let supporters = withAnnotations ? try db.supporters(of: version, ordinals) : [:]
             let rows = try db.all(
                 """
-                SELECT \(ExampleRow.columns), \(splits == nil ? "COALESCE(d.split, g.split)" : "NULL")
+                SELECT \(ExampleRow.columns), \(splits == nil ? "COALESCE(d.split, g.split)" : "d.split")
                 FROM version_example d \(splits == nil ? VersionExample.groupJoin : "")
                 JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
                 WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
@@ -57,7 +58,7 @@ extension VersionStore {
             let examples = try rows.decodeAll(ExampleRow.self, Split?.self)
             let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }), in: version)
             return try examples.map { (example, joinedSplit) throws(StoreError) in
-                guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.ordinal]
+                guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.group]
                 else {
                     throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
                 }
@@ -98,9 +99,19 @@ extension VersionStore {
     package func votes(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [VersionVote] {
         guard !tasks.isEmpty else { return [] }
         return try await read { (db) throws(StoreError) in
-            var votes = try db.votes(
-                "annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders(tasks.count, from: 2)))",
-                [version] + tasks)
+            let (first, last) = (tasks.min()!, tasks.max()!)
+            var votes: [VersionVote]
+            if last.value - first.value < 2 * Int64(tasks.count) {
+                // Reading a range saves a search of the index for each task.
+                votes = try db.votes(
+                    "annotation a \(VersionVote.lookup) AND a.task BETWEEN $2 AND $3", [version, first, last])
+                let wanted = Set(tasks)
+                if wanted.count <= last.value - first.value { votes.removeAll { !wanted.contains($0.task) } }
+            } else {
+                votes = try db.votes(
+                    "annotation a \(VersionVote.lookup) AND a.task IN (\(placeholders(tasks.count, from: 2)))",
+                    [version] + tasks)
+            }
             // The rows are nearly sorted. Swift's sort benefits from that, and the database's does not.
             votes.sort { ($0.task, $0.annotation) < ($1.task, $1.annotation) }
             return try db.hasRounds(version) ? db.joiningRounds(votes) : votes
@@ -143,6 +154,26 @@ extension VersionStore.Transaction {
     /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
     fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
         try query("SELECT \(VersionVote.columns) FROM \(source)", arguments).decodeAll()
+    }
+}
+
+/// The split of each group of a version. Looking each one up in the database would read its pages in random order.
+package struct GroupSplits: Sendable {
+    fileprivate let outsideTraining: [ByteKey: Split]
+
+    fileprivate subscript(group: String) -> Split { outsideTraining[ByteKey(Array(group.utf8))] ?? .train }
+}
+
+extension VersionStore {
+    package func groupSplits(of version: VersionID) async throws(StoreError) -> GroupSplits {
+        try await read { (db) throws(StoreError) in
+            let groups = try db.all(
+                "SELECT group_name, split FROM version_group WHERE version = $1 AND split <> 'train'", version
+            )
+            .decodeAll(String.self, Split.self)
+            return GroupSplits(
+                outsideTraining: Dictionary(uniqueKeysWithValues: groups.map { (ByteKey(Array($0.utf8)), $1) }))
+        }
     }
 }
 
