@@ -27,6 +27,7 @@ extension StoreTransaction {
     }
 
     var dialect: Dialect { open.connection.dialect }
+    var sharedSettings: SharedSettings? { open.connection.sharedSettings }
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
         try open.connection.query(sql, arguments)

@@ -19,6 +19,7 @@ extension LabelingStore {
     ) async throws(StoreError) -> Submission {
         let (submission, hasPaused) = try await keepingLateAnswer(answer, to: id, task: task, by: annotator, at: at) {
             (db) throws(StoreError) -> (Submission, Bool) in
+            db.sharedSettings?.join()
             // Lock order: annotator before task. This also makes a concurrent pause wait for the answer.
             var lockedAnnotator = try db.lockAnnotator(annotator, ofAssignment: id)
             let locked = try db.lockAssignment(id, of: annotator, task: task)

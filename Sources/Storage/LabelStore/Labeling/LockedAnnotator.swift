@@ -68,6 +68,8 @@ extension LabelingStore.Transaction {
         let row = try one(
             "SELECT project FROM assignment WHERE id = $1", id,
             or: StoreError(.notFound, "There is no assignment \(id)."))
+        // A single writer needs no lock, and a missing account has no assignment.
+        guard !dialect.hasSingleWriter else { return try self.annotator(annotator, in: row.decode()) }
         return try lockAnnotator(annotator, in: row.decode())
     }
 }

@@ -37,7 +37,8 @@ extension LabelingStore.Transaction {
 
     /// Returns the returned answers whose tasks the annotator holds.
     func leasedReturns(of annotator: LockedAnnotator) throws(StoreError) -> [AssignmentID: AnswerReturn] {
-        try fetchDictionary(
+        guard try mayHave(.returnedAnswers, in: annotator.project) else { return [:] }
+        return try fetchDictionary(
             "SELECT s.id, \(AnswerReturn.columns) \(AnswerReturn.pending) AND s.state = 'live'", annotator.project,
             annotator.id)
     }

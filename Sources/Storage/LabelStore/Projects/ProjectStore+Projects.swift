@@ -89,6 +89,11 @@ extension ProjectStore.Transaction {
 extension ProjectReading {
     /// Also finds a deleted project, to which erasure and retention still apply.
     func project(_ id: ProjectID) throws(StoreError) -> Project {
+        guard let sharedSettings else { return try storedProject(id) }
+        return try sharedSettings.project(id) { () throws(StoreError) in try storedProject(id) }
+    }
+
+    private func storedProject(_ id: ProjectID) throws(StoreError) -> Project {
         let row = try one(
             "SELECT \(Project.columns) FROM project p WHERE p.id = $1", id,
             or: StoreError(.notFound, "There is no project \(id)."))

@@ -6,6 +6,7 @@ extension WebhookEnqueuing {
     func enqueueWebhookEvent(
         _ event: WebhookEvent, in project: ProjectID, _ data: WebhookEventData, at: Timestamp
     ) throws(StoreError) {
+        guard try mayHave(.webhooks, in: project) else { return }
         try run(
             """
             INSERT INTO webhook_outbox (webhook, event, data, at)

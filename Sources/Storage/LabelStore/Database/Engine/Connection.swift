@@ -3,6 +3,7 @@ internal import QuorumCore
 /// Runs statements inside a transaction. Placeholders are `$1`, `$2`, … in both databases.
 protocol Connection {
     var dialect: Dialect { get }
+    var sharedSettings: SharedSettings? { get }
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row]
 

@@ -1,12 +1,19 @@
+internal import CoreAlgorithms
 internal import GRDB
 internal import GRDBSQLite
-internal import Glibc
 internal import QuorumCore
 
 /// A connection opened by GRDB. It binds and reads through SQLite's C API directly, because several statements run for
 /// every submitted answer.
 struct SQLiteConnection: Connection {
     let database: Database
+    let sharedSettings: SharedSettings?
+    private let statements = StatementCache()
+
+    init(database: Database, sharedSettings: SharedSettings? = nil) {
+        self.database = database
+        self.sharedSettings = sharedSettings
+    }
     var dialect: Dialect { SQLiteEngine.sqlDialect }
 
     var isInTransaction: Bool { sqlite3_get_autocommit(database.sqliteConnection) == 0 }
@@ -23,7 +30,7 @@ struct SQLiteConnection: Connection {
             throw StoreError(sqlite: error)
         }
         defer { withExtendedLifetime(statement) {} }
-        try bind(arguments, to: statement.sqliteStatement, sql)
+        try bind(arguments, to: PreparedStatement(statement, sql: sql))
         return try rows(of: statement.sqliteStatement)
     }
 
@@ -32,7 +39,8 @@ struct SQLiteConnection: Connection {
         let width = sqlite3_column_count(statement)
         var values: [SQLValue] = []
         while try step(statement) {
-            for column in 0..<width { values.append(SQLValue(statement, column: column)) }
+            if values.isEmpty { values.reserveCapacity(Int(width)) }
+            for column in 0..<width { values.append(SQLValue(sqlite: sqlite3_column_value(statement, column))) }
         }
         return Row.rows(of: values, width: Int(width))
     }
@@ -60,9 +68,9 @@ struct SQLiteConnection: Connection {
         guard !rows.isEmpty else { return }
         let placeholders = "(" + Array(repeating: "?", count: columns.count).joined(separator: ", ") + ")"
         let all = Array(repeating: placeholders, count: batchSize).joined(separator: ", ")
-        let statement = try bound(
-            "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \(all)",
-            Array(repeating: SQLValue.null, count: columns.count * batchSize))
+        let statement = try prepared(
+            "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \(all)"
+        ).handle
         defer {
             sqlite3_reset(statement)
             // The statement stays cached, so free the bound strings.
@@ -70,6 +78,7 @@ struct SQLiteConnection: Connection {
         }
         for start in stride(from: rows.startIndex, to: rows.endIndex, by: batchSize) {
             sqlite3_reset(statement)
+            WorkCounter.statements.add()
             var position: Int32 = 1
             for row in rows[start..<start + batchSize] {
                 for value in row {
@@ -81,28 +90,28 @@ struct SQLiteConnection: Connection {
         }
     }
 
-    /// Returns a statement from GRDB's cache with its arguments bound.
+    /// Returns a cached statement with its arguments bound.
     private func bound(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> OpaquePointer {
-        let statement: OpaquePointer
+        let statement = try prepared(sql)
+        try bind(arguments, to: statement)
+        return statement.handle
+    }
+
+    private func prepared(_ sql: String) throws(StoreError) -> PreparedStatement {
         do {
-            statement = try database.cachedStatement(sql: sql).sqliteStatement
+            return try statements.statement(for: sql, in: database)
         } catch {
             throw StoreError(sqlite: error)
         }
-        try bind(arguments, to: statement, sql)
-        return statement
     }
 
-    /// SQLite treats `$1` as a named parameter and numbers parameters by first appearance, so they are matched by name.
-    private func bind(_ arguments: [any SQLConvertible], to statement: OpaquePointer, _ sql: String) throws(StoreError)
-    {
-        guard Int(sqlite3_bind_parameter_count(statement)) == arguments.count else {
+    private func bind(_ arguments: [any SQLConvertible], to prepared: PreparedStatement) throws(StoreError) {
+        WorkCounter.statements.add()
+        let (statement, sql) = (prepared.handle, prepared.sql)
+        guard prepared.argumentIndices.count == arguments.count else {
             throw StoreError(.corrupt, "A statement was given \(arguments.count) arguments: \(sql)")
         }
-        for position in 0..<arguments.count {
-            // A `?` has no name and is bound by position.
-            let name = sqlite3_bind_parameter_name(statement, Int32(position + 1))
-            let index = name.map { Int(atoi($0 + 1)) - 1 } ?? position
+        for (position, index) in prepared.argumentIndices.enumerated() {
             guard arguments.indices.contains(index) else {
                 throw StoreError(.corrupt, "A statement has a parameter $\(index + 1): \(sql)")
             }
@@ -132,14 +141,15 @@ struct SQLiteConnection: Connection {
 }
 
 extension SQLValue {
-    fileprivate init(_ statement: OpaquePointer, column: Int32) {
-        switch sqlite3_column_type(statement, column) {
-        case SQLITE_INTEGER: self = .integer(sqlite3_column_int64(statement, column))
-        case SQLITE_FLOAT: self = .real(sqlite3_column_double(statement, column))
+    /// A column's value is "unprotected", which does not matter because only one thread uses a connection at a time.
+    fileprivate init(sqlite value: OpaquePointer) {
+        switch sqlite3_value_type(value) {
+        case SQLITE_INTEGER: self = .integer(sqlite3_value_int64(value))
+        case SQLITE_FLOAT: self = .real(sqlite3_value_double(value))
         case SQLITE_NULL: self = .null
         default:
             let bytes = UnsafeBufferPointer(
-                start: sqlite3_column_text(statement, column), count: Int(sqlite3_column_bytes(statement, column)))
+                start: sqlite3_value_text(value), count: Int(sqlite3_value_bytes(value)))
             self = .text(String(decoding: bytes, as: UTF8.self))
         }
     }

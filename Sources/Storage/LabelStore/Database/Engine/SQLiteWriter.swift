@@ -48,7 +48,7 @@ final class SQLiteWriter: Sendable {
     private func add(_ write: Write) {
         guard queue.add(write) else { return }
         pool.asyncWriteWithoutTransaction { [self] database in
-            let connection = SQLiteConnection(database: database)
+            let connection = SQLiteConnection(database: database, sharedSettings: SharedSettings())
             while let batch = queue.nextBatch() { Self.commit(batch, on: connection) }
         }
     }
@@ -79,8 +79,10 @@ final class SQLiteWriter: Sendable {
         of rest: inout ArraySlice<Write>, on connection: SQLiteConnection, performed: inout [UncommittedWrite]
     ) throws(StoreError) {
         try connection.run("BEGIN IMMEDIATE")
+        defer { connection.sharedSettings?.forget() }
         while let write = rest.popFirst() {
             let uncommitted = write.perform(connection)
+            connection.sharedSettings?.endWrite()
             performed.append(uncommitted)
             // SQLite rolls back the whole transaction when the disk is full.
             guard connection.isInTransaction else {

@@ -65,6 +65,7 @@ extension LabelingStore.Transaction {
 
     /// Returns the allocations, running or not, that have a task with a free answer slot.
     private func allocationsWithWork(in project: ProjectID) throws(StoreError) -> [Allocation] {
+        guard try mayHave(.allocations, in: project) else { return [] }
         let tasks = "SELECT 1 FROM task t WHERE t.project = $1 AND t.allocation = l.id AND t.state = 'open'"
         // The order makes both databases use the indexes of fresh and of started tasks.
         return try fetchAll(
