@@ -78,3 +78,13 @@ def test_the_gate_finds_a_text_in_two_of_them(site, tmp_path):
     project.call("POST", "versions", {"keep_splits": True})
     gated = quorum(site, project, "export", "--version", "v1", "--format", "jsonl", "--out", tmp_path / "gated")
     assert gated.returncode == 1 and "leakage.exact_overlap" in gated.stdout + gated.stderr
+
+
+def test_a_group_in_two_normalisation_forms_is_one_group(site_on_each_database, tmp_path):
+    site = site_on_each_database
+    rows = [{"group": f"{name} {number}"} for number in range(10) for name in ["caf\u00e9", "cafe\u0301"]]
+    project = labeled(site, rows)
+    version = project.call("POST", "versions", {"ratios": {"train": 0.5, "validation": 0, "test": 0.5}})
+    exported = splits_of(site, project, version["name"], tmp_path / "out")
+    splits = [exported[sentence(index)] for index in range(20)]
+    assert splits[::2] == splits[1::2] and Counter(splits) == {"train": 10, "test": 10}

@@ -83,7 +83,7 @@ struct FrozenContent {
     /// Writes the content in batches, so that other writers can run in between.
     func write(to version: VersionID, from db: VersionStore.Transaction, over store: VersionStore) throws(StoreError) {
         try store.writeFromRead { [settings] (db) throws(StoreError) in try db.insert(settings, of: version) }
-        for names in tasks.groups.keys.sorted().batches(of: SettledTasks.pageSize) {
+        for names in tasks.storedGroupNames.batches(of: SettledTasks.pageSize) {
             let rows = names.map { [version.sql, $0.sql, (splits.groups[$0] ?? .train).rawValue.sql] }
             try store.writeFromRead { (db) throws(StoreError) in
                 try db.insert(rows, into: "version_group", ["version", "group_name", "split"])
@@ -166,8 +166,10 @@ extension VersionStore.Transaction {
             else { continue }
             let placed = "SELECT group_name, split FROM version_group WHERE version = $1"
             // Older versions usually lack only a few new groups, which are quicker to look up than to read past.
+            // Beyond ASCII, a lookup would miss a name's other normalisation forms.
             let rows =
                 try unplaced.count < version.exampleCount / 4
+                && unplaced.allSatisfy({ $0.utf8.allSatisfy(UTF8.isASCII) })
                 ? query(Array(unplaced), after: [version.id]) { "\(placed) AND group_name IN \($0)" }
                 : all(placed, version.id)
             for row in rows {

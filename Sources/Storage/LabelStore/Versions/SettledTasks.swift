@@ -24,6 +24,8 @@ struct SettledTasks {
     private var positions: [Position] = []
     /// The number of examples in each group.
     private(set) var groups: [String: Int] = [:]
+    /// Names that equal a key of `groups` in another Unicode normalisation form. The database tells them apart.
+    private var otherSpellings: Set<[UInt8]> = []
     /// The splits that each group's examples were imported with.
     private(set) var importedSplits: [String: Set<Split>] = [:]
     private(set) var evaluation: EvaluationGroups
@@ -76,6 +78,9 @@ struct SettledTasks {
                     continue
                 }
                 positions.append(position)
+                if let known = groups.index(forKey: group), !groups.keys[known].utf8.elementsEqual(group.utf8) {
+                    otherSpellings.insert(Array(group.utf8))
+                }
                 groups[group, default: 0] += 1
                 let example = UnsplitExample(task: position.task, group: group, imported: imported.split)
                 try evaluation.add(example, isDrawn: row.next(), isPredicted: row.next())
@@ -83,6 +88,12 @@ struct SettledTasks {
             }
         }
         positions.sort { ($0.source, $0.ordinal) < ($1.source, $1.ordinal) }
+    }
+
+    /// The names of the groups, in each spelling that the database has.
+    var storedGroupNames: [String] {
+        (Array(groups.keys) + otherSpellings.map { String(decoding: $0, as: UTF8.self) }.filter { groups[$0] != nil })
+            .sorted()
     }
 
     /// Leaves out the rows that would bring a model's label into validation or test. In train, they would leak their
