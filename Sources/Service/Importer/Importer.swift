@@ -6,15 +6,14 @@ package import QuorumCore
 /// Imports items, predictions and annotations from files into a project.
 ///
 /// The first pass validates every row, so that nothing is imported from an invalid file. The second pass inserts the rows
-/// in batches. A table's rows are kept between the two if they fit `maxKeptWork`. Otherwise the file is streamed again, and
+/// in batches. A table's rows are kept between the two if they fit `maxKeptBytes`. Otherwise the file is streamed again, and
 /// only about 30 bytes per new item are kept. Existing rows are left unchanged, so an import can be repeated, for example
 /// after a crash.
 package struct Importer: Sendable {
     /// The most rows and the most `ImportedItem.work` in a transaction. Other writers wait for at most one.
     static let batchSize = 4000
     private static let maxWork = 25_000
-    /// Rows with this much `ImportedItem.work` take at most about 200 MB.
-    private static let maxKeptWork = 2_000_000
+    private static let maxKeptBytes = 200_000_000
 
     let store: LabelStore
     let project: Project
@@ -71,15 +70,15 @@ package struct Importer: Sendable {
         -> ImportCheck
     {
         var kept: [[ImportedItem]]? = keepsRows ? [] : nil
-        var work = 0
+        var bytes = 0
         var rows = 0
         var seenItems = SeenItems()
         let (account, header, isTable) = try await forEachBatch(of: input, format, .check) { items in
             try await store.sources.check(items, into: project, &seenItems)
             try await checkTypes(of: items.flatMap { $0.content?.files ?? [] }, in: input.path)
             rows += items.count
-            work += items.reduce(0) { $0 + $1.work }
-            if work > Self.maxKeptWork || items.contains(where: { $0.content?.files.isEmpty == false }) { kept = nil }
+            bytes += items.reduce(0) { $0 + $1.estimatedBytes }
+            if bytes > Self.maxKeptBytes || items.contains(where: { $0.content?.files.isEmpty == false }) { kept = nil }
             kept?.append(items)
         }
         guard rows > 0 || account.keepsMore else {

@@ -29,11 +29,21 @@ package struct ImportedItem: Sendable {
     }
 
     /// About how many microseconds it takes to store. Answers cost most, because they are voted on.
+    ///
+    /// It divides a file into transactions, which decide the IDs of answers. A change alters the digest of a version that
+    /// is rebuilt from the same files.
     package var work: Int {
-        let stored = (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0)
-        return 12 + stored / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
+        20 + storedBytes / 100 + predictions.reduce(0) { $0 + 30 + $1.label.utf8.count / 10 }
             + annotations.reduce(0) { $0 + 150 + $1.answer.utf8.count } + 100 * timings.count
     }
+
+    /// About how much memory it takes.
+    package var estimatedBytes: Int {
+        1200 + storedBytes + predictions.reduce(0) { $0 + 200 + $1.label.utf8.count }
+            + annotations.reduce(0) { $0 + 200 + $1.answer.utf8.count } + 10_000 * timings.count
+    }
+
+    private var storedBytes: Int { (content?.bytes ?? 0) + (content?.metadata?.utf8.count ?? 0) }
 }
 
 /// How an imported row identifies its item.
