@@ -56,8 +56,13 @@ bool scan_is_utf8(const void *text, long count) {
 /// Counts the bytes that are in a range once the bit of lower case is set.
 static inline long count_within(const uint8_t *text, long count, uint8_t first, uint8_t last) {
     long found = 0, position = 0;
-    for (; position <= last_vector(count); position += WIDTH) {
-        found += count_of(within(load(text + position) | 0x20, first, last));
+    for (long end = last_vector(count); position <= end;) {
+        // The sum of seven vectors' lanes still fits a signed byte.
+        Matches sum = {0};
+        for (int round = 0; round < 7 && position <= end; round++, position += WIDTH) {
+            sum += within(load(text + position) | 0x20, first, last);
+        }
+        found += count_of(sum);
     }
 #pragma clang loop vectorize(disable)
     for (; position < count; position++) found += is_within(text[position] | 0x20, first, last);

@@ -98,7 +98,7 @@ struct MeasureCommand: AsyncParsableCommand {
 
     /// Within a check, reusing freed arrays saves page faults. Between checks they are returned to the system.
     private static let retainedFreeBytes: Int32 = 16 << 20
-    private static let minReturnedBlockBytes: Int32 = 6 << 20
+    private static let minReturnedBlockBytes: Int32 = 5 << 20
     /// With fewer rows, the whole report comes at once.
     private static let minRowsForEarlyNotice = 5000
 

@@ -68,7 +68,8 @@ struct TextColumnBuilder {
                 let cell = rows[row, column]
                 // Copying a fixed length takes one instruction. The next cell overwrites the excess.
                 if cell.count <= vectorLength, cell.lowerBound &+ vectorLength <= text.count {
-                    (target + length).copyMemory(from: source + cell.lowerBound, byteCount: vectorLength)
+                    let vector = source.loadUnaligned(fromByteOffset: cell.lowerBound, as: SIMD16<UInt8>.self)
+                    target.storeBytes(of: vector, toByteOffset: length, as: SIMD16<UInt8>.self)
                 } else {
                     (target + length).copyMemory(from: source + cell.lowerBound, byteCount: cell.count)
                 }
