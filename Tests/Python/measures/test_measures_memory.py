@@ -156,7 +156,8 @@ def test_a_container_with_little_free_memory_spills_by_itself(limit, tmp_path):
 def test_a_container_has_only_the_swap_that_it_may_use(swap, gives_way, tmp_path):
     path = tmp_path / "data.jsonl"
     WRITERS["jsonl"](texts(), path)
-    result = in_container(path, "--checks", CHECKS, "--memory", "8GB", used=3_800_000_000, swap=swap, TMPDIR=str(tmp_path))
+    result = in_container(path, "--checks", CHECKS, "--memory", "8GB", used=3_800_000_000,
+                          swap=swap, TMPDIR=str(tmp_path))
     assert ("some of the data is kept in" in result.stderr) == gives_way
 
 
