@@ -20,12 +20,13 @@ extension VersionService {
         if draft.keepSplits != true {
             lacksEvaluation = try await store.versions.lacksEvaluationForAcceptedLabels(version)
         }
-        if missing > 0, lacksEvaluation || version.testOrigin == .chosen {
-            notes.append("Tasks of the sample that are not in validation and test: \(missing).")
-        } else if lacksEvaluation {
+        // Another seed helps only if the sample has its labels.
+        if lacksEvaluation, missing == 0 || caveats.sampleGaps.contains(where: { $0.reason == .train }) {
             notes.append(
                 "Validation and test are empty, because every group has a model's label; undo the acceptance, freeze "
                     + "with another seed to set groups aside, and accept an offer then.")
+        } else if missing > 0, lacksEvaluation || version.testOrigin == .chosen {
+            notes.append("Tasks of the sample that are not in validation and test: \(missing).")
         }
         notes += Self.notes(on: caveats)
         let withheld = try await store.versions.withheldCount(
