@@ -260,3 +260,11 @@ def test_cleaning_drops_the_rows_of_a_check_among_similar_texts(tmp_path):
     lines = list(csv.DictReader(plan.splitlines()))
     assert [line["reason"] for line in lines if not line["to"]] == ["flagged by privacy.pii ('text')"]
     assert lines[7]["to"] == "" and lines[6]["to"] == lines[8]["to"]
+
+
+def test_an_expression_goes_on_after_a_row_on_which_it_fails(tmp_path):
+    cells = ["{", '{"a": 1}', '{"a": 0}', "{{", "[", '{"a": 2}', "}"]
+    pandas.DataFrame({"number": range(len(cells)), "extra": cells}).to_csv(tmp_path / "data.csv", index=False)
+    settings = settings_file(tmp_path, {"rules": [{"sql": "json_extract(extra, '$.a') > 0"}]})
+    run(tmp_path / "data.csv", "--settings", settings, "--checks", "rules", "--rows", tmp_path / "rows")
+    assert list(pandas.read_csv(tmp_path / "rows" / "rules.sql.csv")["position"]) == [0, 2, 3, 4, 6]

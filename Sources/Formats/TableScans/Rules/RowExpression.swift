@@ -4,7 +4,7 @@ internal import TableIO
 
 /// An SQLite expression over the cells of one row. A row violates it if it is false, but not if it is null.
 ///
-/// The database is empty and in memory, so the expression can reach nothing but the cells that are bound to it.
+/// The database is empty and in memory, so the expression can reach nothing but the cells of its columns.
 final class RowExpression {
     private static let maxLength = 4000
     /// These build results of any size from small arguments, or load code.
@@ -13,6 +13,7 @@ final class RowExpression {
 
     private var database: OpaquePointer?
     private var statement: OpaquePointer?
+    private var table: UnsafeMutablePointer<CellTable>?
 
     /// Validates an expression, and returns the columns that it names.
     ///
@@ -41,8 +42,12 @@ final class RowExpression {
 
     convenience init(_ sql: String, columns: [String]) throws(RuleError) {
         self.init()
-        let row = columns.enumerated().map { "?\($0 + 1) AS \(Self.quoted($1))" }.joined(separator: ", ")
-        if let problem = prepare("SELECT 1 FROM (SELECT \(row)) WHERE NOT (\(sql)\n)") { throw Self.invalid(problem) }
+        table = CellTable.create(width: columns.count, in: database)
+        // The plus sign removes the column's affinity, so that a cell is compared as a literal would be.
+        let row = columns.enumerated().map { "+c\($0) AS \(Self.quoted($1))" }.joined(separator: ", ")
+        if let problem = prepare("SELECT 1 FROM (SELECT \(row) FROM cells) WHERE NOT (\(sql)\n)") {
+            throw Self.invalid(problem)
+        }
     }
 
     private init() {
@@ -64,51 +69,29 @@ final class RowExpression {
 
     /// - Parameter columns: The cells of each column, and whether its integers are reals, so that `/` does not round.
     func violations(in columns: [(cells: Cells, areReals: Bool)]) -> Violations {
-        // A time is bound in ISO 8601, whatever its form in the file.
         let buffers = columns.flatMap { [$0.cells.written ?? UTF8Column(), Self.storedText(of: $0.cells.column)] }
         let longest = buffers.reduce(0) { sum, text in
             sum + ((0..<text.count).lazy.map { text.range($0).count }.max() ?? 0)
         }
         sqlite3_limit(database, SQLITE_LIMIT_LENGTH, Int32(clamping: 4 * longest + (1 << 16)))
-        var (found, limit) = (Violations(), WorkLimit())
-        UTF8Column.withCells(buffers) { texts in
-            for row in 0..<columns[0].cells.count {
-                var bytes = 0
-                for index in columns.indices {
-                    let parameter = Int32(index + 1)
-                    switch columns[index].cells.kinds[row] {
-                    case .null, .marker, .placeholder: sqlite3_bind_null(statement, parameter)
-                    case .boolean: sqlite3_bind_int64(statement, parameter, columns[index].cells.integer(row))
-                    case .integer where !columns[index].areReals:
-                        sqlite3_bind_int64(statement, parameter, columns[index].cells.integer(row))
-                    case .integer, .real: sqlite3_bind_double(statement, parameter, columns[index].cells.number(row))
-                    case .text: bytes += bind(texts[2 * index][row], to: parameter)
-                    case .date, .timestamp:
-                        bytes += bind(texts[2 * index + (buffers[2 * index + 1].count > 0 ? 1 : 0)][row], to: parameter)
-                    case .binary:
-                        let blob = texts[2 * index + 1][row]
-                        sqlite3_bind_blob64(statement, parameter, blob.baseAddress, UInt64(blob.count), nil)
-                        bytes += blob.count
-                    }
-                }
-                let result = sqlite3_step(statement)
+        return UTF8Column.withCells(buffers) { [table = table!] texts in
+            table.pointee.show(
+                columns.enumerated().map { index, column in
+                    CellTable.Source(
+                        cells: column.cells.typed, areReals: column.areReals, texts: texts[2 * index],
+                        normalised: texts[2 * index + (buffers[2 * index + 1].count > 0 ? 1 : 0)])
+                })
+            var found = Violations()
+            while !table.pointee.isAtEnd, case let result = sqlite3_step(statement), result != SQLITE_DONE {
+                guard result != SQLITE_TOOBIG else { return .abandoned }
+                found.rows.append(table.pointee.row)
+                guard result != SQLITE_ROW else { continue }
+                // An error, such as malformed JSON, counts against the row and ends the statement.
                 sqlite3_reset(statement)
-                guard result != SQLITE_TOOBIG, !limit.isExceeded(after: bytes) else {
-                    found = .abandoned
-                    return
-                }
-                // An error, such as malformed JSON, counts against the row.
-                if result != SQLITE_DONE { found.rows.append(row) }
+                table.pointee.advance()
             }
+            return table.pointee.exceedsLimit ? .abandoned : found
         }
-        return found
-    }
-
-    /// - Returns: The length.
-    private func bind(_ text: UnsafeRawBufferPointer, to parameter: Int32) -> Int {
-        let start = text.baseAddress?.assumingMemoryBound(to: CChar.self)
-        sqlite3_bind_text64(statement, parameter, start, UInt64(text.count), nil, UInt8(SQLITE_UTF8))
-        return text.count
     }
 
     private static func storedText(of column: Column) -> UTF8Column {
