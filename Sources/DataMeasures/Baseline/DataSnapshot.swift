@@ -48,7 +48,12 @@ struct DataSnapshot: Equatable, Sendable {
         var inputs = Set(data.outline.comparedColumns).subtracting(targets)
         if inputs.isEmpty, let audio = data.roles.audio?.column { inputs = [audio] }
         let pass = data.parts.reduce("snapshot") { [threads = data.settings.threads] part in
-            part.splits.map { TableTally($0.table, inputs: inputs, targets: targets, threads: threads) }
+            part.splits.enumerated().map { index, split in
+                TableTally(
+                    split.table, inputs: inputs, targets: targets,
+                    numbers: part.cachedProfiles?[index].map(\.histogram),
+                    threads: threads)
+            }
         }
         let effects = data.settings.checks?.contains(ColumnDrift().id) ?? true ? try data.designEffects() : nil
         splits = zip(data.splits.indices, try pass.get()).map { index, tally in

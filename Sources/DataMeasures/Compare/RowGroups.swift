@@ -4,6 +4,9 @@ internal import TableIO
 
 /// Groups equal rows across all splits.
 struct RowGroups: Sendable {
+    /// A row is compared with at most this many others instead of being hashed.
+    private static let maxComparisons = 32
+
     /// The group of each row, by split. Groups are numbered in order of first appearance.
     let groupOfRow: [[Int32]]
     /// The number of rows in each group, by split.
@@ -23,12 +26,19 @@ struct RowGroups: Sendable {
         return locations
     }
 
-    /// - Parameter columns: The unified columns of each split, in the same order for every split.
+    /// - Parameters:
+    ///   - columns: The unified columns of each split, in the same order for every split.
+    ///   - coarser: Groups that do not separate equal rows. If they are small, their numbers serve as hashes.
     /// - Complexity: Expected O(*n*) in the size of the data.
-    init(_ columns: [[ComparedColumn]], rowCounts: [Int], threads: Int) {
-        let hashes = zip(columns, rowCounts).map {
-            ComparedColumn.hashes(of: $0, rowCount: $1, seeds: [0], threads: threads)
-        }
+    init(_ columns: [[ComparedColumn]], rowCounts: [Int], within coarser: RowGroups? = nil, threads: Int) {
+        let hashes =
+            if let coarser, coarser.sizes.reduce(0, { $0 + ($1.max() ?? 0) }) <= Self.maxComparisons {
+                coarser.groupOfRow.map { $0.map { ByteHash.hash(word: UInt64($0), seed: 0) } }
+            } else {
+                zip(columns, rowCounts).map {
+                    ComparedColumn.hashes(of: $0, rowCount: $1, seeds: [0], threads: threads)
+                }
+            }
         // Most rows are unique, and need no place in the table.
         let repeated = (hashes.count == 1 ? hashes[0] : hashes.flatMap { $0 }).possiblyRepeatedIndices
         var (nextRepeated, rowsBefore) = (0, 0)

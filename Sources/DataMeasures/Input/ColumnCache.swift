@@ -18,6 +18,7 @@ final class ColumnCache {
     private var hashes: [Int: [UInt64]] = [:]
     private var orders: [Int: [Int32]] = [:]
     private var unified: [String: [Column]] = [:]
+    private(set) var cachedProfiles: [[ColumnProfile]]?
 
     init(_ splits: [Dataset.Split], commonTypes: [String: StorageType]?, threads: Int) {
         self.splits = splits
@@ -106,7 +107,12 @@ final class ColumnCache {
     }
 
     /// The profiles of each split, in column order.
-    private(set) lazy var profiles: [[ColumnProfile]] = {
+    var profiles: [[ColumnProfile]] {
+        if cachedProfiles == nil { cachedProfiles = computeProfiles() }
+        return cachedProfiles!
+    }
+
+    private func computeProfiles() -> [[ColumnProfile]] {
         let (splits, cached, commonTypes) = (splits, codes, commonTypes)
         let columns = Dictionary(grouping: splits.flatMap(\.table.columns), by: \.name)
         // Text columns take longest, so start them first to balance the threads.
@@ -123,7 +129,7 @@ final class ColumnCache {
             if let coded = computed.codes { codes[name] = coded }
         }
         return splits.indices.map { split in splits[split].table.columns.map { profiles[$0.name]![split]! } }
-    }()
+    }
 
     /// Profiles a column in each split. Also returns its encoding if every split has it and it is not numeric.
     private static func profiles(

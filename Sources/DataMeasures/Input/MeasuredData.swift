@@ -38,22 +38,27 @@ final class MeasuredData: MeasurementContext {
     func rowGroups(_ variant: Variant) -> RowGroups {
         if let cached = groups[variant] { return cached }
         let names = comparedColumns(variant)
+        let isUnchanged = variants.contains(.normalised) && comparedColumns(.normalised).allSatisfy(cache.isNormalised)
         let computed =
-            variant == .normalised && names.allSatisfy(cache.isNormalised)
-            ? rowGroups(.raw) : rowGroups(by: names, normalised: variant.isNormalised)
+            switch variant {
+            case .normalised where isUnchanged: rowGroups(.raw)
+            case .raw where variants.contains(.normalised) && !isUnchanged && names == comparedColumns(.normalised):
+                rowGroups(by: names, normalised: false, within: rowGroups(.normalised))
+            default: rowGroups(by: names, normalised: variant.isNormalised)
+            }
         groups[variant] = computed
         return computed
     }
 
     /// Groups rows by the named columns, which every split must have. Binary columns are never normalised.
-    func rowGroups(by names: [String], normalised: Bool) -> RowGroups {
+    func rowGroups(by names: [String], normalised: Bool, within coarser: RowGroups? = nil) -> RowGroups {
         var compared: [[ComparedColumn]] = splits.map { _ in [] }
         for name in names {
             for (split, column) in comparedColumn(name, normalised: normalised).enumerated() {
                 compared[split].append(column)
             }
         }
-        return RowGroups(compared, rowCounts: splits.map(\.rowCount), threads: settings.threads)
+        return RowGroups(compared, rowCounts: splits.map(\.rowCount), within: coarser, threads: settings.threads)
     }
 
     /// A column of each split, prepared for comparison across splits.
@@ -157,6 +162,8 @@ final class MeasuredData: MeasurementContext {
 
     /// The profile of each column, by split.
     var profiles: [[ColumnProfile]] { cache.profiles }
+    /// Nil unless a check has asked for them.
+    var cachedProfiles: [[ColumnProfile]]? { cache.cachedProfiles }
 
     /// The hash of each row of a split.
     func rowHashes(_ split: Int) -> [UInt64] { cache.rowHashes(split) }

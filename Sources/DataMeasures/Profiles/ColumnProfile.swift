@@ -2,6 +2,7 @@ internal import DatasetReader
 internal import MapReduce
 internal import Statistics
 internal import TableIO
+internal import TableScans
 
 /// The inferred type and summary statistics of a column.
 struct ColumnProfile: Sendable {
@@ -24,6 +25,8 @@ struct ColumnProfile: Sendable {
     /// Present only for numeric columns.
     let distribution: Distribution?
     let limits: (min: ReportValue, max: ReportValue)
+    /// What a baseline records of the numbers. Nil unless all of them were in memory.
+    private(set) var histogram: Histogram?
 
     var isConstant: Bool { distinct == 1 }
 
@@ -77,11 +80,13 @@ struct ColumnProfile: Sendable {
 extension ColumnProfile {
     /// Fails if the column has no numbers, or anything else.
     init?(numbersOf column: Column) {
-        guard let (keys, kind) = Self.keys(of: column) else { return nil }
-        let sorted = SortedKeys(keys)
+        guard let form = NumberForm(column), form.count > 0 else { return nil }
+        let kind = form.kind { column.unsignedIntegers != nil }
+        let sorted = SortedKeys(column.sortKeys(as: kind)!)
         let numbers = NumberSummary(KeyRange(whole: [sorted]), table: 0, kind: kind)
         self.init(
             column.name, rows: column.count, numbers: numbers, numbers.secondPass(over: sorted, kind: kind), kind: kind)
+        histogram = Histogram(sortedCount: sorted.count) { kind.number(sorted.keys[$0]) }
     }
 
     /// Profiles a column that is not numeric.
@@ -91,11 +96,5 @@ extension ColumnProfile {
         let (type, form) = (StorageType(column), TextForm(column))
         let summary = ValueSummary(values, table: table, type: type, form: form)
         self.init(column.name, rows: column.count, values: summary, type: type, form: form)
-    }
-
-    private static func keys(of column: Column) -> ([UInt64], SortKeyKind)? {
-        guard let form = NumberForm(column), form.count > 0 else { return nil }
-        let kind = form.kind { column.unsignedIntegers != nil }
-        return (column.sortKeys(as: kind)!, kind)
     }
 }

@@ -45,6 +45,23 @@ package struct CellBytes {
         return chunk.bits | UInt64(truncatingIfNeeded: count) &<< 56
     }
 
+    /// Passes the `shortKey` of each row to `body`, until that returns false. It may stop at any earlier row.
+    ///
+    /// - Returns: The first row that was not accepted.
+    @inlinable @inline(__always)
+    package func readShortKeys(_ rows: Range<Int>, while body: (_ row: Int, _ key: UInt64) -> Bool) -> Int {
+        guard composer == nil, wraps.isEmpty, let text = bytes.baseAddress else { return rows.lowerBound }
+        let low = low
+        let last = bytes.count - 8
+        for row in rows {
+            let count = UInt64(low[row &+ 1] &- low[row])
+            guard count < 8, Int(low[row]) <= last else { return row }
+            let chunk = UInt64(littleEndian: text.loadUnaligned(fromByteOffset: Int(low[row]), as: UInt64.self))
+            guard body(row, chunk & ~(.max &<< (8 &* count)) | count &<< 56) else { return row }
+        }
+        return rows.upperBound
+    }
+
     /// A cell whose neighbours will not be read.
     package subscript(scattered row: Int) -> UnsafeRawBufferPointer {
         if composer == nil { bytes.prefetch(range(row)) } else { cellComposer.texts.prefetch(row) }

@@ -26,6 +26,8 @@ public struct Column: Sendable {
     package private(set) var isNested = false
     /// One element per row of a text column from JSON, Parquet or Arrow. Empty if all are unspecified.
     package private(set) var storedTypes: [StoredType] = []
+    /// Only set if the file has one, with few values.
+    package internal(set) var dictionary: CellDictionary?
     package private(set) var typedCache = TypedCellCache()
 
     public init(name: String, storage: Storage, validity: [Bool] = []) {

@@ -16,6 +16,9 @@ package struct TypedCells: Sendable {
         case date
         case timestamp, text, binary
 
+        /// - Parameter time: In seconds since 1970.
+        package init(time: Double) { self = Double(Int(time) / 86_400 * 86_400) == time ? .date : .timestamp }
+
         @inlinable package var index: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
         @inlinable package var isMissing: Bool { index <= Self.placeholder.index }
         @inlinable package var isNumber: Bool { index == Self.integer.index || index == Self.real.index }
@@ -63,11 +66,14 @@ package struct TypedCells: Sendable {
     @inlinable @inline(__always)
     package func integer(_ row: Int) -> Int64 { integers.isEmpty ? Int64(reals[row]) : integers[row] }
 
-    func rows(_ rows: [Int]) -> TypedCells {
+    /// The cells of a column, if these are the values of its dictionary.
+    package func decoding(_ dictionary: CellDictionary) -> TypedCells { rows(dictionary.codes) }
+
+    func rows(_ rows: [some FixedWidthInteger]) -> TypedCells {
         TypedCells(
-            kinds: .tabulating(rows.count) { kinds[rows[$0]] },
-            reals: reals.isEmpty ? [] : .tabulating(rows.count) { reals[rows[$0]] },
-            integers: integers.isEmpty ? [] : .tabulating(rows.count) { integers[rows[$0]] })
+            kinds: .tabulating(rows.count) { kinds[Int(rows[$0])] },
+            reals: reals.isEmpty ? [] : .tabulating(rows.count) { reals[Int(rows[$0])] },
+            integers: integers.isEmpty ? [] : .tabulating(rows.count) { integers[Int(rows[$0])] })
     }
 }
 

@@ -4,17 +4,24 @@
 #include "CArrow.h"
 #include "CellText.h"
 #include "Guard.h"
+#include "KeptEncodings.h"
 #include "PackedFloats.h"
 #include "PlainColumns.h"
 #include "Validation.h"
 
 namespace {
 
-arrow::Status append_columns(quorum_batch_reader &reader, const arrow::RecordBatch &batch) {
+arrow::Status append_columns(quorum_batch_reader &reader, const arrow::RecordBatch &batch, bool keeps_encodings) {
     for (int index = 0; index < batch.num_columns(); index++) {
         const std::string &name = batch.column_name(index);
         auto column = batch.column(index);
         if (reader.has_unmarked_text()) column = reader.unmarked_text.column(batch, index);
+        if (keeps_encodings && quorum::is_string_dictionary(*column)) {
+            const auto &encoded = static_cast<const arrow::DictionaryArray &>(*column);
+            ARROW_ASSIGN_OR_RAISE(auto kept, quorum::dictionary_column(name, encoded));
+            reader.columns.push_back(std::move(kept));
+            continue;
+        }
         if (reader.has_intervals(index)) {
             const auto &intervals = static_cast<const arrow::FixedSizeBinaryArray &>(*column);
             ARROW_ASSIGN_OR_RAISE(column, quorum::interval_texts(intervals));
@@ -30,6 +37,7 @@ arrow::Status append_columns(quorum_batch_reader &reader, const arrow::RecordBat
         }
         ARROW_RETURN_NOT_OK(status);
         if (is_packed) reader.columns.back().is_nested = true;
+        if (keeps_encodings) reader.columns.back().seconds = quorum::seconds_since_1970(*column);
     }
     return arrow::Status::OK();
 }
@@ -38,7 +46,7 @@ arrow::Status fill(quorum_batch_reader &reader, const arrow::RecordBatch &batch)
     bool has_odd_values = false;
     ARROW_RETURN_NOT_OK(quorum::validate(batch, &has_odd_values));
     reader.columns.clear();
-    ARROW_RETURN_NOT_OK(append_columns(reader, batch));
+    ARROW_RETURN_NOT_OK(append_columns(reader, batch, reader.keeps_encodings && !has_odd_values));
     if (has_odd_values || reader.unmarked_text.is_found()) {
         ARROW_RETURN_NOT_OK(quorum::replace_invalid_text(reader.columns));
     }
@@ -90,6 +98,11 @@ const char *quorum_batch_features(const quorum_batch_reader *reader) {
 
 void quorum_batch_pack_floats(quorum_batch_reader *reader, const char *column) {
     reader->packed_column = column;
+}
+
+char *quorum_batch_keep_encodings(quorum_batch_reader *reader) {
+    reader->keeps_encodings = true;
+    return quorum::guarded([&] { return with_remedy(quorum::caught([&] { return reader->keep_dictionaries(); })); });
 }
 
 char *quorum_batch_next(

@@ -30,7 +30,11 @@ struct quorum_batch_reader {
 
     virtual std::shared_ptr<const arrow::KeyValueMetadata> metadata() const { return schema()->metadata(); }
 
+    /// Stops decoding dictionaries, for a format whose reader does that by default.
+    virtual arrow::Status keep_dictionaries() { return arrow::Status::OK(); }
+
     bool started = false;
+    bool keeps_encodings = false;
     std::string features;
     std::optional<std::string> packed_column;
     quorum::UnmarkedText unmarked_text;

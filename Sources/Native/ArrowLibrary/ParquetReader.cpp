@@ -21,9 +21,19 @@ constexpr int64_t batch_bytes = 16 << 20;
 /// The read buffer size for column chunks.
 constexpr int64_t stream_bytes = 256 << 10;
 
+/// With smaller row groups, reading a batch for each costs more than keeping their dictionaries saves.
+constexpr int64_t min_rows_per_dictionary = 4096;
+constexpr int64_t max_dictionary_bytes = 32 << 10;
+
 struct ParquetReader final : quorum_batch_reader {
+    std::string path;
     std::unique_ptr<parquet::arrow::FileReader> file;
     std::unique_ptr<arrow::RecordBatchReader> batches;
+
+    /// Starts at the first row. The given leaf columns are read as dictionary arrays.
+    arrow::Status open(const std::vector<int> &dictionaries);
+
+    arrow::Status keep_dictionaries() override;
 
     std::shared_ptr<arrow::Schema> schema() const override { return batches->schema(); }
 
@@ -90,7 +100,8 @@ std::shared_ptr<parquet::FileMetaData> without_arrow_schema(const parquet::FileM
     return parquet::FileMetaData::Make(footer.data(), static_cast<int64_t>(footer.size()));
 }
 
-arrow::Result<std::unique_ptr<parquet::arrow::FileReader>> open_file(const std::string &path, bool with_arrow_schema) {
+arrow::Result<std::unique_ptr<parquet::arrow::FileReader>> open_file(
+    const std::string &path, bool with_arrow_schema, const std::vector<int> &dictionaries) {
     parquet::arrow::FileReaderBuilder builder;
     // Arrow's default pool does not return freed memory to the system.
     auto pool = arrow::system_memory_pool();
@@ -112,10 +123,47 @@ arrow::Result<std::unique_ptr<parquet::arrow::FileReader>> open_file(const std::
     properties.set_arrow_extensions_enabled(true);
     // Spark's legacy INT96 timestamps: in nanoseconds, the year 9999 would overflow.
     properties.set_coerce_int96_timestamp_unit(arrow::TimeUnit::MICRO);
+    for (int column : dictionaries) properties.set_read_dictionary(column, true);
     builder.properties(properties);
     auto file = builder.Build();
     if (!file.ok()) return unreadable(file.status(), "Parquet");
     return file;
+}
+
+arrow::Status ParquetReader::open(const std::vector<int> &dictionaries) {
+    auto opened = open_file(path, true, dictionaries);
+    // Fall back to the Parquet types if Arrow does not support the writer's, such as Polars' 128-bit integers.
+    if (opened.status().IsNotImplemented()) opened = open_file(path, false, dictionaries);
+    batches.reset();
+    ARROW_ASSIGN_OR_RAISE(file, std::move(opened));
+    return file->GetRecordBatchReader().Value(&batches);
+}
+
+/// Whether a column chunk is little more than two bytes for each row, which index a small dictionary.
+bool has_small_dictionary(const parquet::ColumnChunkMetaData &chunk) {
+    auto is_dictionary = [](parquet::Encoding::type encoding) {
+        return encoding == parquet::Encoding::RLE_DICTIONARY || encoding == parquet::Encoding::PLAIN_DICTIONARY;
+    };
+    // Arrow copies the dictionary for every batch, so it must be small beside a batch too.
+    const int64_t rows = std::clamp<int64_t>(chunk.num_values(), 0, batch_bytes / 16);
+    return std::ranges::any_of(chunk.encodings(), is_dictionary) &&
+           chunk.total_uncompressed_size() <= 2 * rows + max_dictionary_bytes;
+}
+
+arrow::Status ParquetReader::keep_dictionaries() {
+    const auto metadata = file->parquet_reader()->metadata();
+    if (metadata->num_rows() < metadata->num_row_groups() * min_rows_per_dictionary) return arrow::Status::OK();
+    std::vector<int> columns;
+    for (int column = 0; column < metadata->num_columns(); column++) {
+        const auto &leaf = *metadata->schema()->Column(column);
+        bool is_kept = metadata->schema()->GetColumnRoot(column)->is_primitive() && leaf.max_repetition_level() == 0 &&
+                       leaf.logical_type()->is_string();
+        for (int group = 0; is_kept && group < metadata->num_row_groups(); group++) {
+            is_kept = has_small_dictionary(*metadata->RowGroup(group)->ColumnChunk(column));
+        }
+        if (is_kept) columns.push_back(column);
+    }
+    return columns.empty() ? arrow::Status::OK() : open(columns);
 }
 
 }  // namespace
@@ -130,11 +178,8 @@ arrow::Result<std::unique_ptr<quorum_batch_reader>> open_parquet(const std::stri
         return arrow::Status::Invalid("the end of the Parquet file is missing; get a complete copy");
     }
     auto reader = std::make_unique<ParquetReader>();
-    auto file = open_file(path, true);
-    // Fall back to the Parquet types if Arrow does not support the writer's, such as Polars' 128-bit integers.
-    if (file.status().IsNotImplemented()) file = open_file(path, false);
-    ARROW_ASSIGN_OR_RAISE(reader->file, std::move(file));
-    ARROW_ASSIGN_OR_RAISE(reader->batches, reader->file->GetRecordBatchReader());
+    reader->path = path;
+    ARROW_RETURN_NOT_OK(reader->open({}));
     return reader;
 }
 

@@ -124,6 +124,11 @@ quorum_column PlainColumn::view() const {
     view.has_replaced_text = has_replaced_text;
     view.is_nested = is_nested;
     view.is_string = is_string;
+    view.seconds = seconds.empty() ? nullptr : seconds.data();
+    if (indices) {
+        view.indices = static_cast<const arrow::Int32Array &>(*indices).raw_values();
+        view.dictionary_count = array->length();
+    }
     switch (type) {
         case quorum_column_utf8:
         case quorum_column_binary: {

@@ -22,6 +22,9 @@ struct PlainColumn {
     bool has_replaced_text = false;
     bool is_nested = false;
     bool is_string = false;
+    /// Int32. If it is set, `array` is the dictionary.
+    std::shared_ptr<arrow::Array> indices;
+    std::vector<double> seconds;
 
     quorum_column view() const;
 };

@@ -32,6 +32,7 @@ LOAD_AND_FORWARD(quorum_ipc_open, (const char *path, quorum_batch_reader **reade
 FORWARD(int64_t, quorum_batch_row_count, (const quorum_batch_reader *reader), (reader))
 FORWARD(const char *, quorum_batch_features, (const quorum_batch_reader *reader), (reader))
 FORWARD(void, quorum_batch_pack_floats, (quorum_batch_reader *reader, const char *column), (reader, column))
+FORWARD(char *, quorum_batch_keep_encodings, (quorum_batch_reader *reader), (reader))
 FORWARD(char *, quorum_batch_next,
     (quorum_batch_reader *reader, const quorum_column **columns, size_t *column_count, int64_t *rows),
     (reader, columns, column_count, rows))

@@ -62,7 +62,7 @@ long scan_simple_rows(
     for (long row = 0; row < max_rows; row++) {
         for (long column = 0; column < columns; column++) {
             if (column > 0 && text[end] != syntax.separator) return row;
-            end = read_cell(&marks, end + 1, cells++);
+            end = read_cell(&marks, end + 1, &cells[column * max_rows + row]);
             if (end == NONE) return row;
         }
         if (text[end] == '\r' && next(&marks) == end + 1) end++;

@@ -82,6 +82,8 @@ long scan_lowercase(const void *source, long count, bool follows_space, void *ta
         *(Bytes *)(output + position) = bytes | ((Bytes)within(bytes, 'A', 'Z') & 0x20);
         uint32_t spaces = bits(bytes == ' ');
         uint32_t stops = bits((bytes >= 0x80) | within(bytes, '\t', '\r')) | (spaces & (spaces << 1 | follows_space));
+        // Both bytes of each letter from U+00DF to U+00FF.
+        stops &= ~((bits(bytes == 0xC3) & bits(within(bytes, 0x9F, 0xBF)) >> 1) * 3);
         if (stops) return position + __builtin_ctz(stops);
         follows_space = spaces >> (WIDTH - 1);
     }

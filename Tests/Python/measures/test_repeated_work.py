@@ -40,6 +40,16 @@ def test_a_default_report_parses_and_sorts_each_number_once(numbers, work):
     assert counts["encodedCells"] <= cells, counts
 
 
+def test_parquet_dictionaries_and_times_are_not_parsed_again(work, tmp_path):
+    rows = 10 * ROWS
+    table = pandas.DataFrame({"plan": ["basic", "family"] * (rows // 2),
+                              "seen": pandas.date_range("2026-01-01", periods=rows, freq="s")})
+    table.to_parquet(tmp_path / "rows.parquet")
+    run(tmp_path / "rows.parquet", "--checks", "stats.columns", "--json", "-")
+    # Only the times are encoded, to count the distinct ones.
+    assert work()["typedCells"] < rows / 2 and work()["encodedCells"] < 1.5 * rows, work()
+
+
 def test_a_file_is_hashed_only_for_an_output_that_records_it(numbers, work, tmp_path):
     for options, hashed in [(["--rows", tmp_path / "rows"], 0), (["--markdown", "-"], 1)]:
         run(numbers, "--checks", "duplicates.exact", *options)

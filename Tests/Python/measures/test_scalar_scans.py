@@ -8,8 +8,8 @@ import pytest
 
 from support.measure import normalised, run, values, write
 
-PIECES = ["a", "Word", "LENGTHIER_than_16_bytes", "é", "É", "e\u0301", "日本", "🚢", "1", "3.5", "'", ".", ",", '"',
-          "\\", "@", "[", "`", "{", "\t", "\n", "\u00a0", "  ", *[" "] * 12]
+PIECES = ["a", "Word", "LENGTHIER_than_16_bytes", "é", "É", "Ж", "é\u0323", "e\u0301", "日本", "🚢", "1", "3.5",
+          "'", ".", ",", '"', "\\", "@", "[", "`", "{", "\t", "\n", "\u00a0", "  ", *[" "] * 12]
 CHECKS = "stats.columns,stats.text,duplicates.exact,duplicates.near,integrity.values"
 
 

@@ -16,9 +16,8 @@ package struct TypedCell: BitwiseCopyable {
         if let value = BooleanCells.value(of: cell) {
             self = TypedCell(.boolean, integer: value ? 1 : 0)
         } else if let time = ISO8601Cell(cell), time.dateTime.hasDate, time.isCalendarDay {
-            let seconds = time.dateTime.seconds
-            self = TypedCell(Double(Int(seconds) / 86_400 * 86_400) == seconds ? .date : .timestamp)
-            real = seconds
+            self = TypedCell(.init(time: time.dateTime.seconds))
+            real = time.dateTime.seconds
         } else if MissingMarkers.contains(cell) {
             self = TypedCell(.placeholder)
         }
@@ -115,18 +114,17 @@ private struct CellWriter {
         }
     }
 
-    /// The loop in which most cells of numeric columns are read. It returns the first row that has anything else.
+    /// The loop in which most cells of numeric columns are read. It returns the first row that it leaves.
     @inline(never)
     private func readShortNumbers(_ cells: CellBytes, from start: Int, validity: [Bool]) -> Int {
-        let (kinds, reals, cells) = (kinds, reals, cells)
-        for row in start..<kinds.count {
-            guard validity.isEmpty || validity[row], let key = cells.shortKey(row),
-                let number = NumberParser.parse(shortKey: key)
-            else { return row }
+        cells.readShortKeys(start..<kinds.count) { [kinds, reals] row, key in
+            guard validity.isEmpty || validity[row], let number = NumberParser.parse(shortKey: key) else {
+                return false
+            }
             kinds[row] = number.isInteger ? .integer : .real
             reals[row] = number.value
+            return true
         }
-        return kinds.count
     }
 }
 
@@ -150,6 +148,12 @@ extension Column {
     }
 
     private func parse(_ text: UTF8Column) -> TypedCells {
+        if let dictionary {
+            // This column's cache is locked, so the values must not come from `rows(_:)`.
+            let rows = dictionary.firstRows
+            let values = Column(name: name, storage: .utf8(text.rows(rows)), validity: rows.map { !isNull($0) })
+            return values.typed.decoding(dictionary)
+        }
         WorkCounter.typedCells.add(count)
         return text.withCells { cells in CellWriter.cells(count: count) { $0.read(cells, validity: validity) } }
     }

@@ -113,7 +113,9 @@ extension PlainNumbers {
 
         init(_ count: Int, _ texts: CellBytes) {
             let point = UInt8(ascii: ".")
-            for row in 0..<count {
+            var row = 0
+            while row < count {
+                defer { row = skipUsualCells(row + 1..<count, texts) }
                 let cell = texts[row]
                 let last = cell.count - 1
                 guard last >= 0 else { continue }
@@ -130,6 +132,20 @@ extension PlainNumbers {
                 guard !haveZeros || !havePointZero, cell[last] == 0x30, last > 0 else { continue }
                 if cell[last - 1] == point { havePointZero = true } else { haveZeros = true }
             }
+        }
+
+        /// Counts the cells that end as earlier ones do, and returns the first row that may not.
+        private mutating func skipUsualCells(_ rows: Range<Int>, _ texts: CellBytes) -> Int {
+            guard !isUniform else { return rows.lowerBound }
+            let end = texts.readShortKeys(rows) { [haveZeros, havePointZero] _, key in
+                let count = key >> 56
+                let last = UInt8(truncatingIfNeeded: key &>> (8 &* count &- 8))
+                let followsPoint = UInt8(truncatingIfNeeded: key &>> (8 &* count &- 16)) == UInt8(ascii: ".")
+                let lowest: UInt8 = (followsPoint ? havePointZero : haveZeros) ? 0x30 : 0x31
+                return last >= lowest && last <= 0x39
+            }
+            cells += end - rows.lowerBound
+            return end
         }
 
         mutating func merge(_ other: Ends) {

@@ -20,6 +20,25 @@ package struct ValueCodes: Sendable {
 
     /// - Complexity: O(*n*) expected in the bytes of the cells.
     package init(_ columns: [Column]) {
+        if case let dictionaries = columns.compactMap(\.dictionary), !columns.isEmpty,
+            dictionaries.count == columns.count
+        {
+            self.init(columns, joining: dictionaries)
+        } else {
+            self.init(encoding: columns)
+        }
+    }
+
+    private init(_ columns: [Column], joining dictionaries: [CellDictionary]) {
+        let distinct = ValueCodes(encoding: zip(columns, dictionaries).map { $0.rows($1.firstRows) })
+        self.columns = distinct.columns
+        locations = distinct.locations
+        codes = zip(dictionaries, distinct.codes).map { own, shared in
+            .tabulating(own.codes.count) { shared[Int(own.codes[$0])] }
+        }
+    }
+
+    private init(encoding columns: [Column]) {
         var index = ValueIndex()
         if let words = CellBitPatterns.common(columns) {
             codes = index.codes(of: columns, words: words)

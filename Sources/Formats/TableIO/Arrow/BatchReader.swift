@@ -35,6 +35,7 @@ struct BatchReader: ~Copyable {
     deinit { quorum_batch_reader_free(handle) }
 
     mutating func readAll() throws(TableError) -> Table {
+        if let message = quorum_batch_keep_encodings(handle) { throw Self.failure(takeMessage(message), path) }
         var columns: [ColumnBuilder] = []
         let expected = Int(quorum_batch_row_count(handle))
         while try next(into: &columns, expectedRows: expected) {}

@@ -25,6 +25,9 @@ struct ColumnBuilder {
     private var rows = 0
     private let expectedRows: Int
     private var validity: [Bool] = []
+    /// Each is nil once a batch has come without it.
+    private var dictionary: DictionaryBuilder? = DictionaryBuilder()
+    private var seconds: [Double]? = []
 
     init(_ column: quorum_column, expectedRows: Int = 0) {
         name = String(cString: column.name)
@@ -51,7 +54,15 @@ struct ColumnBuilder {
         appendValidity(column.validity, rows: count)
         if column.has_replaced_text { hasReplacedText = true }
         rows += count
+        if dictionary?.append(column, rows: count) == false { dictionary = nil }
+        if let more = column.seconds {
+            seconds?.reserveLargeCapacity(expectedRows)
+            seconds? += UnsafeBufferPointer(start: more, count: count)
+        } else {
+            seconds = nil
+        }
         switch kind {
+        case .texts where column.indices != nil: appendDecodedTexts(column, count)
         case .texts, .binary: appendTexts(column, count)
         case .int64: integers.append(contentsOf: cells(of: column, as: Int64.self, count))
         case .float64: reals.append(contentsOf: cells(of: column, as: Double.self, count))
@@ -72,6 +83,24 @@ struct ColumnBuilder {
         offsets.append(count: count) { Int(source[$0 + 1]) &+ shift }
     }
 
+    private mutating func appendDecodedTexts(_ column: quorum_column, _ count: Int) {
+        let null = Int(column.dictionary_count)
+        // The padding lets the last values be copied as fast as the others.
+        var values = UTF8Column()
+        for index in 0..<null { values.append(column.text(index)) }
+        values.append([])
+        values.append(repeatElement(0, count: GatheredCells.padding))
+        values.withCells { cells in
+            let ranges = [Range<Int>]((0...null).lazy.map(cells.range))
+            @inline(__always) func range(_ row: Int) -> Range<Int> {
+                ranges[column.validity?[row] == 0 ? null : Int(column.indices[row])]
+            }
+            let length = (0..<count).reduce(0) { $0 + range($1).count }
+            if bytes.isEmpty { bytes.reserveLargeCapacity(expectedBytes(length, rows: count)) }
+            GatheredCells.append(count, from: cells.bytes, maxLength: length, to: &bytes, &offsets, range)
+        }
+    }
+
     /// Extrapolates the total text size from the first batch, plus 5% to avoid reallocating.
     private func expectedBytes(_ bytes: Int, rows: Int) -> Int {
         let perRow = Double(bytes) / Double(max(1, rows))
@@ -87,7 +116,17 @@ struct ColumnBuilder {
             case .float64: .float64(reals)
             case .bool: .bool(flags)
             }
-        return Column(name: name, storage: storage, validity: validity).markedNested(isNested)
+        var column = Column(name: name, storage: storage, validity: validity)
+        column.dictionary = dictionary?.finish()
+        if let seconds {
+            column.typedCache.value {
+                let kinds = [TypedCells.Kind].tabulating(seconds.count) {
+                    seconds[$0].isNaN ? .null : .init(time: seconds[$0])
+                }
+                return TypedCells(kinds: kinds, reals: column.hasValues ? seconds : [])
+            }
+        }
+        return column.markedNested(isNested)
             .stored(as: isString || isNested ? Array(repeating: isNested ? .nested : .string, count: rows) : [])
     }
 

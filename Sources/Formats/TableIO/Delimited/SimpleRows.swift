@@ -5,6 +5,8 @@ internal import CByteScans
 struct SimpleRows {
     /// A run's text and cells should stay in the processor's cache.
     private static let maxCells = 1 << 14
+    /// With a power of two, the columns would compete for the same lines of the cache.
+    private static let maxRows = 248
     private static let maxBytes = 1 << 18
 
     private let syntax: RowSyntax
@@ -12,6 +14,8 @@ struct SimpleRows {
     private let header: [[UInt8]]
     private var cells: [CellSpan]
     private var rowEnds: [Int32]
+    /// The number of rows that `cells` has room for in each column.
+    private var limit = 0
     private(set) var count = 0
 
     /// Returns nil if the dialect or the layout always needs the tokenizer's state machine.
@@ -24,7 +28,7 @@ struct SimpleRows {
             has_quoting: dialect.quoting != .literal)
         width = layout.names.count
         header = layout.headerCells
-        rowEnds = Array(repeating: 0, count: max(16, Self.maxCells / width))
+        rowEnds = Array(repeating: 0, count: max(16, min(Self.maxRows, Self.maxCells / width)))
         cells = Array(repeating: CellSpan(), count: rowEnds.count * width)
     }
 
@@ -33,7 +37,7 @@ struct SimpleRows {
     /// Finds the run at the start of `text`, which may be empty.
     mutating func find(in text: UnsafeRawBufferPointer) {
         // Runs grow gradually, so that little is scanned in vain if they are often cut short.
-        let limit = min(rowEnds.count, 4 * count + 4)
+        limit = min(rowEnds.count, 4 * count + 4)
         count = scan_simple_rows(
             text.baseAddress, Int32(min(text.count, Self.maxBytes)), syntax, width, limit, &cells, &rowEnds)
         if header.count == width, let row = (0..<count).first(where: { mayRepeatHeader($0, in: text) }) { count = row }
@@ -42,7 +46,7 @@ struct SimpleRows {
 
     @inline(__always)
     subscript(row: Int, column: Int) -> Range<Int> {
-        let cell = cells[row &* width &+ column]
+        let cell = cells[column &* limit &+ row]
         return Range(uncheckedBounds: (Int(cell.start), Int(cell.end)))
     }
 

@@ -58,28 +58,11 @@ struct TextColumnBuilder {
 
     /// Appends one column of the rows. No cell may be open.
     mutating func append(_ column: Int, of rows: SimpleRows, in text: UnsafeRawBufferPointer) {
-        let vectorLength = 16
-        let (start, cellCount) = (bytes.count, offsets.count - 1)
-        var nulls = 0
-        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: rows.byteCount + vectorLength) { buffer in
-            let (source, target) = (text.baseAddress!, UnsafeMutableRawPointer(buffer.baseAddress!))
-            var length = 0
-            offsets.append(count: rows.count) { row in
-                let cell = rows[row, column]
-                // Copying a fixed length takes one instruction. The next cell overwrites the excess.
-                if cell.count <= vectorLength, cell.lowerBound &+ vectorLength <= text.count {
-                    let vector = source.loadUnaligned(fromByteOffset: cell.lowerBound, as: SIMD16<UInt8>.self)
-                    target.storeBytes(of: vector, toByteOffset: length, as: SIMD16<UInt8>.self)
-                } else {
-                    (target + length).copyMemory(from: source + cell.lowerBound, byteCount: cell.count)
-                }
-                nulls &+= cell.isEmpty ? 1 : 0
-                length &+= cell.count
-                return start &+ length
-            }
-            bytes += UnsafeBufferPointer(rebasing: buffer[..<length])
+        let cellCount = offsets.count - 1
+        let hasNulls = GatheredCells.append(rows.count, from: text, maxLength: rows.byteCount, to: &bytes, &offsets) {
+            rows[$0, column]
         }
-        guard nulls > 0 || !validity.isEmpty else { return }
+        guard hasNulls || !validity.isEmpty else { return }
         if validity.isEmpty { validity = Array(repeating: true, count: cellCount) }
         validity += [Bool].tabulating(rows.count) { !rows[$0, column].isEmpty }
     }

@@ -23,6 +23,8 @@ package struct Cells: Sendable {
     let written: UTF8Column?
     /// The type of each of those texts in the file. Empty if its format has no types.
     let storedTypes: [Column.StoredType]
+    /// Rows with the same code are equal in every respect.
+    let dictionary: CellDictionary?
     /// How most of the column's numbers or dates are written, if the reader has rewritten any.
     package var usualNotation: String?
 
@@ -31,6 +33,7 @@ package struct Cells: Sendable {
         self.column = column
         let source = [original, column].lazy.compactMap(\.self).first(where: \.isUTF8)
         written = source?.asText()
+        dictionary = source?.dictionary
         storedTypes = source?.storedTypes ?? []
         if reading == .text, let written {
             typed = TypedCells(
@@ -91,7 +94,22 @@ package struct Cells: Sendable {
         -> [UInt64]
     {
         let rows = rows ?? 0..<count
-        let (typed, isWritten) = (typed, written != nil)
+        let typed = typed
+        let isWritten = written != nil
+        @inline(__always) func hash(integer: Int64) -> UInt64 {
+            ByteHash.hash(word: UInt64(bitPattern: integer), seed: seed &+ 2)
+        }
+        @inline(__always) func hash(real: Double) -> UInt64 {
+            if abs(real) < Self.maxExactInteger, real == Double(Int64(real)) { return hash(integer: Int64(real)) }
+            return ByteHash.hash(word: (rounds ? Double(Float(real)) : real).bitPattern, seed: seed &+ 5)
+        }
+        // Most columns have cells of one kind.
+        if typed.count(of: .integer) == count {
+            return .tabulating(rows.count) { hash(integer: typed.integer(rows.lowerBound &+ $0)) }
+        }
+        if typed.count(of: .real) == count, rounds {
+            return .tabulating(rows.count) { hash(real: typed.reals[rows.lowerBound &+ $0]) }
+        }
         return (typed.counts[TypedCells.Kind.binary.index] > 0 ? texts : written ?? UTF8Column()).withCells { cells in
             .tabulating(rows.count) { index in
                 let row = rows.lowerBound &+ index
@@ -100,21 +118,36 @@ package struct Cells: Sendable {
                     .marker where spellsOutMarkers, .placeholder where spellsOutMarkers:
                     return ByteHash.hash(cells[row], seed: seed)
                 case .null, .marker, .placeholder: return ByteHash.hash(word: 0, seed: seed &+ 1)
-                case .integer: return ByteHash.hash(word: UInt64(bitPattern: typed.integer(row)), seed: seed &+ 2)
+                case .integer: return hash(integer: typed.integer(row))
                 case .boolean: return ByteHash.hash(word: UInt64(bitPattern: typed.integer(row)), seed: seed &+ 3)
                 case .date, .timestamp: return ByteHash.hash(word: typed.number(row).bitPattern, seed: seed &+ 4)
                 case .real:
                     let value = typed.number(row)
-                    if abs(value) < Self.maxExactInteger, value == Double(Int64(value)) {
-                        return ByteHash.hash(word: UInt64(bitPattern: Int64(value)), seed: seed &+ 2)
-                    }
                     // Long identifiers are parsed as reals, and only their text tells them apart.
                     if abs(value) >= Self.maxExactInteger, isWritten, !rounds {
                         return ByteHash.hash(cells[row], seed: seed)
                     }
-                    return ByteHash.hash(word: (rounds ? Double(Float(value)) : value).bitPattern, seed: seed &+ 5)
+                    return hash(real: value)
                 }
             }
+        }
+    }
+
+    /// Passes the `hashes` of all rows in order, in blocks that fit the processor's cache.
+    func forEachBlockOfHashes(
+        seed: UInt64 = 0, rounds: Bool = false, spellsOutMarkers: Bool = false, _ body: (Range<Int>, [UInt64]) -> Void
+    ) {
+        func hash(_ rows: Range<Int>) -> [UInt64] {
+            hashes(of: rows, seed: seed, rounds: rounds, spellsOutMarkers: spellsOutMarkers)
+        }
+        let blocks = (0..<count).blocks(of: 4096)
+        guard let dictionary else {
+            for rows in blocks { body(rows, hash(rows)) }
+            return
+        }
+        let distinct = dictionary.firstRows.flatMap { hash($0..<$0 + 1) }
+        for rows in blocks {
+            body(rows, .tabulating(rows.count) { distinct[Int(dictionary.codes[rows.lowerBound &+ $0])] })
         }
     }
 

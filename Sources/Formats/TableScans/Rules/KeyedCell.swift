@@ -87,8 +87,8 @@ package struct KeyedCell: BitwiseCopyable, Sendable {
         Array(count: count) { hashes in
             hashes.initialize(repeating: UInt64(scope))
             for column in columns {
-                for rows in (0..<count).blocks(of: 4096) {
-                    for (row, cell) in zip(rows, column.hashes(of: rows, seed: seed)) {
+                column.forEachBlockOfHashes(seed: seed) { rows, cells in
+                    for (row, cell) in zip(rows, cells) {
                         hashes[row] = ByteHash.hash(word: cell, seed: hashes[row])
                     }
                 }

@@ -84,8 +84,13 @@ extension Cells {
         let allowed = Cells(texts: values)
         let spellings = Cells(allowed.column, as: .text).hashes()
         let meanings = zip(allowed.kinds, allowed.hashes(rounds: true)).filter { !$0.0.isMissing }.map(\.1)
-        let (known, hashes) = (KeyNumbers(spellings + meanings), hashes(rounds: true))
-        let unknown = rows { !kinds[$0].isMissing && known[hashes[$0]] == nil }
+        let known = KeyNumbers(spellings + meanings)
+        var unknown: [Int] = []
+        forEachBlockOfHashes(rounds: true) { rows, hashes in
+            for (row, hash) in zip(rows, hashes) where !kinds[row].isMissing && known[hash] == nil {
+                unknown.append(row)
+            }
+        }
         guard let written, !unknown.isEmpty else { return unknown }
         return written.withCells { texts in unknown.filter { known[ByteHash.hash(texts[$0], seed: 0)] == nil } }
     }

@@ -25,31 +25,36 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
     /// The cells that are not missing, by their hash. Nil if too many of them are distinct.
     package var values: [UInt32: Value]? { kinds.type == .string ? spellings : spellings?.filter { !$1.isMarker } }
 
-    /// - Parameter onHashes: Gets the hashes of the cells, a block of rows at a time.
-    init(_ cells: Cells, onHashes: (Range<Int>, [UInt64]) -> Void) {
+    /// - Parameters:
+    ///   - numbers: The histogram of the numbers, if it is known.
+    ///   - onHashes: Gets the hashes of the cells, a block of rows at a time.
+    init(_ cells: Cells, numbers: Histogram?, onHashes: (Range<Int>, [UInt64]) -> Void) {
         kinds = KindCounts(cells)
-        numbers = Histogram(rows: kinds[.integer, .real] == 0 ? 0 : cells.count) {
-            cells.kinds[$0].isNumber ? cells.number($0) : .nan
-        }
-        var (table, firstRows) = (CountTable(), [UInt64: Int]())
-        for rows in (0..<cells.count).blocks(of: 1 << 14) {
-            let hashes = cells.hashes(of: rows, rounds: true, spellsOutMarkers: true)
-            onHashes(rows, hashes)
-            guard kinds[.binary] == 0, !table.isOverfull else { continue }
-            table.add(rows) { row in
+        self.numbers =
+            numbers
+            ?? (kinds[.integer, .real] == 0
+                ? .empty
+                : cells.histogram {
+                    cells.kinds[$0].isNumber ? cells.number($0) : .nan
+                })
+        lengths = kinds[.text, .marker, .placeholder] == 0 ? .empty : cells.lengths
+        var table = CountTable()
+        var firstRows: [UInt64: Int] = [:]
+        let isBinary = kinds[.binary] > 0
+        func count(_ rows: Range<Int>, _ hashes: [UInt64], times: Int) {
+            guard !isBinary, !table.isOverfull else { return }
+            table.add(rows, times: times) { row in
                 cells.kinds[row] == .null ? nil : hashes[row &- rows.lowerBound] >> 32
             } onNew: { row in
                 firstRows[hashes[row - rows.lowerBound] >> 32] = row
             }
         }
-        let texts = kinds[.text, .marker, .placeholder] == 0 ? UTF8Column() : cells.texts
-        lengths = texts.withCells { text in
-            Histogram(rows: texts.count) { row in
-                guard cells.kinds[row] == .text || cells.kinds[row] == .marker || cells.kinds[row] == .placeholder
-                else { return .nan }
-                if let key = text.shortKey(row), ByteChunk(bits: key).nonASCII == 0 { return Double(Int(key >> 56)) }
-                return Double(text[row].scalarCount)
-            }
+        cells.forEachBlockOfHashes(rounds: true, spellsOutMarkers: true) { rows, hashes in
+            onHashes(rows, hashes)
+            if cells.dictionary == nil { count(rows, hashes, times: 1) }
+        }
+        for (row, times) in zip(cells.dictionary?.firstRows ?? [], cells.dictionary?.counts ?? []) {
+            count(row..<row + 1, cells.hashes(of: row..<row + 1, rounds: true, spellsOutMarkers: true), times: times)
         }
         guard !table.isOverfull else { return }
         spellings = Dictionary(
@@ -75,5 +80,24 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
     /// The key in `values` of the value that a text stands for.
     package static func key(of text: String) -> UInt32 {
         UInt32(Cells(texts: [text]).hashes(rounds: true, spellsOutMarkers: true)[0] >> 32)
+    }
+}
+
+extension Cells {
+    /// - Parameter number: Depends only on the row's value. It returns NaN for a row to leave out.
+    @inline(__always)
+    fileprivate func histogram(_ number: (_ row: Int) -> Double) -> Histogram {
+        guard let dictionary else { return Histogram(rows: count, number) }
+        return Histogram(weighted: zip(dictionary.firstRows.map(number), dictionary.counts))
+    }
+
+    fileprivate var lengths: Histogram {
+        texts.withCells { text in
+            histogram { row in
+                guard kinds[row] == .text || kinds[row] == .marker || kinds[row] == .placeholder else { return .nan }
+                if let key = text.shortKey(row), ByteChunk(bits: key).nonASCII == 0 { return Double(Int(key >> 56)) }
+                return Double(text[row].scalarCount)
+            }
+        }
     }
 }

@@ -5,6 +5,8 @@ internal import MapReduce
 ///
 /// The result is the same for any order of the numbers and any division into parts.
 package struct Histogram: Mergeable, Equatable, Sendable {
+    static let empty = Histogram(weighted: [])
+
     /// The number of trailing bits that the keys have lost.
     private var shift: UInt64 = 0
     private var counts: [UInt64: Int]
@@ -25,6 +27,38 @@ package struct Histogram: Mergeable, Equatable, Sendable {
             }
         }
         counts = table.entries
+    }
+
+    /// Takes a number of steps that hardly depends on the count.
+    ///
+    /// - Parameter number: Returns the number with a rank.
+    package init(sortedCount count: Int, _ number: (Int) -> Double) {
+        var table = CountTable()
+        var shift: UInt64 = 0
+        func key(_ rank: Int) -> UInt64? { number(rank).isFinite ? SortKey.of(number(rank)) &>> shift : nil }
+        var start = 0
+        var step = 1
+        while start < count {
+            // The steps grow within a bin, and shrink towards its end.
+            while step > 1, start + step > count || key(start) == nil || key(start + step - 1) != key(start) {
+                step /= 2
+            }
+            table.add(start..<start + 1, times: step, key: key)
+            while table.isOverfull {
+                table.coarsen()
+                shift += 1
+            }
+            start += step
+            step *= 2
+        }
+        self.shift = shift
+        counts = table.entries
+    }
+
+    /// - Parameter numbers: Each with the number of rows that have it. NaN is left out.
+    init(weighted numbers: some Sequence<(Double, Int)>) {
+        counts = Dictionary(numbers.filter(\.0.isFinite).map { (SortKey.of($0), $1) }, uniquingKeysWith: +)
+        while counts.count > CountTable.maxCount { coarsen(to: shift + 1) }
     }
 
     package mutating func merge(_ other: Histogram) {

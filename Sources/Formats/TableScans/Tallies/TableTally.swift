@@ -12,7 +12,8 @@ package struct TableTally: Mergeable, Equatable, Sendable {
     /// - Parameters:
     ///   - inputs: The columns by which a row is recognised in another version. Their order does not matter.
     ///   - targets: The columns with its label or other targets.
-    package init(_ table: Table, inputs: Set<String>, targets: Set<String>, threads: Int) {
+    ///   - numbers: The histograms that are known already, by column.
+    package init(_ table: Table, inputs: Set<String>, targets: Set<String>, numbers: [Histogram?]?, threads: Int) {
         var zeros: [UInt64] { .tabulating(table.rowCount) { _ in 0 } }
         let sums = SleepingMutex((halves: [zeros, zeros], targets: zeros))
         let all = table.columns + table.derived.filter { inputs.contains($0.name) || targets.contains($0.name) }
@@ -31,8 +32,10 @@ package struct TableTally: Mergeable, Equatable, Sendable {
                 if inputs.contains(name) { sums.withLock { add(to: &$0.halves[half], withMarkers: false) } }
                 if targets.contains(name) { sums.withLock { add(to: &$0.targets, withMarkers: true) } }
             }
-            guard index >= table.columns.count else { return ColumnTally(cells, onHashes: add) }
-            add(0..<cells.count, cells.hashes(rounds: true, spellsOutMarkers: true))
+            guard index >= table.columns.count else {
+                return ColumnTally(cells, numbers: numbers?[index], onHashes: add)
+            }
+            cells.forEachBlockOfHashes(rounds: true, spellsOutMarkers: true, add)
             return nil
         }
         columns = tallies.compactMap(\.self)

@@ -15,6 +15,9 @@ extern "C" {
 /// The whole message if an allocation failed.
 #define QUORUM_OUT_OF_MEMORY "out of memory"
 
+/// Larger dictionaries are always decoded.
+#define QUORUM_MAX_DICTIONARY_COUNT 4096
+
 void quorum_message_free(char *message);
 
 typedef enum {
@@ -41,6 +44,12 @@ typedef struct {
     bool is_nested;
     /// Whether the file stores the texts as strings, unlike dates and decimals.
     bool is_string;
+    /// If not NULL, `offsets` are those of a dictionary with `dictionary_count` texts, and this has the index of each
+    /// row that is not null.
+    const int32_t *indices;
+    int64_t dictionary_count;
+    /// If not NULL, the texts are dates or times in UTC, and this has their seconds since 1970. It is NaN for nulls.
+    const double *seconds;
 } quorum_column;
 
 // MARK: - Reading
@@ -61,6 +70,11 @@ const char *quorum_batch_features(const quorum_batch_reader *reader);
 
 /// If this column holds lists of floats, reads it as nested binary cells of 32-bit floats instead of as JSON.
 void quorum_batch_pack_floats(quorum_batch_reader *reader, const char *column);
+
+/// Makes the reader supply the `indices` and `seconds` of columns, where it can. Call it before the first batch.
+///
+/// Batches then also end where a Parquet file's row groups do.
+char *quorum_batch_keep_encodings(quorum_batch_reader *reader);
 
 /// Reads the next batch, which is valid until the next call. The first call returns the columns even if there are no
 /// rows. At the end, `*columns` is NULL.

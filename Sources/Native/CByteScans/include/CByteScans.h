@@ -20,6 +20,7 @@ long scan_scalar_count(const void *text, long count);
 long scan_ascii_letter_count(const void *text, long count);
 
 /// Copies ASCII in lower case, up to any other byte or any white space but a single space. Returns the length.
+/// It may also copy the lower-case letters of Latin-1.
 ///
 /// `output` has room for `count` bytes, all of which may be overwritten.
 long scan_lowercase(const void *text, long count, bool follows_space, void *output);
@@ -48,7 +49,7 @@ typedef struct {
 /// Finds up to `max_rows` simple rows at the start of delimited text, and returns their number.
 ///
 /// A simple row has exactly `columns` cells and ends with LF or CRLF. Its quoted cells are not empty, and contain no
-/// quote, escape or line break. `cells` gets the cells row by row, and `row_ends` the offset behind each row.
+/// quote, escape or line break. `cells` has `max_rows` places for each column. `row_ends` gets the end of each row.
 long scan_simple_rows(
     const void *text, int32_t count, RowSyntax syntax, long columns, long max_rows, CellSpan *cells, int32_t *row_ends);
 
