@@ -18,7 +18,8 @@ import Testing
             let texts = try #require(table["text"]?.strings)
             #expect(texts.allSatisfy { $0.hasPrefix("Words of ") })
         }
-        #expect(loaded.votes.columns.map(\.name) == ["task", "worker", "label", "on_unsettled_task"])
+        #expect(
+            loaded.votes.columns.map(\.name) == ["task", "worker", "label", "on_unsettled_task", "on_reviewed_task"])
         let tasks = try #require(loaded.votes["task"]?.strings)
         #expect(Set(tasks).count == 24)
         #expect(Set(try #require(loaded.votes["worker"]?.strings)).count == 3)

@@ -13,7 +13,8 @@ package struct VersionTable: Sendable {
     package let mediaKeys: [Split: [String?]]
     /// For each split, the task of each row.
     package let tasks: [Split: [TaskID]]
-    /// One row per answer: `task`, `worker` (a pseudonym), `label` (the normalised answer) and `on_unsettled_task`.
+    /// One row per answer: `task`, `worker` (a pseudonym), `label` (the normalised answer), `on_unsettled_task` and
+    /// `on_reviewed_task`.
     package let votes: Table
     /// Whether the votes include those on the tasks that were not settled.
     package let hasUnsettledVotes: Bool
@@ -47,9 +48,11 @@ package struct VersionTable: Sendable {
     ) async throws(ExportError) -> VersionTable {
         let frozen: DatasetVersion
         let project: Project
+        let confirmed: [TaskID: Timestamp]
         do {
             frozen = try await store.versions.version(version)
             project = try await store.versions.project(of: version)
+            confirmed = withVotes ? try await store.versions.confirmations(before: version) : [:]
         } catch {
             throw ExportError(store: error)
         }
@@ -57,7 +60,7 @@ package struct VersionTable: Sendable {
         var votesByQuestion: [String: VoteBatch] = [:]
         var fileKeys: Set<String> = []
         var batches: [Split: ExampleBatch] = [:]
-        var tasks: Set<TaskID> = []
+        var areReviewed: [TaskID: Bool] = [:]
         var (hasPassages, hasRecordings) = (false, false)
         let pages = ExamplePages(of: frozen, in: store, pageLength: pageLength, view: view)
         try await pages.read { (page) throws(ExportError) in
@@ -65,9 +68,12 @@ package struct VersionTable: Sendable {
                 batches[example.split, default: ExampleBatch(form)].append(example)
                 if example.passage == nil { hasRecordings = true }
                 let task = example.task
+                let isReviewed =
+                    LabelSource(example.label) == .expert
+                    || confirmed[example.label.task].map { $0 >= example.label.decidedAt } == true
                 guard view.question == nil else {
                     if example.passage != nil { hasPassages = true }
-                    if withVotes { tasks.insert(example.label.task) }
+                    if withVotes { areReviewed[example.label.task] = isReviewed }
                     continue
                 }
                 fileKeys.formUnion(form.fileFields.flatMap(task.fields.files).map(\.storageKey))
@@ -75,13 +81,14 @@ package struct VersionTable: Sendable {
                     for (element, votes) in task.votes(on: question).enumerated() {
                         let item = "\(example.label.task)" + (question.each == nil ? "" : "/\(element)")
                         for vote in votes {
-                            votesByQuestion[question.name, default: VoteBatch()].append(vote, on: item)
+                            votesByQuestion[question.name, default: VoteBatch()].append(
+                                vote, on: item, isReviewed: isReviewed)
                         }
                     }
                 }
             }
         }
-        var votes = try await votes(on: tasks, of: version, in: store)
+        var votes = try await votes(on: areReviewed, of: version, in: store)
         var hasUnsettledVotes = false
         if withVotes {
             let count = batches.values.reduce(0) { $0 + $1.tasks.count }
@@ -113,8 +120,9 @@ package struct VersionTable: Sendable {
             form: form, votesByQuestion: votesByQuestion.mapValues(\.table), fileKeys: fileKeys)
     }
 
+    /// - Parameter tasks: For each, whether a reviewer has set its label.
     private static func votes(
-        on tasks: Set<TaskID>, of version: VersionID, in store: LabelStore
+        on tasks: [TaskID: Bool], of version: VersionID, in store: LabelStore
     ) async throws(ExportError) -> VoteBatch {
         var batch = VoteBatch()
         var last: AnnotationID?
@@ -125,8 +133,9 @@ package struct VersionTable: Sendable {
             } catch {
                 throw ExportError(store: error)
             }
-            for vote in page where tasks.contains(vote.task) {
-                batch.append(vote, on: vote.task.description)
+            for vote in page {
+                guard let isReviewed = tasks[vote.task] else { continue }
+                batch.append(vote, on: vote.task.description, isReviewed: isReviewed)
             }
             guard let lastVote = page.last, page.count == pageLength else { break }
             last = lastVote.annotation
