@@ -12,12 +12,15 @@ public enum Measures {
         PictureStatistics(),
         ExactDuplicates(), NearDuplicates(), SemanticDuplicates(), AudioDuplicates(), PictureDuplicates(),
         RepeatedIdentifiers(),
-        ExactOverlap(), NearOverlap(), EditedCopies(), SemanticOverlap(), AudioOverlap(), PictureOverlap(),
+        ExactOverlap(), NearOverlap(), SharedInteractions(), EditedCopies(), SemanticOverlap(), AudioOverlap(),
+        PictureOverlap(),
         PartOverlap(), ReferenceOverlap(), NGramOverlap(), GroupLeakage(), TimeLeakage(), WindowOverlap(),
         TargetLeakage(), Shortcuts(), PreprocessingLeakage(), OrderLeakage(), IndexLeakage(), OversamplingLeakage(),
         TestLabels(), CorrelatedColumns(), SplitKinds(), NovelValues(),
-        ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(), LabelRate(), TermAssociation(),
-        MalformedExamples(), StuckSeries(), InconsistentValues(), ImpossibleNumbers(), DamagedTexts(), Outliers(),
+        WritingDrift(), ColumnDrift(), LabelDrift(), VocabularyDrift(), MultivariateDrift(), LabelRate(),
+        TermAssociation(),
+        MalformedExamples(), StuckSeries(), InconsistentValues(), ImpossibleNumbers(), DamagedTexts(), OddMinorities(),
+        OddBlocks(), Outliers(),
         PersonalData(), UnsafeContent(),
         LabelAgreement(), AnnotatorReliability(), LabelConflicts(), LabelAlignment(), BaselineModel(), LabelErrors(),
         TranscriptFit(),
@@ -107,6 +110,7 @@ public enum Measures {
         func stage(_ check: any Check) -> Stage { Stage(check, isWatched: onFailure != nil) }
         let inRunOrder = chosen.sorted { stage($0) < stage($1) }
         var lastReturn = start
+        var copiedRows = CopiedRows()
         let outcomes = try inRunOrder.enumerated().map { done, check -> (check: any Check, outcome: CheckOutcome) in
             try progress(check.id, done, chosen.count)
             if stage(check) > .exactCopies { data.releaseStockPhrases() }
@@ -118,16 +122,25 @@ public enum Measures {
             }
             defer { releaseCaches(of: data, after: check) }
             // Only distributed jobs throw.
-            let outcome = try! ofForm[check.id] ?? check.measure(data)
+            let outcome = try! ofForm[check.id] ?? check.outcome(on: data)
             if let onFailure {
-                [check.result(of: outcome)].accepting(settings.declared?.acceptances ?? []).filter {
+                [check.result(of: outcome)].accepting(
+                    settings.declared?.acceptances ?? [], in: data, copiedRows: copiedRows
+                ).filter {
                     $0.verdict == .fail
                 }.forEach(onFailure)
             }
             guard case .measured(var measurement) = outcome, let rows = measurement.rows else {
                 return (check, outcome)
             }
-            try listRows(check.result(of: outcome), rows)
+            let result = check.result(of: outcome)
+            if result.verdict > .pass, check.likeness != nil, chosen.count > 1 || input.splits.count > 1 {
+                let flagged = rows()
+                copiedRows.add(result, flagging: flagged, in: try! data.parts.whole!)
+                try listRows(result) { flagged }
+            } else {
+                try listRows(result, rows)
+            }
             // The closure holds on to the check's data.
             measurement.rows = nil
             return (check, .measured(measurement))
@@ -139,15 +152,23 @@ public enum Measures {
             && results.contains { $0.verdict > .pass && $0.id.hasPrefix("leakage.") }
         // On much data, the trial would take longer than a few checks.
         let affordsTrial = settings.checks == nil || data.rowCount <= 10_000
-        if settings.triesRepair, needsTrial, affordsTrial, !CleanPlan.isPossible(for: data) {
-            for index in results.indices { results[index].isRepairable = false }
-        }
+        if settings.triesRepair, needsTrial, affordsTrial { withdrawImpossibleRepairs(in: &results, data) }
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
         let reading = try! ReadingReport(data)
         let elapsed = clock.now - start
         return Report(
-            of: data, results, reading: reading, snapshot: snapshot,
+            of: data, results, copiedRows: copiedRows, reading: reading, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
+    }
+
+    private static func withdrawImpossibleRepairs(in results: inout [CheckResult], _ data: PartitionedData) {
+        let similar = results.indices.filter {
+            results[$0].isRepairable && results[$0].traits.contains(.repairedByJoining)
+        }
+        if !similar.isEmpty, CleanPlan.isPossible(for: data, joiningSimilar: true) { return }
+        for index in CleanPlan.isPossible(for: data, joiningSimilar: false) ? similar : Array(results.indices) {
+            results[index].isRepairable = false
+        }
     }
 
     /// The order in which checks run, which is not that of the report.
@@ -179,6 +200,7 @@ public enum Measures {
     /// Frees the large caches after the last check that uses each.
     private static func releaseCaches(of data: PartitionedData, after check: any Check) {
         if check is SemanticOverlap { try? data.parts.whole?.releaseRewordings() }
+        if check is OddBlocks { try? data.parts.whole?.traitSamples = [:] }
         if check is TermAssociation { try? data.parts.whole?.releaseTextSamples() }
     }
 
@@ -202,10 +224,11 @@ public enum Measures {
 
 extension Report {
     init(
-        of data: PartitionedData, _ results: [CheckResult], reading: ReadingReport, snapshot: DataSnapshot?,
+        of data: PartitionedData, _ results: [CheckResult], copiedRows: CopiedRows = CopiedRows(),
+        reading: ReadingReport, snapshot: DataSnapshot?,
         seconds: Double
     ) {
-        let results = results.accepting(data.settings.declared?.acceptances ?? [])
+        let results = results.accepting(data.settings.declared?.acceptances ?? [], in: data, copiedRows: copiedRows)
         let notes = ReportNotes.sentences(data, results)
         let repeated = ReportNotes.repeatingAccount(data, results)
         self.init(
@@ -216,6 +239,7 @@ extension Report {
             }, notes: notes,
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
             seconds: seconds, reading: reading, remarks: notes.filter { !repeated.contains($0) })
+        self.copiedRows = copiedRows
         unlabeledSplits = data.unlabeledSplits
         (declared, self.snapshot) = (data.settings.declared, snapshot)
         (thresholds, ranAllChecks) = (data.settings.thresholds, data.settings.checks == nil)

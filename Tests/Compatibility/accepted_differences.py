@@ -1,6 +1,7 @@
 """A pytest plugin that runs a release's tests, and excuses the assertions that differences.py has marked in them."""
 
 import contextlib
+import sys
 from typing import get_type_hints, is_typeddict
 
 import differences
@@ -11,6 +12,7 @@ ACCEPTED = differences.read()
 FOR_TODAYS_CLIENT = {
     "test_the_client_installs_alone_with_the_version_of_the_program", "test_every_call_has_its_own_method",
 }
+ADDED_TO_REPORTS = ("report.problems", "report.notes", "[drift.writing]", "[integrity.minority]", "[integrity.blocks]")
 # The differences of the running test by their numbers, each with whether its assertion has failed.
 has_failed: dict[int, bool] = {}
 
@@ -70,3 +72,16 @@ def unknown_fields_are_ignored_by_the_old_client(request, monkeypatch):
         return conforms(value, annotation)
 
     monkeypatch.setattr(request.module, "conforms", known_fields_conform)
+
+
+@pytest.fixture(autouse=True)
+def added_parts_of_a_report_may_differ_in_a_distributed_job(monkeypatch):
+    """The release's checks must still give the same results in parts. The notes name the new ones as skipped."""
+    if not (module := sys.modules.get("support.mapreduce")):
+        return
+    compare = module.differences
+
+    def released_differences(*arguments):
+        return (line for line in compare(*arguments) if not any(part in line for part in ADDED_TO_REPORTS))
+
+    monkeypatch.setattr(module, "differences", released_differences)

@@ -47,7 +47,7 @@ import Testing
     @Test func aPassSaysWhenSplitsWereNotCompared() {
         let alone = report(["data": table])
         #expect(alone.verdict == .pass)
-        #expect(alone.text().hasPrefix("pass    no rows were compared between splits; "))
+        #expect(alone.text().hasPrefix("No check found a problem, but leakage was not checked."))
         #expect(alone.markdown().hasPrefix("# Data report: pass; no rows were compared between splits\n"))
         #expect(String(decoding: alone.html(), as: UTF8.self).contains("<title>Data report: pass; no rows"))
         let keys = Rows.table(["key": ["k1", "k2"]])

@@ -70,7 +70,7 @@ import Testing
         #expect(!page.contains("http:") && !page.contains("https:") && !page.contains("url("))
         let marked = Measures.run(Rows.input(["data": Rows.table(["text": ["<b>", "<b>", "|"]])]))
         #expect(marked.markdown().contains("\\<b\\> (2)"))
-        #expect(report.text().contains("FAIL    leakage.exact_overlap"))
+        #expect(report.text().contains("[leakage.copies]"))
     }
 
     @Test func checksCanBeChosen() {

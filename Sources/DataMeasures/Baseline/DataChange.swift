@@ -4,7 +4,7 @@ internal import QuorumCore
 ///
 /// They have results like those of checks, but belong to the comparison, and only a gate with `new` counts them.
 enum DataChange: String, CaseIterable, NamedCheck {
-    case rows, columns, missing, labels, distributions, checks
+    case rows, columns, missing, labels, distributions, times, keys, checks
 
     static let warnLoss = Threshold("changes.rows.lost_warn", 0.1, "share of a split's rows whose loss warns")
     static let failLoss = Threshold("changes.rows.lost_fail", 0.5, "share of a split's rows whose loss fails")
@@ -39,6 +39,8 @@ enum DataChange: String, CaseIterable, NamedCheck {
         case .missing: "Changed missing values"
         case .labels: "Changed labels"
         case .distributions: "Changed distributions"
+        case .times: "Changed period"
+        case .keys: "Keys that now repeat"
         case .checks: "Checks that no longer run"
         }
     }
@@ -49,7 +51,7 @@ enum DataChange: String, CaseIterable, NamedCheck {
         case .missing: [Self.warnMissing, Self.failMissing]
         case .labels: [Self.warnRelabeled, Self.failRelabeled]
         case .distributions: [Self.warnPSI, Self.failPSI, Self.warnCells]
-        case .columns, .checks: []
+        case .columns, .times, .keys, .checks: []
         }
     }
 

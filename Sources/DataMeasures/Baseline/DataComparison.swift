@@ -4,7 +4,6 @@ internal import TableScans
 /// Compares a dataset with what an earlier report has recorded of it.
 struct DataComparison {
     private typealias Pair = (now: DataSnapshot.Split, before: RecordedSplit)
-    private typealias ColumnPair = (split: Pair, now: DataSnapshot.Column, before: RecordedColumn)
 
     /// A change must be this significant, after adjusting for the number of columns.
     private static let significance = 0.001
@@ -13,8 +12,8 @@ struct DataComparison {
     private let report: Report
     private let earlier: EarlierReport
     private let splits: [Pair]
-    private let columns: [ColumnPair]
-    private let shifts: [(column: ColumnPair, shift: ColumnShift)]
+    private let columns: [ColumnVersions]
+    private let shifts: [(column: ColumnVersions, shift: ColumnShift)]
     /// By split: for all inputs, and for each half of them.
     private let views: [String: [SampleOverlap?]]
     /// By split: for all inputs or, if those have changed, for a half that has not.
@@ -26,7 +25,9 @@ struct DataComparison {
         splits = current.compactMap { now in earlier.split(now.name, among: current.count).map { (now, $0) } }
         columns = splits.filter { $0.now.rows > 0 && $0.before.rows > 0 }.flatMap { pair in
             let before = Dictionary(pair.before.columns.map { ($0.name, $0) }) { first, _ in first }
-            return pair.now.columns.compactMap { now in before[now.name].map { (pair, now, $0) } }
+            return pair.now.columns.compactMap { now in
+                before[now.name].map { ColumnVersions(split: pair, now: now, before: $0) }
+            }
         }
         shifts = Self.significant(
             columns.compactMap { pair in ColumnShift(pair.now, since: pair.before).map { (pair, $0) } }
@@ -47,7 +48,7 @@ struct DataComparison {
     var results: [CheckResult] {
         DataChange.allCases.map { change in
             guard report.snapshot != nil || change == .checks else {
-                return change.result(of: .skipped("the report was made without a snapshot of the data"))
+                return change.plainResult(of: .skipped("the report was made without a snapshot of the data"))
             }
             let (symptoms, sound): ([Symptom], String) =
                 switch change {
@@ -56,11 +57,13 @@ struct DataComparison {
                 case .missing: (missingChanges, "about as many values are missing as before")
                 case .labels: (relabeling + shiftSymptoms(ofLabel: true), labelsAsBefore)
                 case .distributions: (distributionChanges, "no column's distribution has shifted")
+                case .times: (periodChanges, "no recorded period has shrunk or jumped")
+                case .keys: (repeatedKeys, "no column that was recorded as unique has repeats")
                 case .checks: (lostChecks, "every check that ran before has run again")
                 }
             var measurement = Measurement(symptoms, otherwise: sound, exampleLimit: 0)
             measurement.advice = change.advice
-            return change.result(of: .measured(measurement))
+            return change.plainResult(of: .measured(measurement))
         }
     }
 
@@ -108,25 +111,56 @@ struct DataComparison {
             let others = Set(others)
             return names.filter { !others.contains($0) }
         }
-        let retyped = columns.filter { _, now, before in
-            ![nil, now.type, RecordedColumn.emptyType].contains(before.type) && now.type != RecordedColumn.emptyType
+        let retyped = symptoms { column in
+            let (now, before) = (column.now, column.before)
+            if ![nil, now.type, RecordedColumn.emptyType].contains(before.type), now.type != RecordedColumn.emptyType {
+                return ("type", .fail, "had the type \(before.type!), and has \(now.type) now", .whole)
+            }
+            return before.isQuoted == false && now.isQuoted == true
+                ? ("stored_type", .warn, "has \(now.type)s that are now stored as strings", .whole) : nil
         }
         return changed("absent", .fail, "gone") {
             names($0.before.columns.map(\.name), without: $0.now.columns.map(\.name))
         }
-            + retyped.map { split, now, before in
-                symptom(
-                    "type", .fail,
-                    "'\(now.name)' had the type \(before.type!), and has \(now.type) now\(place([split.now.name]))",
-                    column: now.name, in: [split.now.name])
-            }
+            + retyped
             + changed("added", .warn, "new") {
                 names($0.now.columns.map(\.name), without: $0.before.columns.map(\.name))
             }
     }
 
+    private var periodChanges: [Symptom] {
+        symptoms {
+            $0.periodChange(novelty: novelty(in: [$0.split.now.name]) ?? 1).map { ($0.kind, .warn, $0.phrase, .whole) }
+        }
+    }
+
+    private var repeatedKeys: [Symptom] {
+        symptoms { column in
+            column.newRepeats(novelty: novelty(in: [column.split.now.name]) ?? 1).map {
+                (
+                    "repeats", .warn, "was unique, and now repeats a value in \(Wording.count($0, "row"))",
+                    .init(rows: $0, of: column.split.now.rows)
+                )
+            }
+        }
+    }
+
+    /// - Parameter change: Its phrase follows the column's name.
+    private func symptoms(
+        _ change: (ColumnVersions) -> (kind: String, verdict: Verdict, phrase: String, size: Finding.Size)?
+    ) -> [Symptom] {
+        columns.compactMap { column in
+            let splits = [column.split.now.name]
+            return change(column).map {
+                symptom(
+                    $0.kind, $0.verdict, "'\(column.now.name)' \($0.phrase)\(place(splits))", column: column.now.name,
+                    in: splits, size: $0.size)
+            }
+        }
+    }
+
     private var missingChanges: [Symptom] {
-        let tested = columns.compactMap { pair -> (ColumnPair, before: Double, p: Double)? in
+        let tested = columns.compactMap { pair -> (ColumnVersions, before: Double, p: Double)? in
             let (rows, now) = ((before: pair.split.before.rows, now: pair.split.now.rows), pair.now.tally.kinds.missing)
             guard let before = pair.before.missing.map({ min($0, rows.before) }), before + now > 0 else { return nil }
             let test = ChiSquare.independence([[before, rows.before - before], [now, rows.now - now]])
@@ -181,11 +215,17 @@ struct DataComparison {
                 let half = (0..<2).first(where: { views[1 + $0]?.isIntact == true }),
                 case let share = all.novelty - views[1 + half]!.novelty, share >= threshold(DataChange.warnCells)
             else { return nil }
-            let suspects = report.snapshot!.inputs.filter { TableTally.half(of: $0) != half }
+            let changed = columns.filter {
+                $0.split.now.name == now.name && TableTally.half(of: $0.now.name) != half && $0.hasChangedCells
+            }.map(\.now.name)
+            // Older baselines have no digests of cells.
+            let suspects =
+                changed.isEmpty ? report.snapshot!.inputs.filter { TableTally.half(of: $0) != half } : changed
             return symptom(
                 "cells", .warn,
                 "about \(Wording.decimal(100 * share, 0)) % of the rows of \(now.name) are as before except in "
-                    + (suspects.count > 1 ? "one or more of " : "") + Wording.list(suspects, limit: Self.maxNames),
+                    + (changed.isEmpty && suspects.count > 1 ? "one or more of " : "")
+                    + Wording.list(suspects, limit: Self.maxNames),
                 in: [now.name], size: .init(share, unit: "share"))
         }
     }

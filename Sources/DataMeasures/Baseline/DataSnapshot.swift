@@ -13,6 +13,18 @@ struct DataSnapshot: Equatable, Sendable {
         let isTime: Bool
         /// How many of its rows are worth one independent row.
         let designEffect: Double
+        /// The rows that repeat an earlier value. Nil if they were not counted, or if the column cannot be a key.
+        let repeats: Int?
+        let digests: [UInt8]
+
+        /// The first and the last day from 1970, unless they say something about a person.
+        var days: ClosedRange<Int>? {
+            guard type == "date", !isIdentifying, let times = tally.times else { return nil }
+            return Int((times.lowerBound / 86_400).rounded(.down))...Int((times.upperBound / 86_400).rounded(.down))
+        }
+
+        /// Whether the file has its numbers or booleans in quotation marks. Nil for other types.
+        var isQuoted: Bool? { type == "number" || type == "boolean" ? tally.hasStrings : nil }
 
         /// A type that is the same for integers and reals, and for dates and timestamps.
         var type: String {
@@ -33,6 +45,8 @@ struct DataSnapshot: Equatable, Sendable {
         let samples: [InputSample]
     }
 
+    private static let maxKeyLength = 64.0
+
     let splits: [Split]
     let label: String?
     /// The columns by which rows are recognised.
@@ -40,7 +54,7 @@ struct DataSnapshot: Equatable, Sendable {
     /// The label and the other targets, which `InputSample` digests.
     let targets: [String]
 
-    /// This takes one pass over the data. Design effects are estimated only if drift is checked, whose sample they use.
+    /// This takes one pass over the data. Design effects and repeats come from checks, so they need those to be chosen.
     init(_ data: PartitionedData) throws {
         let parts = data.schema.hasParts ? [data.schema.targetColumn].compactMap(\.self) : data.schema.targetColumns
         let transcript = data.roles.textIsAnswer ? data.roles.text?.column : nil
@@ -56,13 +70,21 @@ struct DataSnapshot: Equatable, Sendable {
             }
         }
         let effects = data.settings.checks?.contains(ColumnDrift().id) ?? true ? try data.designEffects() : nil
+        let profiles = data.settings.checks?.contains(ColumnStatistics().id) ?? true ? try data.profiles() : nil
         splits = zip(data.splits.indices, try pass.get()).map { index, tally in
             let split = data.splits[index]
-            let columns = zip(split.columnNames, tally.columns).map { name, tally in
-                Column(
+            let columns = split.columnNames.enumerated().map { [table = tally] place, name in
+                let tally = table.columns[place]
+                let mayBeKey =
+                    [.integer, .string, .date, .timestamp].contains(tally.kinds.type) && !targets.contains(name)
+                    && tally.lengths.bins.last?.range.upperBound ?? 0 <= Self.maxKeyLength
+                let profile = mayBeKey ? profiles?[index][place] : nil
+                return Column(
                     name: name, tally: tally, isIdentifying: data.isIdentifying(name, tally),
                     isTime: data.timeColumns.contains(name) || [.date, .timestamp].contains(tally.kinds.type),
-                    designEffect: effects?[index][name] ?? 1)
+                    designEffect: effects?[index][name] ?? 1,
+                    repeats: profile.map { split.rowCount - $0.missing - $0.distinct }, digests: table.digests(of: name)
+                )
             }
             return Split(name: split.name, rows: split.rowCount, columns: columns, samples: tally.samples)
         }

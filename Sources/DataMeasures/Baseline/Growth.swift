@@ -11,8 +11,9 @@ struct Growth {
 
     private var isFreshSample: Bool { novelty ?? 0 > 0.5 }
 
-    /// Whether it is luck that a check runs: that for label errors does so only if its model is good enough.
-    func runsByChance(_ check: String) -> Bool { isFreshSample && check == LabelErrors().id }
+    /// Whether it is luck that a check runs: that for label errors does so only if its model is good enough, and
+    /// that for batches only if the rows seem to be in no order.
+    func runsByChance(_ check: String) -> Bool { isFreshSample && check == LabelErrors().id || check == OddBlocks().id }
 
     /// In a fresh sample, a finding near a threshold may cross it by chance. Only a failure from nothing never does.
     func isWorse(_ finding: Finding, than earlier: Finding?) -> Bool {

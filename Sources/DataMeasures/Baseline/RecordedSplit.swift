@@ -11,7 +11,8 @@ struct RecordedSplit {
     var samples: [InputSample] = []
 }
 
-/// What a baseline keeps of a column. It quotes no cell: categories are hashed, and edges lie between the values.
+/// What a baseline keeps of a column. It quotes no cell: categories are hashed, edges lie between the values, and
+/// times are rounded to days.
 struct RecordedColumn {
     enum Bins {
         /// The rows of each value by its hash, and the rows with any other.
@@ -25,6 +26,7 @@ struct RecordedColumn {
     static let emptyType = "empty"
     private static let levels = [0.01] + (1..<10).map { Double($0) / 10 } + [0.99]
     private static let maxCategories = (numbers: 20, texts: 100)
+    private static let minKeyRows = 50
     private static let minRowsPerCategory = 5
 
     let name: String
@@ -32,6 +34,12 @@ struct RecordedColumn {
     var type: String?
     var missing: Int?
     var bins: Bins?
+    /// The first and the last day, counted from 1970.
+    var days: ClosedRange<Int>?
+    var isUnique = false
+    var isQuoted: Bool?
+    /// As in `TableTally`.
+    var digests: [UInt8] = []
 }
 
 extension RecordedSplit {
@@ -77,6 +85,10 @@ extension RecordedSplit {
 extension RecordedColumn {
     fileprivate init(_ column: DataSnapshot.Column) {
         self.init(name: column.name, type: column.type, missing: column.tally.kinds.missing)
+        days = column.days
+        isUnique = column.repeats == 0 && column.tally.kinds.total - column.tally.kinds.missing >= Self.minKeyRows
+        isQuoted = column.isQuoted
+        digests = column.digests
         guard !column.isIdentifying, !column.isTime else { return }
         let isNumber = type == "number"
         if let values = column.tally.values, !values.isEmpty,
@@ -97,7 +109,10 @@ extension RecordedColumn {
     fileprivate var value: ReportValue {
         let members = [ReportValue.Member]([
             "name": .text(name), "type": ReportValue(type), "missing": ReportValue(missing),
-        ])
+            "days": days.map { .list([.integer($0.lowerBound), .integer($0.upperBound)]) } ?? .null,
+            "unique": isUnique ? true : .null, "quoted": isQuoted.map { .bool($0) } ?? .null,
+            "cells": digests.isEmpty ? .null : .text(Data(digests).base64EncodedString()),
+        ]).filter { $0.value != .null }
         switch bins {
         case nil: return .object(members)
         case .categories(let counts, _):
@@ -115,6 +130,15 @@ extension RecordedColumn {
     fileprivate init?(_ value: ReportValue) {
         guard let name = value["name"]?.stringValue else { return nil }
         self.init(name: name, type: value["type"]?.stringValue, missing: value["missing"]?.count)
+        if let listed = value["days"]?.arrayValue?.compactMap(\.intValue) {
+            guard listed.count == 2, listed[0] <= listed[1], listed.allSatisfy({ Int32(exactly: $0) != nil }) else {
+                return nil
+            }
+            days = listed[0]...listed[1]
+        }
+        isUnique = value["unique"] == true
+        isQuoted = value["quoted"].map { $0 == true }
+        digests = value["cells"]?.stringValue.flatMap { Data(base64Encoded: $0) }.map(Array.init) ?? []
         if case .object(let members) = value["values"] {
             let counts = members.compactMap { member in
                 UInt32(member.name, radix: 16).flatMap { key in member.value.count.map { (key, $0) } }

@@ -11,8 +11,13 @@ internal import MapReduce
 protocol Check: NamedCheck {
     /// What to do about a finding. `make generate` copies it, with the title, to the pages and the manual.
     var advice: String { get }
-    /// Whether a gate that stops only failures can do without this check.
-    var isAdvisory: Bool { get }
+    /// What is wrong if it finds something. Most titles say that already.
+    var problemTitle: String { get }
+    /// Without these the check is skipped, so `measure` can rely on them.
+    var needs: [MissingInput] { get }
+    var traits: Set<CheckTrait> { get }
+    /// How the rows that it finds resemble others, if they are copies or duplicates as a whole.
+    var likeness: Likeness? { get }
 
     /// - Throws: `Pending`, until a distributed job has computed every summary that the check needs.
     func measure(_ data: PartitionedData) throws -> CheckOutcome
@@ -30,18 +35,12 @@ protocol NamedCheck: Sendable {
 /// A check that needs all rows in one process. Distributed jobs skip it.
 protocol InMemoryCheck: Check {
     func measure(_ data: MeasuredData) -> CheckOutcome
-
-    /// What the dataset lacks, if the check would be skipped on one machine too.
-    func missingInput(in outline: DatasetOutline) -> MissingInput?
 }
 
 extension InMemoryCheck {
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { nil }
-
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let whole = try data.inMemory { return measure(whole) }
-        return missingInput(in: data.outline).map(CheckOutcome.missingInput)
-            ?? .skipped("this check runs only on one machine, in quorum measure")
+        return .skipped("this check runs only on one machine, in quorum measure")
     }
 }
 
@@ -55,7 +54,11 @@ enum CheckOutcome: Codable {
 /// What a check found. `values` goes into the JSON report, and `advice` is shown only for a warning or failure.
 struct Measurement: Codable {
     var verdict: Verdict
+    /// Whether a warning is seldom worth acting on. Reports then give it one line, but gates still count it.
+    var isMinor = false
     var summary: String
+    /// What is wrong, if the summary says more than that.
+    var statement: String?
     /// Replaces the check's advice, where the finding allows a more specific one.
     var advice: String?
     var values: ReportValue
@@ -78,20 +81,41 @@ struct Measurement: Codable {
     var findings: [Finding] = []
 
     private enum CodingKeys: CodingKey {
-        case verdict, summary, advice, values, examples, figures, extent, possibleCauses, columns, isRepairable,
+        case verdict, isMinor, summary, statement, advice, values, examples, figures, extent, possibleCauses, columns,
+            isRepairable,
             findings
     }
 }
 
 extension Check {
-    var isAdvisory: Bool { false }
+    var problemTitle: String { title }
+    var needs: [MissingInput] { [] }
+    var likeness: Likeness? { nil }
+
+    func outcome(on data: PartitionedData) throws -> CheckOutcome {
+        switch needs.first(where: data.lacks) {
+        case nil: try measure(data)
+        case .recordings: .skipped(try data.parts.whole?.input.recordingsNote ?? MissingInput.recordings.reason)
+        case .texts where !needs.contains(.recordings): .skipped(data.reasonForNoTexts)
+        case let input?: .missingInput(input)
+        }
+    }
+
+    func result(of outcome: CheckOutcome) -> CheckResult {
+        var result = plainResult(of: outcome)
+        if result.verdict > .pass, result.advice == nil { result.advice = advice }
+        result.problemTitle = problemTitle
+        result.traits = traits
+        result.likeness = likeness
+        return result
+    }
 }
 
 extension NamedCheck {
     var thresholds: [Threshold] { [] }
 
     /// The result, which names no cause yet; see `Measures.results(of:)`.
-    func result(of outcome: CheckOutcome) -> CheckResult {
+    func plainResult(of outcome: CheckOutcome) -> CheckResult {
         switch outcome {
         case .skipped(let reason):
             CheckResult(
@@ -100,12 +124,13 @@ extension NamedCheck {
         case .measured(let measurement):
             CheckResult(
                 id: id, title: title, verdict: measurement.verdict, summary: measurement.summary,
-                advice: measurement.verdict > .pass ? measurement.advice ?? (self as? any Check)?.advice : nil,
+                advice: measurement.verdict > .pass ? measurement.advice : nil,
                 values: measurement.values,
                 examples: measurement.examples,
                 figures: measurement.figures, previews: measurement.previews,
                 isRepairable: measurement.isRepairable && measurement.verdict > .pass,
-                findings: measurement.findings.completed(for: measurement.verdict))
+                findings: measurement.findings.completed(for: measurement.verdict), isMinor: measurement.isMinor,
+                statement: measurement.statement)
         }
     }
 }

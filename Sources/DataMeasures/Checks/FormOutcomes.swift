@@ -5,18 +5,6 @@ internal import QuorumCore
 ///
 /// They run on each question, and on all recordings. A check reports its worst question, and lists the others.
 struct FormOutcomes {
-    private static let recordingChecks: Set = ["stats.audio", "duplicates.audio", "leakage.audio"]
-    private static let transcriptCheck = "labels.transcripts"
-    private static let conflictCheck = "labels.conflicts"
-    private static let voteChecks: Set = ["labels.agreement", "labels.workers"]
-    /// These only count labels, so they also suit a question with several for each task.
-    private static let countingChecks = voteChecks.union(["stats.labels", "drift.labels"])
-    private static let labelChecks = countingChecks.union([
-        conflictCheck, "labels.errors", "bias.label_rate", "leakage.target",
-        "leakage.order", "leakage.index", "leakage.oversampling", "leakage.shortcuts", "labels.alignment",
-        "labels.baseline",
-    ])
-
     /// By check.
     private var ofRecordings: [String: CheckOutcome] = [:]
     private var ofQuestions: [String: [(question: String, outcome: CheckOutcome)]] = [:]
@@ -24,8 +12,8 @@ struct FormOutcomes {
     /// Has no outcomes unless the dataset is a form's.
     init(_ input: Dataset, checks: [any Check], settings: MeasureSettings) {
         guard let form = input.form else { return }
-        func run(_ ids: Set<String>, on facet: @autoclosure () -> Dataset.Facet?) -> [(String, CheckOutcome)] {
-            let chosen = checks.filter { ids.contains($0.id) }
+        func run(_ traits: Set<CheckTrait>, on facet: @autoclosure () -> Dataset.Facet?) -> [(String, CheckOutcome)] {
+            let chosen = checks.filter { !traits.isDisjoint(with: $0.traits) }
             guard !chosen.isEmpty, let facet = facet() else { return [] }
             var settings = settings
             // These are given by row.
@@ -35,24 +23,24 @@ struct FormOutcomes {
             }
             let data = PartitionedData(PartitionedDataset(facet.dataset), settings: settings)
             // Only distributed jobs throw.
-            return chosen.map { ($0.id, Self.relocating(try! $0.measure(data), from: facet)) }
+            return chosen.map { ($0.id, Self.relocating(try! $0.outcome(on: data), from: facet)) }
         }
-        ofRecordings = Dictionary(uniqueKeysWithValues: run(Self.recordingChecks, on: input.recordingFacet))
+        ofRecordings = Dictionary(uniqueKeysWithValues: run([.readsRecordings], on: input.recordingFacet))
         let hasUtterances = form.questions.contains { question in
             question.kind == .transcription && question.each.flatMap { form[question: $0] }?.kind == .segments
         }
-        ofRecordings[Self.transcriptCheck] = .skipped(
+        ofRecordings[TranscriptFit().id] = .skipped(
             hasUtterances
                 ? "the transcripts are of segments; export them with \(option: .question), and measure that folder"
                 : "no question transcribes the main recording")
         for question in form.questions where question.isVoted {
-            var ids = Self.checks(of: question)
-            if input.asking(question).roles.textIsAnswer { ids.insert(Self.transcriptCheck) }
+            var traits = Self.traits(suiting: question)
+            if input.asking(question).roles.textIsAnswer { traits.insert(.readsTranscripts) }
             // Equal inputs conflict if their whole answers differ, whatever those consist of.
             let whole =
-                ids.contains(Self.conflictCheck)
-                ? [] : run([Self.conflictCheck], on: input.facet(asking: question, isWhole: true))
-            for (id, outcome) in run(ids, on: input.facet(asking: question)) + whole {
+                traits.contains(.readsLabels)
+                ? [] : run([.comparesAnswers], on: input.facet(asking: question, isWhole: true))
+            for (id, outcome) in run(traits, on: input.facet(asking: question)) + whole {
                 ofQuestions[id, default: []].append((question.name, outcome))
             }
         }
@@ -66,6 +54,8 @@ struct FormOutcomes {
         guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return outcomes[0].outcome }
         let others = all.filter { $0.result.verdict > .pass && $0.name != worst.name }.map { "'\($0.name)'" }
         var merged = worst.result
+        merged.statement = nil
+        merged.isMinor = all.allSatisfy { $0.result.verdict == .pass || $0.result.isMinor }
         merged.summary = "question '\(worst.name)': \(merged.summary)"
         if !others.isEmpty { merged.summary += "; see also " + others.joined(separator: ", ") }
         let values = all.map { name, result in
@@ -95,13 +85,13 @@ struct FormOutcomes {
         return .measured(merged)
     }
 
-    private static func checks(of question: QuestionSettings) -> Set<String> {
+    private static func traits(suiting question: QuestionSettings) -> Set<CheckTrait> {
         switch question.kind {
-        case _ where question.labelsParts: countingChecks
+        case _ where question.labelsParts: [.readsVotes, .countsLabels]
         // Speakers and positions mean something else in each task, so they are no classes.
-        case .segments, .ranking, .relations: voteChecks
-        case _ where question.kind.isChoice && !question.hasLabels: voteChecks
-        default: question.each == nil ? labelChecks : countingChecks
+        case .segments, .ranking, .relations: [.readsVotes]
+        case _ where question.kind.isChoice && !question.hasLabels: [.readsVotes]
+        default: question.each == nil ? [.readsVotes, .countsLabels, .readsLabels] : [.readsVotes, .countsLabels]
         }
     }
 

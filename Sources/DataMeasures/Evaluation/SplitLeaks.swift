@@ -19,7 +19,7 @@ struct SplitLeaks {
         let ids = Set(Measures.checkIDs(matching: "leakage")).subtracting(Self.unrelated.map(\.id))
         let canLeak = split != data.trainingSplit || input.reference != nil
         for check in Measures.checks(chosenBy: settings) where canLeak && ids.contains(check.id) {
-            let finding = try check.measure(data)
+            let finding = try check.outcome(on: data)
             checks.append(check.result(of: finding))
             guard case .measured(let found) = finding, found.verdict > .pass else { continue }
             guard let flagged = found.rows?() else {

@@ -26,6 +26,7 @@ struct Acceptance: Codable, Equatable, Sendable {
         let text: String
     }
 
+    /// The id of a check or of a `ProblemFamily`.
     let check: String
     let column: String?
     /// Nil for any.
@@ -44,11 +45,27 @@ struct Acceptance: Codable, Equatable, Sendable {
         guard check == self.check, finding.column == column, splits == nil || splits == Set(finding.splits),
             kind == finding.kind || kind == nil && !finding.requiresKind
         else { return nil }
+        return standing(at: finding.size, on: day)
+    }
+
+    /// Nil unless this acceptance names the problem of which the finding is a part.
+    ///
+    /// - Parameter size: That of the whole problem.
+    func standing(of finding: Finding, in family: ProblemFamily, size: Double, on day: String) -> Standing? {
+        guard check == family.rawValue, splits == nil || splits == Set(finding.splits),
+            column == nil || column == finding.column
+        else { return nil }
+        var whole = finding.size
+        if family != .drift { whole.value = size }
+        return standing(at: whole, on: day)
+    }
+
+    private func standing(at found: Finding.Size, on day: String) -> Standing {
         if let until, until < day { return .expired(self) }
         guard let size else { return .accepted(self) }
         // A percentage cannot limit a size that is no number of rows.
-        let limit = size.isPercentage ? finding.size.total.map { size.value * Double($0) / 100 } : size.value
-        return limit.map { finding.size.value <= $0 } == true ? .accepted(self) : .outgrown(self)
+        let limit = size.isPercentage ? found.total.map { size.value * Double($0) / 100 } : size.value
+        return limit.map { found.value <= $0 } == true ? .accepted(self) : .outgrown(self)
     }
 
     /// The entry that accepts a finding at its present size, without a reason.
@@ -68,7 +85,7 @@ struct Acceptance: Codable, Equatable, Sendable {
 extension Acceptance {
     init(_ field: YAMLField) throws {
         let mapping = try YAMLMapping(field)
-        let (check, reason, size) = (mapping["check"], mapping["reason"], mapping["size"])
+        let (check, reason, size) = (mapping["check"] ?? mapping["problem"], mapping["reason"], mapping["size"])
         (column, kind) = (try mapping["column"]?.text(), try mapping["kind"]?.text())
         splits = try mapping["splits"].map { Set(try $0.texts()) }
         until = try mapping["until"].map(Self.day)
@@ -88,6 +105,7 @@ extension Acceptance {
 
     private static func check(_ field: YAMLField) throws -> String {
         let name = try field.text()
+        if ProblemFamily(rawValue: name) != nil { return name }
         let found = Measures.checkIDs(matching: name)
         guard let first = found.first else {
             throw field.error(Message(verbatim: UnknownCheck(name: name).description))

@@ -1,7 +1,31 @@
+internal import DatasetReader
+
 extension [CheckResult] {
     /// The results with verdicts that count only the findings that are not accepted.
     ///
     /// An alarm that only repeats another is accepted with it, as far as that one accounts for it.
+    func accepting(_ acceptances: [Acceptance], in data: some MeasurementContext, copiedRows: CopiedRows)
+        -> [CheckResult]
+    {
+        guard !acceptances.isEmpty else { return self }
+        let day = Acceptance.today
+        var results = self
+        let groups = FindingGroup.all(
+            in: self, splits: data.outline.splits.map(\.name), textIsAnswer: data.roles.textIsAnswer
+        ) { $0.verdict > .pass }
+        for group in groups {
+            guard let family = group.family else { continue }
+            let size = group.size(copiedRows)
+            for member in group.members {
+                let check = firstIndex { $0.id == member.check.id }!
+                results[check].findings[member.check.findings.firstIndex(of: member.finding)!].standing =
+                    acceptances.compactMap { $0.standing(of: member.finding, in: family, size: size, on: day) }.best
+            }
+        }
+        return results.accepting(acceptances, on: day)
+    }
+
+    /// The same, but only with the acceptances that name a check.
     func accepting(_ acceptances: [Acceptance], on day: String = Acceptance.today) -> [CheckResult] {
         guard !acceptances.isEmpty else { return self }
         let own = map { $0.accepting(acceptances, on: day) }
@@ -16,14 +40,14 @@ extension [CheckResult] {
         }
     }
 
-    /// For each open finding, the entry that would accept it. Those that would follow their cause are left out.
-    var linesToAccept: [String] {
-        flatMap { result in
-            let causes = first { $0.id == result.cause }?.findings ?? []
-            return result.findings.filter { $0.isOpen && ($0.standing != nil || $0.cause(among: causes) == nil) }
-                .map { Acceptance.line(for: $0, of: result.id) }
-        }
+    /// False for a finding that would be accepted with its cause.
+    func needsOwnAcceptance(_ finding: Finding, of result: CheckResult) -> Bool {
+        finding.standing != nil || finding.cause(among: first { $0.id == result.cause }?.findings ?? []) == nil
     }
+}
+
+extension [Acceptance.Standing] {
+    fileprivate var best: Element? { first { $0 == .accepted($0.acceptance) } ?? first }
 }
 
 extension CheckResult {
@@ -33,7 +57,7 @@ extension CheckResult {
         var result = self
         for index in findings.indices where findings[index].verdict > .pass {
             let standings = acceptances.compactMap { $0.standing(of: findings[index], check: id, on: day) }
-            result.findings[index].standing = standings.first { $0 == .accepted($0.acceptance) } ?? standings.first
+            result.findings[index].standing = (standings + [findings[index].standing].compactMap(\.self)).best
         }
         return result
     }
@@ -56,14 +80,8 @@ extension CheckResult {
             return result
         }
         let open = findings.filter(\.isOpen)
-        let lapsed = open.compactMap { finding -> String? in
-            let subject = finding.label.isEmpty || findings.count == 1 ? "this" : "the finding \(finding.label)"
-            switch finding.standing {
-            case .expired(let acceptance): return "\(subject) was accepted only until \(acceptance.until!)"
-            case .outgrown(let acceptance):
-                return "\(subject) has outgrown its accepted size of \(acceptance.size!.text): \(finding.size.phrase)"
-            case .accepted, nil: return nil
-            }
+        let lapsed = open.compactMap {
+            $0.lapse(of: $0.label.isEmpty || findings.count == 1 ? "this" : "the finding \($0.label)")
         }
         let others = open.filter { $0.standing == nil && !$0.label.isEmpty }.map(\.label)
         let isMixed = findings.contains(where: \.isAccepted) && !others.isEmpty
@@ -76,6 +94,17 @@ extension CheckResult {
 }
 
 extension Finding {
+    /// Why the acceptance that names it does not hold, if there is such a one.
+    func lapse(of subject: String) -> String? {
+        switch standing {
+        case .expired(let acceptance): "\(subject) was accepted only until \(acceptance.until!)"
+        case .outgrown(let acceptance):
+            "\(subject) has outgrown its accepted size of \(acceptance.size!.text)"
+                + (ProblemFamily(rawValue: acceptance.check) == nil ? ": \(size.phrase)" : "")
+        case .accepted, nil: nil
+        }
+    }
+
     /// The finding that accounts for this one: in its column and splits, and with at least as many rows.
     fileprivate func cause(among others: [Finding]) -> Finding? {
         others.first { other in

@@ -69,6 +69,11 @@ struct Finding: Codable, Equatable, Sendable {
 }
 
 extension [Finding] {
+    /// Whether each alarm is about less than this share of the rows.
+    func affect(lessThan share: Double) -> Bool {
+        allSatisfy { $0.verdict == .pass || $0.size.value < share * Double($0.size.total ?? 0) }
+    }
+
     /// The findings as a report lists them: one for each identity, the worst first.
     ///
     /// None is worse than its check's verdict. If none is as bad, one for the whole check is added, so that

@@ -21,16 +21,18 @@ extension Report {
 
     /// The number of accepted findings, without those that only repeat another.
     var acceptedCount: Int {
-        allResults.reduce(0) { count, check in
+        let acceptances = allResults.flatMap(\.findings).filter(\.isAccepted).compactMap(\.standing?.acceptance)
+        let ofProblems = Set(acceptances.filter { ProblemFamily(rawValue: $0.check) != nil }.map(\.line))
+        return allResults.reduce(ofProblems.count) { count, check in
             count + check.findings.count { $0.isAccepted && $0.standing?.acceptance.check == check.id }
         }
     }
 
     /// The entries of `accept` for the open findings, the most severe first.
-    var linesToAccept: [String] { (checksBySeverity + (comparison?.changes ?? [])).linesToAccept.map { "  - " + $0 } }
+    var linesToAccept: [String] { problems.flatMap(\.acceptances).map { "  - " + $0 } }
 
     var instructionToAccept: String {
-        "To accept a finding, add its line under accept: in \(declared?.path ?? "a \(option: .settings) file"), with "
+        "To accept a problem, add its line under accept: in \(declared?.path ?? "a \(option: .settings) file"), with "
             + "a reason:"
     }
 }

@@ -7,9 +7,9 @@ enum CanonicalOrder {
     /// Hashes each row of each table over the columns that all tables have.
     ///
     /// - Complexity: O(*n*) in the size of the data.
-    static func hashes(_ tables: [Table]) -> [[UInt64]] {
+    static func hashes(_ tables: [Table], by names: [String]? = nil) -> [[UInt64]] {
         var hashes = tables.map { [UInt64](repeating: 0, count: $0.rowCount) }
-        for name in tables[0].columns.map(\.name) {
+        for name in names ?? tables[0].columns.map(\.name) {
             let columns = tables.compactMap { $0[name] }
             guard columns.count == tables.count else { continue }
             for (table, column) in ComparedColumn.unified(columns).enumerated() { column.fold(into: &hashes[table]) }

@@ -10,6 +10,7 @@ final class ColumnCache {
     private let splits: [Dataset.Split]
     /// Nil if `splits` hold all rows.
     private let commonTypes: [String: StorageType]?
+    private let schema: ExampleSchema
     private let threads: Int
     private var codes: [String: ValueCodes] = [:]
     private var padded: [String: ValueCodes] = [:]
@@ -20,8 +21,9 @@ final class ColumnCache {
     private var unified: [String: [Column]] = [:]
     private(set) var cachedProfiles: [[ColumnProfile]]?
 
-    init(_ splits: [Dataset.Split], commonTypes: [String: StorageType]?, threads: Int) {
+    init(_ splits: [Dataset.Split], schema: ExampleSchema, commonTypes: [String: StorageType]?, threads: Int) {
         self.splits = splits
+        self.schema = schema
         self.commonTypes = commonTypes
         self.threads = threads
     }
@@ -151,7 +153,8 @@ final class ColumnCache {
     /// The hash of each row of a split.
     func rowHashes(_ split: Int) -> [UInt64] {
         if let cached = hashes[split] { return cached }
-        let computed = CanonicalOrder.hashes([splits[split].table])[0]
+        let table = splits[split].table
+        let computed = CanonicalOrder.hashes([table], by: table.columns.flatMap { schema.contents(of: $0.name) })[0]
         hashes[split] = computed
         return computed
     }

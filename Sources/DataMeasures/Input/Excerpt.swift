@@ -9,6 +9,12 @@ enum Excerpt {
         prefix(of: PersonalDataKind.masking(String(text.unicodeScalars.prefix(scanLimit))))
     }
 
+    /// A shorter excerpt in quotation marks, for use in a sentence.
+    static func quoted(_ bytes: [UInt8]) -> String {
+        let text = of(String(decoding: bytes, as: UTF8.self)).replacing("\n", with: "\\n")
+        return "\"\(text.count > 60 ? text.prefix(59) + "…" : text)\""
+    }
+
     static func prefix(of text: String) -> String {
         text.unicodeScalars.count <= limit
             ? text : String(String.UnicodeScalarView(text.unicodeScalars.prefix(limit - 1))) + "…"

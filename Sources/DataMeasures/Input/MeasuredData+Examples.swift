@@ -46,8 +46,8 @@ extension Dataset.Split {
         [.init(name: "split", value: .text(name))] + location(of: row)
     }
 
-    /// A row's location in a sentence, such as `test row 17`.
-    func place(of row: Int) -> String { "\(file(row) ?? name) row \(fileRow(row))" }
+    /// A row's location in a sentence, such as `test row 17`, counted from 1.
+    func place(of row: Int) -> String { "\(file(row) ?? name) row \(fileRow(row) + 1)" }
 
     /// A row's location as one value: a number, or an object if the split has several files.
     func reportedLocation(of row: Int) -> ReportValue {

@@ -26,7 +26,8 @@ final class MeasuredData: MeasurementContext {
         self.input = input
         self.outline = outline ?? DatasetOutline(input)
         self.settings = settings
-        cache = ColumnCache(input.splits, commonTypes: outline?.commonTypes, threads: settings.threads)
+        cache = ColumnCache(
+            input.splits, schema: input.roles.schema, commonTypes: outline?.commonTypes, threads: settings.threads)
     }
 
     var splits: [Dataset.Split] { input.splits }
@@ -107,6 +108,9 @@ final class MeasuredData: MeasurementContext {
 
     /// The words of the text column by split, from when `stats.text` has found them until a sample takes them.
     var columnWords: [Int: ColumnWords] = [:]
+
+    /// By split, until the last check that compares traits has run.
+    var traitSamples: [Int: TraitSample] = [:]
 
     private func makeTextSampler() -> TextSampler {
         let sampler = TextSampler(of: input, threads: settings.threads)

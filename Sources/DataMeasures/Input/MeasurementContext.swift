@@ -16,6 +16,11 @@ extension MeasurementContext {
         threshold.value(in: settings.thresholds, column: column)
     }
 
+    /// Whether the user has set one of a check's thresholds, and so cares about what it finds.
+    func hasOwnThresholds(for check: some Check) -> Bool {
+        settings.thresholds.keys.contains { $0.hasPrefix(check.id + ".") }
+    }
+
     // MARK: - Splits
 
     /// The first split whose name starts with "train", or else the first split.
@@ -93,5 +98,13 @@ extension MeasurementContext {
             return reasonForNoTexts
         }
         return try textIsProse() ? nil : "'\(text)' holds names or short phrases, not sentences"
+    }
+}
+
+extension ExampleSchema {
+    /// The columns with what a column says. For a chat these are its messages, since formats spell its JSON differently.
+    func contents(of column: String) -> [String] {
+        let messages = parts.filter { $0.source == column && [.prompts, .replies, .system].contains($0.reading) }
+        return messages.contains { $0.reading == .replies } ? messages.map(\.column) : [column]
     }
 }

@@ -76,7 +76,7 @@ package struct MeasureJob: Codable {
             }
             let (outcomes, snapshot) = try together {
                 try Measures.checks(for: data).mapTogether { check in
-                    (check: check, outcome: try job.remember("finding.\(check.id)") { try check.measure(data) })
+                    (check: check, outcome: try job.remember("finding.\(check.id)") { try check.outcome(on: data) })
                 }
             } _: {
                 takesSnapshot ? try DataSnapshot(data) : nil

@@ -86,9 +86,11 @@ public struct CleanPlan: Sendable {
     }
 
     /// Whether cleaning the existing splits would succeed, if those without labels are kept.
-    static func isPossible(for data: PartitionedData) -> Bool {
+    static func isPossible(for data: PartitionedData, joiningSimilar: Bool) -> Bool {
         let options = CleanOptions(keptSplits: data.unlabeledSplits, divides: false)
-        return (try? outcomes(data.parts.whole!, CleanRules(data, options: options), nil)) != nil
+        guard let whole = try? data.parts.whole else { return false }
+        return (try? outcomes(whole, CleanRules(data, options: options), joiningSimilar ? Resemblances(whole) : nil))
+            != nil
     }
 
     /// Plans again until the cleaned splits have no rewordings in each other.

@@ -4,9 +4,6 @@ internal import TableScans
 
 /// The rows that cleaning drops on request, because a check or a rule flags them.
 struct FlaggedDrops {
-    /// These have doubts rather than rows to drop, so naming them means all of their rows.
-    private static let doubtingChecks: Set = ["labels.errors", "labels.baseline"]
-
     private var reasons: [RowAddress: String] = [:]
     private(set) var warnings: [String] = []
 
@@ -21,7 +18,7 @@ struct FlaggedDrops {
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
-            for row in rows() where row.isSurplus || Self.doubtingChecks.contains(check.id) {
+            for row in rows() where row.isSurplus || check.traits.contains(.flagsDoubts) {
                 guard checks.contains(check.id) || rules.contains(where: { $0.name == row.reason.kind }) else {
                     continue
                 }

@@ -112,7 +112,7 @@ public struct Gate: Equatable, Sendable {
 
 extension Gate.Rule {
     fileprivate func covers(_ check: any Check) -> Bool {
-        checks?.contains(check.id) ?? true && (namesCheck || minVerdict == .warn || !check.isAdvisory)
+        checks?.contains(check.id) ?? true && (namesCheck || minVerdict == .warn || !check.traits.contains(.advisory))
     }
 
     /// Changes count if the rule names them, or is for all new findings. `leakage:new` also counts the loss of a check

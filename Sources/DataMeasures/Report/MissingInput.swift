@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 
 /// An input that a check requires and the dataset lacks.
@@ -71,5 +72,23 @@ extension CheckResult {
     /// What the check was skipped for lack of. Some reasons go on after that of the missing input.
     var missingInput: MissingInput? {
         verdict == .skipped ? MissingInput.allCases.last { summary.hasPrefix($0.reason) } : nil
+    }
+}
+
+extension MeasurementContext {
+    /// False for the inputs whose absence only the cells can show. A check reports those itself.
+    func lacks(_ input: MissingInput) -> Bool {
+        switch input {
+        case .splits: outline.splits.count < 2
+        case .splitsOrReference: outline.tables.count < 2
+        case .label: labelColumn == nil
+        case .texts: roles.text == nil && settings.embeddings == nil
+        case .recordings: !outline.hasRecordings
+        case .pictures: outline.pictureParts.isEmpty
+        case .votes: outline.votesOrigin == nil
+        case .windows: schema.windows == nil
+        case .reference: outline.reference == nil
+        case .times, .groups, .identifiers, .protectedColumns, .parts: false
+        }
     }
 }

@@ -42,6 +42,7 @@ public struct Report: Equatable, Sendable {
     var snapshot: DataSnapshot?
     var thresholds: [String: Double] = [:]
     var ranAllChecks = true
+    var copiedRows = CopiedRows()
 
     /// The worst verdict of the checks that ran, or `skipped` if none did.
     ///
@@ -61,17 +62,6 @@ public struct Report: Equatable, Sendable {
         let ordered = checks.filter(isReading) + checks.filter { !isReading($0) }
         return ordered.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
             .map(\.element)
-    }
-
-    /// The warnings and failures that repeat no other, most severe first.
-    var alarms: [CheckResult] { checksBySeverity.filter { $0.verdict > .pass && $0.cause == nil } }
-
-    /// The checks that only repeat an alarm.
-    func repeats(of alarm: CheckResult) -> [CheckResult] { checks.filter { $0.cause == alarm.id } }
-
-    /// The command that repairs what a check found, if cleaning does. It would lose data that was not read.
-    func repair(of alarm: CheckResult) -> String? {
-        alarm.isRepairable && self[check: ReadingCheck.files.id]?.verdict != .fail ? repairCommand : nil
     }
 
     /// What the examples are, such as "chats".
@@ -118,4 +108,9 @@ public struct CheckResult: Equatable, Sendable {
     /// Whether the cleaned dataset would pass this check.
     var isRepairable = false
     var findings: [Finding] = []
+    var isMinor = false
+    var statement: String?
+    var problemTitle: String?
+    var traits: Set<CheckTrait> = []
+    var likeness: Likeness?
 }

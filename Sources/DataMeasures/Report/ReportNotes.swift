@@ -56,11 +56,9 @@ enum ReportNotes {
 }
 
 extension Report {
-    private static let rowComparisons = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.audio"]
-
     /// Whether checks for overlap between splits were selected, but all of them were skipped.
     var skippedOverlapChecks: Bool {
-        let comparisons = checks.filter { Self.rowComparisons.contains($0.id) }
+        let comparisons = checks.filter { $0.traits.contains(.comparesSplits) }
         return !comparisons.isEmpty && comparisons.allSatisfy { $0.verdict == .skipped }
     }
 

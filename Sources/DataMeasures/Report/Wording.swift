@@ -17,7 +17,15 @@ enum Wording {
     /// `'a', 'b' and 'c'`, or the first few names and the number of the others.
     static func list(_ names: [String], limit: Int = 5) -> String {
         let shown = names.prefix(limit).map { "'\($0)'" } + (names.count > limit ? ["\(names.count - limit) more"] : [])
-        return shown.count < 2 ? shown.joined() : shown.dropLast().joined(separator: ", ") + " and " + shown.last!
+        return series(shown)
+    }
+
+    /// About seven digits, and no decimals for a whole number.
+    static func number(_ value: Double) -> String { Int(exactly: value).map(String.init) ?? "\(Float(value))" }
+
+    /// `a, b and c`
+    static func series(_ items: [String]) -> String {
+        items.count < 2 ? items.joined() : items.dropLast().joined(separator: ", ") + " and " + items.last!
     }
 
     /// Returns a summary suffix that states the sample size, or an empty string if all the data was used.

@@ -67,7 +67,7 @@ package struct SettingsFile {
         try readChecks(field)
         var reader = RuleReader()
         if let rows = field("rows") { try reader.readRows(rows) }
-        try readColumns(field("columns"), &reader)
+        try readColumns(field("columns"), &reader, locate)
         for rule in try Self.list(field("rules"), of: "rules") { try reader.readRule(rule) }
         let acceptances = try Self.list(field("accept"), of: "findings").map(Acceptance.init)
         _ = try field("description")?.text()
@@ -87,15 +87,19 @@ package struct SettingsFile {
         return DatasetError(error.code, located.path, located.reason)
     }
 
+    private static func paths(_ field: YAMLField, _ locate: Locator, isOptional: Bool = false) throws -> [String] {
+        try field.texts().flatMap { path -> [String] in
+            guard !path.contains("://") else { throw field.error("'\(path)' is an address; name a local file") }
+            guard let found = locate(path) ?? (isOptional ? [] : nil) else {
+                throw field.error("'\(path)' is not among the uploaded files; upload it, or remove this line")
+            }
+            return found
+        }
+    }
+
     private mutating func readFiles(_ field: (String) -> YAMLField?, _ locate: Locator) throws {
         func paths(_ field: YAMLField?, isOptional: Bool = false) throws -> [String] {
-            try field?.texts().flatMap { path -> [String] in
-                guard !path.contains("://") else { throw field!.error("'\(path)' is an address; name a local file") }
-                guard let found = locate(path) ?? (isOptional ? [] : nil) else {
-                    throw field!.error("'\(path)' is not among the uploaded files; upload it, or remove this line")
-                }
-                return found
-            } ?? []
+            try field.map { try Self.paths($0, locate, isOptional: isOptional) } ?? []
         }
         func path(_ key: String, isOptional: Bool = false) throws -> String? {
             _ = try field(key)?.text()
@@ -166,7 +170,7 @@ package struct SettingsFile {
         examples = try field("examples")?.integer(in: 0...1_000_000)
     }
 
-    private mutating func readColumns(_ field: YAMLField?, _ reader: inout RuleReader) throws {
+    private mutating func readColumns(_ field: YAMLField?, _ reader: inout RuleReader, _ locate: Locator) throws {
         guard let field else { return }
         guard let members = field.members else { throw field.expected("rules for each column, as age: {min: 0}") }
         for (key, value) in members {
@@ -178,6 +182,7 @@ package struct SettingsFile {
             let node = YAMLNode(content: content, origin: value.node.origin)
             let mapping = try YAMLMapping(YAMLField(node: node, path: value.path, file: value.file, code: value.code))
             try reader.readColumn(name, mapping)
+            try reader.readReference(of: name, mapping) { try Self.paths($0, locate) }
             if let own = mapping["thresholds"] {
                 thresholds.merge(try ThresholdFile.values(in: own, column: name)) { $1 }
             }

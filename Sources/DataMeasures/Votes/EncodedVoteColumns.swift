@@ -36,14 +36,23 @@ struct EncodedVoteColumns {
 
 extension Dataset.Votes {
     /// A version's votes on its own examples, or nil if there are no others.
-    var onSettledTasks: Dataset.Votes? {
-        guard question != nil, case .bool(let isUnsettled)? = table["on_unsettled_task"]?.storage,
-            isUnsettled.contains(true)
-        else { return nil }
-        let rows = isUnsettled.indices.filter { !isUnsettled[$0] }
-        return Dataset.Votes(
+    var onSettledTasks: Dataset.Votes? { without(flag: "on_unsettled_task") }
+
+    /// A version's votes on the tasks whose label no reviewer has set, or nil if there are no others.
+    var onUnreviewedTasks: Dataset.Votes? { without(flag: "on_reviewed_task") }
+
+    func filter(_ isIncluded: (_ row: Int) -> Bool) -> Dataset.Votes {
+        let rows = (0..<table.rowCount).filter(isIncluded)
+        var votes = Dataset.Votes(
             table: Table(columns: table.columns.map { $0.rows(rows) }), task: task, worker: worker, label: label,
             origin: origin, areTranscripts: areTranscripts)
+        votes.question = question
+        return votes
+    }
+
+    private func without(flag: String) -> Dataset.Votes? {
+        guard question != nil, case .bool(let flags)? = table[flag]?.storage, flags.contains(true) else { return nil }
+        return filter { !flags[$0] }
     }
 
     /// The votes with transcripts replaced by their normalised form, so that matching answers are equal.

@@ -8,9 +8,11 @@ extension Report {
 
     /// The report as Markdown, for a pull request.
     public func markdown() -> String {
-        var lines = ["# \(title)", "", headline + ".", ""]
+        let problems = problems
+        var lines = ["# \(title)", "", "**\(conclusion(problems))** \(Self.escaped(reason(problems)))", ""]
         let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + remarks
         lines += reading.lines(isComplete: false).flatMap { ["**\($0.heading):** \(Self.escaped($0.text))", ""] }
+        lines += markdown(of: problems) + ["## What was measured", "", "Checks: \(tally).", ""]
         if !notes.isEmpty { lines += notes.map { "- " + Self.escaped($0) } + [""] }
         lines += Self.table(
             ["Split", "Rows", "Columns", "File", "SHA-256"],
@@ -42,9 +44,6 @@ extension Report {
                 "## \(check.title) (`\(check.id)`): \(check.verdict.rawValue)", "", Self.escaped(check.summary), "",
             ]
             if let cause = check.cause { lines += ["This has the same cause as `\(cause)`.", ""] }
-            if let advice = check.advice, check.cause == nil {
-                lines += ["**What to do:** \(Self.escaped(advice))", ""]
-            }
             for case .table(let title, let columns, let rows) in check.figures {
                 lines += ["### \(Self.escaped(title))", ""]
                 lines += Self.table(columns, Array(rows.prefix(Self.maxMarkdownRows)))
@@ -52,6 +51,22 @@ extension Report {
         }
         lines += ["Measured with Quorum \(QuorumVersion.current).", ""]
         return lines.joined(separator: "\n")
+    }
+
+    private func markdown(of problems: [Problem]) -> [String] {
+        var lines: [String] = []
+        for (index, problem) in problems.enumerated() where problem.severity > .minor {
+            let size = problem.extent.map { ", in " + Self.escaped($0.phrase) } ?? ""
+            lines += ["## \(index + 1). \(problem.title)\(size) (`\(problem.id)`): \(problem.severity.rawValue)", ""]
+            lines += [Self.escaped(([problem.statement] + problem.details).joined(separator: " ")), ""]
+            lines += problem.quotes.flatMap { ["> " + Self.escaped("\($0.place): \($0.phrase)"), ""] }
+            if let advice = problem.advice { lines += ["**What to do:** \(Self.escaped(advice))", ""] }
+        }
+        if let (promise, command) = repair(problems) {
+            lines += [promise + ":", "", "    " + TerminalText.plain(command), ""]
+        }
+        let minor = problems.filter { $0.severity == .minor }.map { "- " + Self.escaped($0.line) }
+        return lines + (minor.isEmpty ? [] : ["## Minor notes", ""] + minor + [""])
     }
 
     static func rows(_ comparison: ReportComparison) -> [[String]] {

@@ -113,6 +113,7 @@ extension Report {
                 }),
             "reading": reading.value,
             "settings": settings,
+            "problems": .list(problems.map(\.value)),
             "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),
             "seconds": .number(seconds),
@@ -126,6 +127,7 @@ extension CheckResult {
             "id": .text(id), "verdict": .text(verdict.rawValue), "summary": .text(summary),
             "advice": ReportValue(advice), "missing": ReportValue(missingInput?.rawValue),
             "cause": ReportValue(cause), "values": values, "examples": .list(examples),
+            "traits": .list(CheckTrait.allCases.filter(traits.contains).map { .text($0.rawValue) }),
             "findings": .list(findings.map { $0.reported(check: id) }),
         ]
     }

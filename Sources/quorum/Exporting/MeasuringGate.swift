@@ -11,7 +11,8 @@ import QuorumCore
 /// The quality gate of exports, built from the checks of `quorum measure`.
 struct MeasuringGate: ExportGate {
     private static let maxExampleIDs = 3
-    private static let textOverlapChecks: Set = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.ngram"]
+    private static let textOverlapChecks = Measures.checkIDs(with: .comparesTexts).intersection(
+        Measures.checkIDs(with: .findsCopies))
 
     let rules: Gate
     /// The rules as the user wrote them.

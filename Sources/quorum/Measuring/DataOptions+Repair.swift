@@ -19,11 +19,13 @@ extension DataOptions {
         let repeated = [
             ("input", columns.input), ("target", columns.target), ("ignore", columns.ignore), ("group", columns.group),
             ("reference", columns.reference), ("keep", report.unlabeledSplits),
+            ("drop", report.repairedChecks(with: .repairedByDropping)),
         ]
         let options = single.map { ($0, [$1].compactMap { $0 }) } + repeated
         let flags = [
             files.header.map { $0 ? "--header" : "--no-header" }, exactLabels ? "--exact-labels" : nil,
             report.inputs.count == 1 ? "--no-split" : nil,
+            report.repairedChecks(with: .repairedByJoining).isEmpty ? nil : "--join-similar",
         ]
         let words =
             [file].compactMap { $0 } + named + options.flatMap { name, values in values.flatMap { ["--" + name, $0] } }

@@ -40,9 +40,9 @@ struct Findings: Encodable {
     }
 
     /// The checks that doubt the label of every row that they flag.
-    static let labelChecks = ["labels.conflicts", "labels.errors"]
+    static let labelChecks = Measures.checkIDs(with: .doubtsLabels)
     /// The checks whose groups are copies of one recording, which should have one label.
-    private static let recordingChecks = ["duplicates.audio", "leakage.audio"]
+    private static let recordingChecks = Measures.checkIDs(with: .readsRecordings)
     private static let maxExampleRows = 24
     private static let maxRowsPerExample = 4
     private static let maxTextLength = 300

@@ -136,3 +136,25 @@ def test_numbers_that_agree_as_a_scale_get_that_figure_too(tmp_path):
     (tmp_path / "votes.jsonl").write_text(lines(*(
         {"task": task, "worker": f"w{shift}", "label": task % 8 + shift} for task in range(40) for shift in (0, 1))))
     assert "if the numbers are a scale" in agreement(tmp_path / "votes.jsonl")["summary"]
+
+
+def voted(site, quorum_rule, answer, people):
+    team = FormTeam(site, [choice("safe")], items(30), TEXT, quorum_rule)
+    team.import_rows([{"id": n, "annotator": f"old {person}", "safe": ["yes", "no"][answer(n, person) % 2]}
+                      for n in range(30) for person in range(people)], "&as=annotations")
+    return team
+
+
+def test_low_agreement_only_warns_if_one_annotator_causes_it(site):
+    check = agreement(*frozen(voted(site, "2/3", lambda n, person: n if person else n // 2, 3)))
+    assert check["verdict"] == "warn" and "alone causes it: the others reach 1.000" in check["summary"]
+
+
+def test_low_agreement_fails_until_a_reviewer_has_set_the_labels(site):
+    team = voted(site, "2/3", lambda n, person: n + (n % 3 == person), 3)
+    tasks = team.call("lead", "GET", f"{team.path}/tasks")["tasks"]
+    for reviewed, verdict in ((tasks[:3], "fail"), (tasks[3:], "warn")):
+        decision = {"action": "label", "label": {"safe": "no"}, "tasks": [task["id"] for task in reviewed]}
+        team.call("lead", "POST", f"{team.path}/task-actions", decision)
+        check = agreement(*frozen(team))
+        assert (check["verdict"], "a reviewer has set" in check["summary"]) == (verdict, verdict == "warn")

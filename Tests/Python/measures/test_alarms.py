@@ -73,7 +73,8 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     assert {found[name]["cause"] for name in ("leakage.near_overlap", "leakage.ngram")} == {"leakage.exact_overlap"}
     run(*options, "--fail-on", "leakage.near_overlap", expect=(1,))
     output = run(*options).stdout
-    assert output.count("\nFAIL") == 1 and "stats.columns" not in output and "the examples are texts" in output
+    assert output.count("\nFAIL") == output.count("[leakage.copies]") == 2
+    assert "stats.columns" not in output and "the examples are texts" in output
     assert "stats.columns" in run(*options, "--all").stdout
     command = shlex.split(output.partition("Repair: quorum")[2].splitlines()[0])
     subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=False)

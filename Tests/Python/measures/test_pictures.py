@@ -68,7 +68,7 @@ def test_altered_copies_are_shown_beside_their_originals_and_exact_ones_are_left
     data = files(tmp_path, train=SCENES | {"again.png": SCENES["17.png"], "small.png": encoded(scene(18).reduce(2))},
                  test=copies | {"exact.png": SCENES["19.png"], "new.png": encoded(scene(99))})
     stats, within, across = checks(data, "--html", tmp_path / "report.html", "--rows", tmp_path / "rows")
-    assert [check["verdict"] for check in (stats, within, across)] == ["pass", "warn", "warn"]
+    assert [check["verdict"] for check in (stats, within, across)] == ["pass", "warn", "fail"]
     assert names(within) == {"small.png": "18.png"}
     assert names(across) == {name: f"{seed}.png" for seed, name in enumerate(EDITS)}
     rows = pandas.read_csv(tmp_path / "rows/leakage.pictures.csv")

@@ -122,7 +122,9 @@ def test_a_job_in_parts_gives_the_same_findings(generate, tmp_path):
     _, *roles = data.write(tmp_path)
     arguments = [
         "--train", tmp_path / "train.csv", "--test", tmp_path / "test.csv", *roles, "--checks",
-        "labels.alignment,labels.baseline,leakage.shortcuts,leakage.neighbours,leakage.group,splits,integrity,drift",
+        "labels.alignment,labels.baseline,leakage.shortcuts,leakage.neighbours,leakage.group,splits,"
+        "integrity.examples,integrity.series,integrity.values,integrity.numbers,integrity.texts,integrity.outliers,"
+        "drift.columns,drift.labels,drift.vocabulary,drift.multivariate",
     ]
     report = Job(tmp_path / "job").start(*arguments, "--buckets", 2).finish().report()
     assert_same_report(report, measure(*arguments))

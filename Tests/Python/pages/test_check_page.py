@@ -110,7 +110,7 @@ def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site,
     log_in(page, "lead", "/check")
     drop(page, **{"few.csv": rows.to_csv(index=False).encode()})
     finding = page.get_by_role("article", name="Likely wrong labels")
-    expect(finding).to_contain_text("Too few to warn")
+    expect(finding).to_contain_text("Minor")
     expect(finding).to_be_in_viewport()
     finding.get_by_role("link", name="Send to people").click()
     page.get_by_role("button", name="Send these rows to people").click()

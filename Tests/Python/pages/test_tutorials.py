@@ -153,7 +153,7 @@ def test_cleaning(tmp_path, new_page):
         drop(page, REPOSITORY / "examples/reviews.csv")
         expect(page.get_by_text("Rows removed: 3.")).to_be_visible()
         # The command line said "1 check failed, 23 passed".
-        expect(page.get_by_role("heading", level=1)).to_contain_text("1 of 24 checks failed.")
+        expect(page.get_by_role("heading", level=1)).to_contain_text("It has 1 problem.")
         expect(page.get_by_role("group", name="What was read")).to_contain_text("reviews.csv")
         expect(page.get_by_role("row", name="label Label Guessed from its name")).to_be_visible()
         tutorial.picture(page, "cleaning-page", height=800)

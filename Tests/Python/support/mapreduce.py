@@ -121,8 +121,14 @@ def without_paths(report):
     return report | {"inputs": inputs}
 
 
+def comparable(report):
+    """A job lists no rows and tries no repair, so its problems can have smaller sizes and fewer quotes."""
+    problems = sorted([each["severity"], sorted(each["checks"]), sorted(each["splits"])] for each in report["problems"])
+    return report | {"seconds": 0, "problems": problems}
+
+
 def assert_same_report(actual, expected):
-    found = list(differences(actual | {"seconds": 0}, expected | {"seconds": 0}))
+    found = list(differences(comparable(actual), comparable(expected)))
     assert not found, "\n".join(found[:20])
 
 

@@ -26,6 +26,7 @@ from ._folds import FoldReports, measure_folds
 from ._generate import GeneratedData, generate
 from ._measure import measure
 from ._predict import predict
+from ._problem import Problem
 from ._report import Report
 from ._search import search
 from ._settings import init
@@ -41,6 +42,7 @@ __all__ = [
     "FoldReports",
     "GeneratedData",
     "JobFailed",
+    "Problem",
     "QuorumError",
     "QuorumWarning",
     "Refusal",

@@ -7,10 +7,12 @@ from collections.abc import Iterable
 from html import escape
 from typing import TYPE_CHECKING, Any
 
+from ._problem import Problem, quoted_lines
+
 if TYPE_CHECKING:
     from ._check import CheckResult
 
-_COLORS = {"pass": "#0b6a66", "warn": "#8a4b00", "fail": "#b3261e", "skipped": "#4b5e5a"}
+_COLORS = {"pass": "#0b6a66", "warn": "#8a4b00", "fail": "#b3261e", "skipped": "#4b5e5a", "minor": "#4b5e5a"}
 _CELL = '<td style="text-align:left;vertical-align:top;padding:.4em .6em;max-width:none">'
 
 
@@ -29,12 +31,20 @@ def paragraph(text: str, verdict: str | None = None) -> str:
 
 
 def check_table(checks: Iterable[CheckResult[Any]]) -> str:
-    rows = []
-    for check in checks:
-        advice = f'<div style="opacity:.75">{escape(check.advice)}</div>' if check.advice else ""
-        name = f'<code style="white-space:nowrap">{escape(check.id)}</code>'
-        cells = [badge(check.verdict), name, escape(check.summary) + advice]
-        rows.append("<tr>" + "".join(f"{_CELL}{cell}</td>" for cell in cells) + "</tr>")
+    return _table(_row(check.verdict, check.id, [check.summary], check.advice) for check in checks)
+
+
+def problem_table(problems: Iterable[Problem]) -> str:
+    return _table(_row(each.severity, each.id, [each.statement, *quoted_lines(each)], each.advice) for each in problems)
+
+
+def _row(verdict: str, name: str, lines: list[str], advice: str | None) -> str:
+    text = "<br>".join(map(escape, lines)) + (f'<div style="opacity:.75">{escape(advice)}</div>' if advice else "")
+    cells = [badge(verdict), f'<code style="white-space:nowrap">{escape(name)}</code>', text]
+    return "<tr>" + "".join(f"{_CELL}{cell}</td>" for cell in cells) + "</tr>"
+
+
+def _table(rows: Iterable[str]) -> str:
     return f'<table style="margin:.5em 0;font-size:inherit;table-layout:auto">{"".join(rows)}</table>'
 
 

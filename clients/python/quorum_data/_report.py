@@ -11,6 +11,7 @@ from typing import Any, Generic
 from . import _html
 from ._check import CheckResult
 from ._inputs import Inputs
+from ._problem import Problem, quoted_lines, read_problem
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
@@ -25,6 +26,7 @@ class Report(Generic[FrameT]):
         verdict: The worst verdict, whatever the gate.
         passed: Whether the data passes the gate.
         failures: The reason for each check that fails the gate, by its name.
+        problems: What is wrong and not accepted, the worst first.
         notes: What was compared, and what was inferred about the data.
         reading: The files that were `read` and `left_out`, the `rewritten` cells and the columns' `roles`.
         shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
@@ -55,6 +57,7 @@ class Report(Generic[FrameT]):
             failure["id"]: failure["reason"] if failure["could_run"] else f"could not run: {failure['reason']}"
             for failure in document["gate"]["failures"]
         }
+        self.problems: list[Problem] = [read_problem(entry) for entry in document.get("problems", [])]
         self.notes: list[str] = document["notes"]
         self.reading: dict[str, Any] = document["reading"]
         self.shape: str = document["settings"]["examples"]["shape"]
@@ -151,7 +154,7 @@ class Report(Generic[FrameT]):
         return len(self._checks)
 
     def __repr__(self) -> str:
-        findings = [f"{check.verdict}  {check.id}: {check.summary}" for check in self._alarms()]
+        findings = ["\n      ".join([repr(problem), *quoted_lines(problem)]) for problem in self.problems]
         findings += [f"accepted  {line}" for line in self._accepted()]
         shape = f"the examples are {self._document['settings']['examples']['description']}"
         notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self._reading_notes(), *self.notes]]
@@ -162,7 +165,7 @@ class Report(Generic[FrameT]):
             _html.paragraph(self._headline(), self.verdict),
             *map(_html.paragraph, self._gate_notes()),
             *map(_html.paragraph, self._reading_notes()),
-            _html.check_table(self._alarms()),
+            _html.problem_table(self.problems),
             *(_html.paragraph(f"Accepted: {line}") for line in self._accepted()),
             _html.collapsed("What was compared", "".join(map(_html.paragraph, self.notes))),
             _html.collapsed("Passed and skipped checks", _html.check_table(self._with_verdict("pass", "skipped"))),
@@ -174,9 +177,6 @@ class Report(Generic[FrameT]):
 
     def _with_verdict(self, *verdicts: Verdict) -> list[CheckResult[FrameT]]:
         return [check for verdict in verdicts for check in self if check.verdict == verdict]
-
-    def _alarms(self) -> list[CheckResult[FrameT]]:
-        return [*self._with_verdict("fail", "warn"), *self.changes.values()]
 
     def _accepted(self) -> list[str]:
         return [

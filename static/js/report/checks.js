@@ -11,7 +11,9 @@ import { hasMessage, t } from "../i18n/messages.js";
  *   findings?: Finding[], missing?: string | null}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
- *   reading?: import("./reading.js").Reading}} Report
+ *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
+ * @typedef {{id: string, severity: "fail" | "warn" | "minor", checks: string[], splits: string[], rows: number | null,
+ *   of_rows: number | null, accept: string[]}} Problem
  *
  * @typedef {object} Example
  * @property {string} split
@@ -51,6 +53,31 @@ export function describeCheck(id, part) {
 /** @param {string | undefined} verdict */
 export function isAlarm(verdict) {
   return verdict === "warn" || verdict === "fail";
+}
+
+/**
+ * What is wrong, the worst first. A report that was stored without problems has one for each alarm of its own.
+ *
+ * @param {Report} report
+ * @returns {Problem[]}
+ */
+export function problemsOf({ problems, checks }) {
+  if (problems) return problems.filter((problem) => checks.some(({ id }) => id === problem.checks[0]));
+  const alarms = ["fail", "warn"].flatMap((name) => checks.filter((check) => check.verdict === name && !check.cause));
+  return alarms.map((check) => problemOf(check, checks.filter((other) => other.cause === check.id)));
+}
+
+/** @type {(check: Check, repeats?: Check[]) => Problem} */
+export function problemOf({ id, verdict, findings = [] }, repeats = []) {
+  return {
+    id,
+    severity: verdict === "fail" || verdict === "warn" ? verdict : "minor",
+    checks: [id, ...repeats.map((check) => check.id)],
+    splits: [],
+    rows: null,
+    of_rows: null,
+    accept: findings.flatMap(({ accept }) => accept ?? []),
+  };
 }
 
 /** @param {Record<string, string>} verdicts by check */

@@ -8,9 +8,10 @@ import {
   LABEL_CHECKS,
   MIN_EXAMPLES,
   describeCheck,
-  isAlarm,
   isTooSmall,
   leakageGap,
+  problemOf,
+  problemsOf,
   reasonForSkipping,
   splitName,
 } from "./checks.js";
@@ -21,11 +22,15 @@ import { readingSection } from "./reading.js";
 /**
  * @typedef {import("./checks.js").Report} Report
  * @typedef {import("./checks.js").Check} Check
+ * @typedef {import("./checks.js").Problem} Problem
  * @typedef {import("./checks.js").Rows} Rows
  * @typedef {{main?: Node | false, more?: Node | false}} Actions `main` stands in the finding's line
  * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Actions,
  *   titleOf?: (question: string) => string}} Subject
  */
+
+/** Only their own summaries can say what these checks have found. */
+const NEEDS_SUMMARY = /^(rules|changes|reading)\.|\.(minority|blocks|writing|agreement)$/;
 
 /**
  * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
@@ -33,7 +38,7 @@ import { readingSection } from "./reading.js";
  * @param {Report} report
  */
 export function fitnessOf(report) {
-  const worst = ["fail", "warn"].find((name) => report.checks.some((check) => check.verdict === name));
+  const worst = ["fail", "warn"].find((name) => problemsOf(report).some(({ severity }) => severity === name));
   return worst ?? (leakageGap(report) ? "unchecked" : isTooSmall(report) ? "small" : "pass");
 }
 
@@ -45,14 +50,11 @@ export function fitnessOf(report) {
  */
 export function showVerdict(heading, report) {
   const fitness = fitnessOf(report);
-  // As on the command line, a check that only repeats another is not counted.
-  const counted = report.checks.filter((check) => check.verdict !== "skipped" && !check.cause);
-  const total = counted.length;
-  const count = counted.filter((check) => check.verdict === fitness).length;
+  const count = problemsOf(report).filter(({ severity }) => severity !== "minor").length;
   const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
-  renderIfChanged(heading, [fitness, count, total], () => [
+  renderIfChanged(heading, [fitness, count], () => [
     verdict(/** @type {any} */ (look), t(`report.verdict.${fitness}`)),
-    element("span", {}, " ", t(`report.tally.${fitness}`, { count, total })),
+    element("span", {}, " ", count > 0 ? t("report.problems", { count }) : t(`report.tally.${fitness}`)),
   ]);
 }
 
@@ -78,19 +80,21 @@ export function reportSummary(report, subject) {
  * @param {Subject} subject
  */
 export function reportBody(report, findings, subject) {
-  const line = (/** @type {Check} */ check) => finding(check, findings.checks[check.id], report, subject);
+  const line = (/** @type {Problem} */ problem) => problemLine(problem, findings, report, subject);
   const minor = report.checks.filter((check) =>
     check.verdict === "pass" && findings.checks[check.id] && !check.findings?.some((each) => each.accepted));
+  const listed = problemsOf(report);
+  const isListed = (/** @type {Check} */ { id }) => listed.some(({ checks }) => checks.includes(id));
   // A few wrong labels are worth correcting, so they are not folded away with the rest.
-  const listed = [...alarms(report), ...minor.filter(({ id }) => LABEL_CHECKS.includes(id))];
-  const passed = report.checks.filter((check) => check.verdict === "pass" && !listed.includes(check));
+  listed.push(...minor.filter((check) => LABEL_CHECKS.includes(check.id) && !isListed(check)).map((c) => problemOf(c)));
+  const passed = report.checks.filter((check) => check.verdict === "pass" && !isListed(check));
   const clean = passed.filter((check) => !minor.includes(check)).map(({ id }) => describeCheck(id, "name"));
   return [
     ...readingSection(report.reading),
     ...listed.map(line),
     ...accepted(report),
     ...fold("pass", passed.length, [
-      passed.filter((check) => minor.includes(check)).map(line),
+      passed.filter((check) => minor.includes(check)).map((check) => line(problemOf(check))),
       element("ul", {}, clean.map((name) => element("li", {}, name))),
     ]),
     ...skippedChecks(report),
@@ -109,15 +113,6 @@ export function progressOf(text, fraction) {
     element("p", { class: "muted", role: "status" }, text),
     element("progress", { max: 1, value: fraction, "aria-label": text }),
   ];
-}
-
-/**
- * The failures and then the warnings, without those that only repeat another.
- *
- * @param {Report} report
- */
-function alarms({ checks }) {
-  return ["fail", "warn"].flatMap((name) => checks.filter((check) => check.verdict === name && !check.cause));
 }
 
 /** @param {Report} report */
@@ -140,51 +135,73 @@ function compared({ inputs, checks }) {
 }
 
 /**
- * @param {Check} check
- * @param {Rows | undefined} rows
+ * A problem's line, which opens to the evidence of each check that adds rows of its own.
+ *
+ * @param {Problem} problem
+ * @param {import("./checks.js").Findings} findings
  * @param {Report} report
  * @param {Subject} subject
  */
-function finding(check, rows, report, subject) {
-  const name = describeCheck(check.id, "name");
-  const repeats = report.checks.filter((other) => other.cause === check.id && isAlarm(other.verdict));
-  const { main, more } = subject.actions(check, rows);
-  const explanation = stack(
-    element("p", {}, describeCheck(check.id, "meaning")),
-    // Only its own summary can say what a rule, a change or a doubt is about.
-    /^(rules|changes|reading)\./.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
-    comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
-    repeats.length > 0 &&
-      element(
-        "p",
-        { class: "muted" },
-        t("report.repeats", { findings: formatList(repeats.map(({ id }) => describeCheck(id, "name"))) }),
-      ),
-    more,
-    report.settings_file && isAlarm(check.verdict) && linesToAccept(check),
-  );
-  const examples = rows && exampleList(rows.examples, subject);
-  const figures = stack(evidence(check, rows, report, subject.titleOf), examples);
-  const total = report.inputs.reduce((sum, input) => sum + input.rows, 0);
-  const size = rows && [element("b", {}, t("report.rows", { count: rows.rows })), " ", formatRate(rows.rows / total)];
+function problemLine(problem, findings, report, subject) {
+  const [first, ...others] = problem.checks.flatMap((id) => report.checks.filter((check) => check.id === id));
+  const repeats = others.filter(({ cause }) => cause).map(({ id }) => describeCheck(id, "name"));
+  const name = describeCheck(first.id, "name");
+  const { main, more } = subject.actions(first, findings.checks[first.id]);
+  const sections = [
+    checkEvidence(first, findings.checks[first.id], report, subject, [
+      repeats.length > 0 && element("p", { class: "muted" }, t("report.repeats", { findings: formatList(repeats) })),
+      more,
+      report.settings_file && problem.accept.length > 0 && linesToAccept(problem),
+    ]),
+    ...others.filter(({ cause }) => !cause).flatMap((check) => {
+      const rows = findings.checks[check.id];
+      const actions = subject.actions(check, rows);
+      return [
+        element("h3", {}, describeCheck(check.id, "name")),
+        checkEvidence(check, rows, report, subject, [actions.main && element("div", {}, actions.main), actions.more]),
+      ];
+    }),
+  ];
+  const look = problem.severity === "minor" ? "pass" : problem.severity;
   const summary = element(
     "summary",
     {},
-    verdict(check.verdict, t(`report.mark.${check.verdict}`)),
-    element("div", {}, element("h2", {}, name), element("p", { class: "note muted" }, describeCheck(check.id, "advice"))),
-    element("span", { class: "number" }, size),
+    verdict(look, t(`report.mark.${look}`)),
+    element("div", {}, element("h2", {}, name), element("p", { class: "note muted" }, describeCheck(first.id, "advice"))),
+    element("span", { class: "number" }, sizeOf(problem, findings.checks[first.id], report)),
   );
   return element(
     "article",
-    { class: `finding ${check.verdict}`, "aria-label": name },
-    element("details", {}, summary, element("div", { class: "evidence" }, explanation, figures)),
+    { class: `finding ${look}`, "aria-label": name },
+    element("details", {}, summary, sections),
     element("div", { class: "main-action" }, main),
   );
 }
 
-/** @param {Check} check */
-function linesToAccept({ findings = [] }) {
-  const lines = findings.flatMap(({ accept }) => (accept ? [element("code", { dir: "ltr" }, `- ${accept}`)] : []));
+/** @type {(problem: Problem, flagged: Rows | undefined, report: Report) => unknown} */
+function sizeOf({ rows, of_rows, splits }, flagged, { inputs }) {
+  const count = rows ?? flagged?.rows;
+  if (!count) return null;
+  const share = formatRate(count / (of_rows ?? inputs.reduce((sum, input) => sum + input.rows, 0)));
+  const place = rows && inputs.length > 1 && splits.length > 0 && element("bdi", {}, splits.map(splitName).join(" / "));
+  return [element("b", {}, t("report.rows", { count })), " ", share, place && [" · ", place]];
+}
+
+/** @type {(check: Check, rows: Rows | undefined, report: Report, subject: Subject, more: any[]) => HTMLElement} */
+function checkEvidence(check, rows, report, subject, more) {
+  const explanation = stack(
+    element("p", {}, describeCheck(check.id, "meaning")),
+    NEEDS_SUMMARY.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
+    comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
+    ...more,
+  );
+  const figures = stack(evidence(check, rows, report, subject.titleOf), rows && exampleList(rows.examples, subject));
+  return element("div", { class: "evidence" }, explanation, figures);
+}
+
+/** @param {Problem} problem */
+function linesToAccept({ accept }) {
+  const lines = accept.map((entry) => element("code", { dir: "ltr" }, `- ${entry}`));
   return folded(t("report.accept"), element("p", {}, t("report.accept-hint")), tightStack(lines));
 }
 

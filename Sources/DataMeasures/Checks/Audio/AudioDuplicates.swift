@@ -5,6 +5,9 @@ internal import TableIO
 struct AudioDuplicates: InMemoryCheck {
     let id = "duplicates.audio"
     let title = "Duplicate recordings"
+    let needs: [MissingInput] = [.recordings]
+    let traits: Set<CheckTrait> = [.readsRecordings, .findsDuplicates]
+    let likeness: Likeness? = .sameSound
     let advice = "Keep one recording from each group. If their labels differ, listen before choosing."
 
     static let maxSurplus = Threshold(
@@ -13,8 +16,6 @@ struct AudioDuplicates: InMemoryCheck {
     var thresholds: [Threshold] { [Self.maxSurplus] }
 
     private typealias Count = DuplicateCounts<RecordingGroups.Variant>
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }

@@ -9,16 +9,14 @@ internal import TableIO
 struct AudioOverlap: InMemoryCheck {
     let id = "leakage.audio"
     let title = "Duplicate recordings across splits"
+    let needs: [MissingInput] = [.splits, .recordings]
+    let traits: Set<CheckTrait> = [.readsRecordings, .comparesSplits, .findsCopies]
+    let likeness: Likeness? = .sameSound
     let advice = "Remove the copies outside training, or keep all copies in one split."
 
     private typealias Overlap = SplitOverlap<RecordingGroups.Variant>
 
-    func missingInput(in outline: DatasetOutline) -> MissingInput? {
-        outline.splits.count < 2 ? .splits : outline.hasRecordings ? nil : .recordings
-    }
-
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
         let grouped = Dictionary(
             uniqueKeysWithValues: RecordingGroups.Variant.allCases.map { ($0, Self.grouped(groups.groups($0))) })

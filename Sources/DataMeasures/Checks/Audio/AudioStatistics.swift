@@ -9,6 +9,9 @@ internal import TableIO
 struct AudioStatistics: InMemoryCheck {
     let id = "stats.audio"
     let title = "Audio quality"
+    let problemTitle = "Faulty recordings"
+    let needs: [MissingInput] = [.recordings]
+    let traits: Set<CheckTrait> = [.readsRecordings]
     let advice = "Listen to them. Correct their transcripts, or remove those that are of no use."
 
     static let maxClipping = Threshold(
@@ -36,8 +39,6 @@ struct AudioStatistics: InMemoryCheck {
             Self.maxPaceDeviations,
         ]
     }
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.hasRecordings ? nil : .recordings }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let recordings = data.recordings else { return .skipped(data.reasonForNoRecordings) }

@@ -16,6 +16,8 @@ internal import Statistics
 struct LabelRate: Check {
     let id = "bias.label_rate"
     let title = "Label rates by group"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.readsLabels]
     let advice =
         "Check whether the labels or the sampling are biased, since a model may reproduce the bias. Report scores "
         + "by group. If stratifying by a column reverses the difference, examine that column first."
@@ -38,7 +40,7 @@ struct LabelRate: Check {
     private static let maxLabels = 20
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         let columns = data.roles.protected.filter { data.hasColumn($0.column) && $0.column != label }
         guard !columns.isEmpty else {
             return .missingInput(.protectedColumns)
@@ -78,6 +80,7 @@ struct LabelRate: Check {
         return .measured(
             Measurement(
                 verdict: findings.map(\.verdict).max() ?? .pass,
+                isMinor: !rates.contains(where: \.isSpecified),
                 summary: summary(disparities, rates, level)
                     + Wording.truncationSuffix(
                         min(Confounders.maxColumns, confounders.available), of: confounders.available, "column")

@@ -18,6 +18,7 @@ internal import TableIO
 struct TermAssociation: Check {
     let id = "bias.npmi"
     let title = "Identity term associations (nPMI)"
+    let traits: Set<CheckTrait> = []
     let advice =
         "Read texts that contain these words, since a model will learn the associations. Add counterexamples, or "
         + "test the model for this bias."
@@ -107,6 +108,8 @@ struct TermAssociation: Check {
         return .measured(
             Measurement(
                 verdict: flagged.isEmpty ? .pass : .warn,
+                isMinor: !data.hasOwnThresholds(for: self) && data.settings.identityTerms == nil
+                    && flagged.allSatisfy { $0.minDifference < 2 * data[Self.warnDifference] },
                 summary: summary(flagged, cooccurrences)
                     + Wording.sampleSuffix(cooccurrences.texts, of: sample.available.reduce(0, +), "text"),
                 values: [

@@ -16,6 +16,7 @@ internal import TableIO
 struct PersonalData: Check {
     let id = "privacy.pii"
     let title = "Personal data"
+    let traits: Set<CheckTrait> = []
     let advice =
         "Remove or redact this data before sharing the dataset, or make sure that you have consent. A model may "
         + "reproduce it verbatim."
@@ -100,7 +101,9 @@ struct PersonalData: Check {
         }
         return .measured(
             Measurement(
-                verdict: Verdict(fails: real.contains(where: isSerious), warns: !real.isEmpty), summary: summary(found),
+                verdict: Verdict(fails: real.contains(where: isSerious), warns: !real.isEmpty),
+                isMinor: findings.affect(lessThan: 0.05),
+                summary: summary(found),
                 values: [
                     "columns": .list(found.map { value($0, data) }),
                     "kinds": .list(PersonalDataKind.allCases.map { .text($0.rawValue) }),

@@ -10,6 +10,7 @@ internal import TableIO
 struct UnsafeContent: Check {
     let id = "content.unsafe"
     let title = "Unsafe content"
+    let traits: Set<CheckTrait> = []
     let advice = "Review these rows. Drop or label them if the model must not produce such language."
 
     static let warnShare = Threshold(
@@ -65,6 +66,7 @@ struct UnsafeContent: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                isMinor: isForClassifier || data.settings.lexicon.isEmpty && findings.affect(lessThan: 0.02),
                 summary: summary(worst, categories, data)
                     + (worst.rows > 0
                         ? moderationEvidence.map { ", as expected for a dataset with the \($0)" } ?? "" : ""),

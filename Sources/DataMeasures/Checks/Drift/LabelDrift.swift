@@ -9,6 +9,9 @@ internal import Statistics
 struct LabelDrift: Check {
     let id = "drift.labels"
     let title = "Label drift"
+    let problemTitle = "Label shares that differ between splits"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.countsLabels]
     let advice = "Split the data again, or judge a model on each label separately."
 
     static let warnPSI = Threshold(
@@ -24,7 +27,7 @@ struct LabelDrift: Check {
     private static let maxListed = 100
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let pairs = data.driftPairs.filter { $0.tables.allSatisfy(data.hasLabels) }
         guard !pairs.isEmpty else {

@@ -16,6 +16,7 @@ internal import TableIO
 struct MultivariateDrift: Check {
     let id = "drift.multivariate"
     let title = "Distribution shift"
+    let traits: Set<CheckTrait> = [.findsDrift]
     let advice = "Look at the columns that differ most. If that is not intended, split at random."
 
     static let warnAUC = Threshold(
@@ -64,6 +65,8 @@ struct MultivariateDrift: Check {
         return .measured(
             Measurement(
                 verdict: judged.isEmpty ? .pass : size,
+                // Below the limit for failing, this names no column that a user could act on.
+                isMinor: true,
                 summary: summary(worst, size)
                     + (judged.isEmpty && size > .pass ? ", as is usual in a split by time" : "")
                     + Wording.sampleSuffix(worst.rows, of: worst.totalRows, "row"),

@@ -13,6 +13,8 @@ internal import TableIO
 struct NovelValues: Check {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = []
     let advice =
         "Split again so that training has every label, or drop the rows with unseen values. Use a stratified split "
         + "if the label distributions differ."
@@ -48,7 +50,6 @@ struct NovelValues: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 0 else { return .skipped("the training split is empty") }

@@ -18,6 +18,7 @@ internal import TableIO
 struct VocabularyDrift: Check {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
+    let traits: Set<CheckTrait> = [.findsDrift]
     let advice =
         "Read texts with these words and look for a change of topic, source, language or period. Train on texts "
         + "like those the model will see in production."
@@ -97,6 +98,7 @@ struct VocabularyDrift: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                isMinor: !data.hasOwnThresholds(for: self) && 2 * worst.excess < data[Self.failExcess] || !isRandom,
                 summary: summary(worst, pairs[worst.pair], verdict)
                     + Wording.sampleSuffix(worst.texts.reduce(0, +), of: worst.totalTexts.reduce(0, +), "text"),
                 values: ["column": .text(name), "pairs": table(pairs).values(comparisons)],

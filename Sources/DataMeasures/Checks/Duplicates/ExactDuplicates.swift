@@ -10,6 +10,8 @@ internal import MapReduce
 struct ExactDuplicates: Check {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
+    let traits: Set<CheckTrait> = [.comparesTexts, .findsDuplicates, .notesFewRows]
+    let likeness: Likeness? = .identical
     let advice = "Keep one of each, and remove the copies."
 
     static let maxSurplus = Threshold(

@@ -14,6 +14,8 @@ internal import TextSimilarity
 struct NearDuplicates: Check {
     let id = "duplicates.near"
     let title = "Near duplicates"
+    let traits: Set<CheckTrait> = [.comparesTexts, .findsDuplicates]
+    let likeness: Likeness? = .edited
     let advice = "Compare them. If their differences do not matter, keep one of each."
 
     static let maxSurplus = Threshold(
@@ -31,6 +33,8 @@ struct NearDuplicates: Check {
         let clusters: GroupCount
         /// The number of clusters with more than one label.
         let conflicting: Int
+        /// Whether other inputs give most clusters several labels, as when each word of a sentence is rated.
+        let areSeparateExamples: Bool
 
         var surplus: Int { clusters.rows - clusters.groups }
         var equalSurplus: Int { similar.equalSurplus }
@@ -60,7 +64,8 @@ struct NearDuplicates: Check {
         let findings = data.splits.indices.map { split in
             let rows = Double(data.splits[split].rowCount)
             let verdict = Verdict(
-                fails: !mayRepeat && Double(distinctive[split]) > data[Self.maxSurplus] * rows,
+                fails: !mayRepeat && !counts[split].areSeparateExamples
+                    && Double(distinctive[split]) > data[Self.maxSurplus] * rows,
                 warns: extent[split] > 0 && Double(extent[split]) >= data[Self.warnSurplus] * rows)
             return data.finding(verdict, rows: extent[split], in: [split])
         }
@@ -69,6 +74,8 @@ struct NearDuplicates: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                // A few variants of one text are further examples, not copies.
+                isMinor: zip(findings, counts).filter { !$1.areSeparateExamples }.map(\.0).affect(lessThan: 0.05),
                 summary: (isClean ? "no near duplicates within a split" : summary(worst, data))
                     + (stock[worst.split] > 0 ? "; stock phrases account for \(Wording.count(stock[worst.split]))" : "")
                     + (isOversized ? SimilarityMethod.incomplete : ""),
@@ -127,7 +134,9 @@ struct NearDuplicates: Check {
         return try within.get().enumerated().map { split, similar in
             ClusterCounts(
                 split: split, similar: similar, clusters: clusters[split].repeated,
-                conflicting: isContinuous ? 0 : clusters[split].conflicting)
+                conflicting: isContinuous ? 0 : clusters[split].conflicting,
+                areSeparateExamples: !data.inputIsText && !data.schema.hasParts
+                    && 4 * clusters[split].conflicting > 3 * clusters[split].repeated.groups)
         }
     }
 

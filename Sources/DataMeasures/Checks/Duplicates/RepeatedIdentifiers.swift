@@ -6,9 +6,9 @@ internal import QuorumCore
 struct RepeatedIdentifiers: Check {
     let id = "duplicates.identifiers"
     let title = "Repeated identifiers"
+    let traits: Set<CheckTrait> = [.advisory]
     let advice =
         "Keep one row for each identifier. If it names a person or thing with several rows, use it as the group."
-    let isAdvisory = true
 
     private struct Repeats: Mergeable {
         /// The rows beyond the first with each value.

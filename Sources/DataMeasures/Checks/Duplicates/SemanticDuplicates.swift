@@ -5,18 +5,18 @@ internal import SemanticSimilarity
 struct SemanticDuplicates: InMemoryCheck {
     let id = "duplicates.semantic"
     let title = "Paraphrases"
+    let needs: [MissingInput] = [.texts]
+    let traits: Set<CheckTrait> = [.advisory, .findsDuplicates]
+    let likeness: Likeness? = .reworded
     let advice =
         "Read the pairs. Keep one of each, unless the variants are intended; then keep them together whenever you "
         + "split the data."
-    let isAdvisory = true
 
     static let warnSurplus = Threshold(
         "duplicates.semantic.surplus_warn", 0.02,
         "share of rows that paraphrase another at which the check warns; most collections of texts have a few",
         within: 0...1)
     var thresholds: [Threshold] { [Self.warnSurplus] }
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.roles.text == nil ? .texts : nil }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
@@ -35,6 +35,7 @@ struct SemanticDuplicates: InMemoryCheck {
         return .measured(
             Measurement(
                 verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
+                isMinor: findings.affect(lessThan: 0.1),
                 summary: summary(worst, data) + data.rewordings.method(of: found),
                 values: ["splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source)],
                 examples: worst.pairs.prefix(data.settings.exampleLimit).map {

@@ -4,7 +4,10 @@ internal import TableIO
 
 /// The inconsistent values in one column, across all splits.
 struct ColumnAnomalies: Sendable {
-    let name: String
+    /// As the file has it.
+    var name: String
+    /// The column that was read, which for a chat is derived from the file's.
+    private let content: String
     let cells: AnomalousCells
     /// Whether the cells are sentences or lists, in which numbers, empty cells and variants of spelling are usual.
     let isFreeText: Bool
@@ -18,7 +21,9 @@ struct ColumnAnomalies: Sendable {
         let counts = try values.reduce("integrity.values.counts(\(name))") { CellCounts($0, isFreeText: isFreeText) }
             .get()
         let isFreeText = isFreeText || counts.areSentences
-        (self.name, self.isFreeText) = (name, isFreeText)
+        self.name = name
+        content = name
+        self.isFreeText = isFreeText
         nullSpellings = isFreeText ? [] : counts.nullSpellings
         isConstant = counts.isConstant
         guard counts.isText else {
@@ -40,10 +45,21 @@ struct ColumnAnomalies: Sendable {
 
     var isClean: Bool { cells.rows.isEmpty && nullSpellings.isEmpty && !isConstant && variants.count == 0 }
 
+    /// Whether a model would hardly notice: it ignores a constant column, and long or short cells are seldom wrong.
+    ///
+    /// A class such as `3+` belongs among numbers. A column with very many variants holds ordinary words.
+    var isHarmless: Bool {
+        let strays = cells.examples.filter { $0.kind == .mixedTypes }
+        let areOpenClasses =
+            !strays.isEmpty && strays.allSatisfy { $0.excerpt?.wholeMatch(of: #/\d+\+|[<>]=?\d+/#) != nil }
+        return (cells.rows[.mixedTypes] == nil || areOpenClasses) && cells.rows[.damaged] == nil
+            && !(1...100).contains(variants.count) && (!isFreeText || cells.rows[.punctuation] == nil)
+    }
+
     /// The rows with an anomaly, a text that stands for a missing value, or a less common spelling.
     func flaggedRows(in whole: MeasuredData) -> [FlaggedRow] {
         guard let rules else { return [] }
-        let values = DistinctCells(name, in: whole)
+        let values = DistinctCells(content, in: whole)
         guard let codes = values.codes else { return [] }
         let reasonOfKind = Dictionary(
             uniqueKeysWithValues: Anomaly.allCases.map { ($0, FlaggedRow.Reason($0.rawValue, column: name)) })

@@ -19,6 +19,13 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
     case noSuchChoice = "no_such_choice"
     case repeatedChoice = "repeated_choice"
     case untranslated
+    case callArguments = "call_arguments"
+    case callWithoutResult = "call_without_result"
+    case conflictingTags = "conflicting_tags"
+    case conflictingChoice = "conflicting_choice"
+
+    /// A series may rest for a while, as rain does, and some datasets of calls have no results at all.
+    var onlyWarns: Bool { self == .standsStill || self == .callWithoutResult }
 
     /// What follows a number of rows.
     var phrase: String {
@@ -36,6 +43,10 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
         case .answerOffset: "whose context does not have the answer at its offset"
         case .noSuchChoice: "whose answer points past the last choice"
         case .repeatedChoice: "with the same choice twice"
+        case .callArguments: "with a tool call whose arguments are not valid JSON"
+        case .callWithoutResult: "in which the chat goes on after a tool call without a result"
+        case .conflictingTags: "whose sentence has other tags in another row"
+        case .conflictingChoice: "whose question has the same choices but another answer in another row"
         case .untranslated: "whose translation is a copy of the source"
         }
     }
@@ -132,6 +143,7 @@ struct FaultyRows {
         guard let chat = ChatMessages(inChatColumn: cell) else { return [.noChat] }
         return (areInOrder(chat.turns) ? [] : [.roleOrder])
             + (chat.turns.contains { hasControlToken($0.text) } ? [.templateTokens] : [])
+            + (chat.turns.contains(where: \.callsTool) ? ToolCalls.faults(in: chat.turns) : [])
     }
 
     /// One in backticks is being talked about.
@@ -142,10 +154,7 @@ struct FaultyRows {
     }
 
     private mutating func findChoiceFaults(_ table: Table, _ schema: ExampleSchema, answers: Column?) {
-        let columns = schema.input.filter { $0.role == .choices }.compactMap { table[$0.source] }.map {
-            Self.elements(of: $0)
-        }
-        let choices = (0..<table.rowCount).map { row in columns.flatMap { $0[row] }.filter { !$0.isEmpty } }
+        let choices = Self.choices(in: table, schema)
         add(.repeatedChoice, table) { Set(choices[$0]).count < choices[$0].count }
         guard let answers, let numbers = answers.asNumbers(), let most = choices.map(\.count).max(), most > 1 else {
             return
@@ -154,6 +163,24 @@ struct FaultyRows {
         let first = numbers.contains(0) ? 0.0 : 1
         guard numbers.allSatisfy({ $0.isNaN || $0 <= Double(most) + 1 }) else { return }
         add(.noSuchChoice, table) { choices[$0].count > 1 && numbers[$0] - first >= Double(choices[$0].count) }
+    }
+
+    /// Each row's choices, without the letters in `A) 12` and `(b) 7` if all of them have theirs.
+    static func choices(in table: Table, _ schema: ExampleSchema) -> [[[UInt8]]] {
+        let columns = schema.input.filter { $0.role == .choices }.compactMap { table[$0.source] }.map {
+            elements(of: $0)
+        }
+        return (0..<table.rowCount).map { row in
+            let choices = columns.flatMap { $0[row] }.filter { !$0.isEmpty }
+            let bare = zip(UInt8(ascii: "a")...UInt8(ascii: "z"), choices).compactMap { letter, choice -> [UInt8]? in
+                let text = choice.drop { $0 == UInt8(ascii: "(") }
+                guard text.count > 2, text.first! | 0x20 == letter, ").:".utf8.contains(text.dropFirst().first!) else {
+                    return nil
+                }
+                return Array(text.dropFirst(2).drop { $0 == 0x20 })
+            }
+            return bare.count == choices.count ? bare : choices
+        }
     }
 
     /// System messages come first, the user and the assistant take turns, and a tool answers a call.

@@ -19,6 +19,7 @@ internal import TableIO
 struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
+    let traits: Set<CheckTrait> = [.notesFewRows]
     let advice = "Correct them, and use one spelling for each value."
 
     static let warnTextShare = Threshold(
@@ -33,14 +34,19 @@ struct InconsistentValues: Check {
         }
         let names = first.columnNames.filter(data.hasColumn)
         let ignored = data.outline.bookkeeping.union([data.roles.split?.column].compactMap { $0 })
-        let found = try inspect(names.filter { !ignored.contains($0) }, data).filter { !$0.isClean }
+        let contents = names.filter { !ignored.contains($0) }.flatMap { name in
+            data.schema.contents(of: name).filter(data.hasColumn).map { (name: name, column: $0) }
+        }
+        var found = try inspect(contents.map(\.column), data)
+        for index in found.indices { found[index].name = contents[index].name }
+        found.removeAll(where: \.isClean)
         let aboutRow = data.schema.metadata.union(([data.roles.id] + data.roles.otherIDs).compactMap { $0?.column })
         let notable = found.filter { column in
             let odd = Double(column.cells.rows.values.reduce(0, +))
             return !aboutRow.contains(column.name)
                 && (!column.isFreeText
                     || odd > 0 && odd >= data[Self.warnTextShare, column.name] * Double(data.rowCount))
-        }
+        }.sorted { !$0.isHarmless && $1.isHarmless }
         let ordered = notable + found.filter { column in !notable.contains { $0.name == column.name } }
         let table = ColumnAnomalies.table
         let findings = found.flatMap { column in
@@ -52,7 +58,9 @@ struct InconsistentValues: Check {
         return .measured(
             Measurement(
                 verdict: notable.isEmpty ? .pass : .warn,
+                isMinor: notable.allSatisfy(\.isHarmless),
                 summary: summary(notable.isEmpty ? found : notable, names.count),
+                statement: statement(notable.isEmpty ? found : notable),
                 advice: specificAdvice(notable),
                 values: ["columns": table.values(found)],
                 examples: examples(ordered, limit: data.settings.exampleLimit),
@@ -98,6 +106,12 @@ struct InconsistentValues: Check {
         guard let worst = found.first else { return "no inconsistent values in \(Wording.count(count, "column"))" }
         return "\(Wording.count(found.count, "column")) \(found.count == 1 ? "has" : "have") inconsistencies, such as "
             + "'\(worst.name)': \(worst.phrases.joined(separator: ", "))"
+    }
+
+    private func statement(_ found: [ColumnAnomalies]) -> String {
+        let named = found.prefix(2).map { "in '\($0.name)': " + $0.phrases.joined(separator: ", ") }
+        return (named + (found.count > 2 ? [Wording.count(found.count - 2, "more column")] : [])).joined(
+            separator: "; ")
     }
 
     private func examples(_ found: [ColumnAnomalies], limit: Int) -> [ReportValue] {

@@ -8,6 +8,7 @@ internal import TableIO
 struct MalformedExamples: Check {
     let id = "integrity.examples"
     let title = "Malformed examples"
+    let traits: Set<CheckTrait> = [.repairedByDropping]
     let advice = "Correct or remove them, and check the program that wrote them."
 
     static let failShare = Threshold(
@@ -23,13 +24,6 @@ struct MalformedExamples: Check {
             rows += other.rows
             first.merge(other.first)
         }
-    }
-
-    /// A preference between two answers to a prompt.
-    private struct Preference: BitwiseCopyable {
-        let key: RowKey
-        let row: RowAddress
-        let prefersLowerKey: Bool
     }
 
     private typealias Entry = (split: Int, fault: ExampleFault, count: Count)
@@ -55,8 +49,8 @@ struct MalformedExamples: Check {
                 }
             }
         }
-        let reversed = data.schema.shape == .preference ? reversedRows(data) : nil
-        let reversedCounts = try reversed?.reduce("\(id).reversed") { [splits = data.splits.indices] rows in
+        let contradictions = try Contradictions(data)
+        let contested = try contradictions?.rows.reduce("\(id).contradictions") { [splits = data.splits.indices] rows in
             splits.map { split in
                 let own = rows.filter { $0.table == split }
                 return Count(rows: own.count, first: Smallest(own, limit: limit))
@@ -65,7 +59,8 @@ struct MalformedExamples: Check {
         let (counts, isIOB1) = (try own.get(), try balance.get() < 0)
         let found = data.splits.indices.flatMap { split in
             ExampleFault.allCases.compactMap { fault -> Entry? in
-                guard let count = fault == .reversed ? reversedCounts?[split] : counts[split][fault], count.rows > 0
+                guard let count = fault == contradictions?.fault ? contested?[split] : counts[split][fault],
+                    count.rows > 0
                 else { return nil }
                 // A split without any target has prompts only, or withholds its answers.
                 let isExpected =
@@ -73,10 +68,9 @@ struct MalformedExamples: Check {
                 return isExpected ? nil : (split, fault, count)
             }
         }
-        // A series may rest for a while, as rain does.
         let findings = found.map { split, fault, count in
             let isLarge =
-                fault != .standsStill && Double(count.rows) > data[Self.failShare] * Double(data.splits[split].rowCount)
+                !fault.onlyWarns && Double(count.rows) > data[Self.failShare] * Double(data.splits[split].rowCount)
             return data.finding(
                 Verdict(fails: isLarge, warns: true), rows: count.rows, in: [split], kind: fault.rawValue)
         }
@@ -85,7 +79,7 @@ struct MalformedExamples: Check {
         }.prefix(limit)
         let described = try data.describe("\(id).examples", shown.map(\.row))
         let table = table(data)
-        let (wholeFaulty, wholeReversed) = (try faulty.whole, try reversed?.whole)
+        let (wholeFaulty, wholeContested) = (try faulty.whole, try contradictions?.rows.whole)
         return .measured(
             Measurement(
                 verdict: findings.map(\.verdict).max() ?? .pass,
@@ -103,37 +97,19 @@ struct MalformedExamples: Check {
                     ReportValue(described[$0.row]!.example, adding: ["kind": .text($0.fault.rawValue)])
                 },
                 figures: found.isEmpty ? [] : [table.figure("Malformed examples", found)],
-                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, reversed: wholeReversed ?? []) } },
+                possibleCauses: found.allSatisfy { $0.fault == .conflictingChoice } ? [LabelConflicts().id] : [],
+                isRepairable: findings.affect(lessThan: 0.2) && data.unlabeledSplits.isEmpty
+                    && !found.contains { $0.fault == .standsStill },
+                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, contested: wholeContested ?? []) } },
                 findings: findings))
     }
 
-    private func flaggedRows(_ found: [Entry], _ faulty: [FaultyRows], reversed: [RowAddress]) -> [FlaggedRow] {
+    private func flaggedRows(_ found: [Entry], _ faulty: [FaultyRows], contested: [RowAddress]) -> [FlaggedRow] {
         found.flatMap { split, fault, _ in
             let rows =
-                fault == .reversed
-                ? reversed.filter { $0.table == split }.map(\.ordinal).sorted() : faulty[split].rows[fault]!
+                faulty[split].rows[fault] ?? contested.filter { $0.table == split }.map(\.ordinal).sorted()
             let reason = FlaggedRow.Reason(fault.rawValue)
             return rows.map { FlaggedRow(split: split, row: $0, reason: reason) }
-        }
-    }
-
-    /// The rows whose prompt and answers occur in any split with the other answer chosen.
-    private func reversedRows(_ data: PartitionedData) -> Partitioned<[RowAddress]> {
-        data.parts.map { part -> [Preference] in
-            let prompts = part.rowKeys(.prompts)
-            let answers = part.schema.target.prefix(2).map { part.rowKeys(by: [$0.column], normalised: true) }
-            return prompts.indices.flatMap { split in
-                prompts[split].indices.compactMap { row in
-                    let (chosen, rejected) = (answers[0][split][row], answers[1][split][row])
-                    guard chosen != rejected else { return nil }
-                    let key = prompts[split][row].adding(min(chosen, rejected).low).adding(max(chosen, rejected).low)
-                    return Preference(key: key, row: part.address(split, row: row), prefersLowerKey: chosen < rejected)
-                }
-            }
-        }.shuffled("\(id).preferences") { (preference: Preference) in preference.key.low }.map { preferences in
-            let contested = Set(preferences.filter(\.prefersLowerKey).map(\.key))
-                .intersection(preferences.filter { !$0.prefersLowerKey }.map(\.key))
-            return preferences.filter { contested.contains($0.key) }.map(\.row)
         }
     }
 

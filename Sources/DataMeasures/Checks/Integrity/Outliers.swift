@@ -17,6 +17,7 @@ internal import TableIO
 struct Outliers: Check {
     let id = "integrity.outliers"
     let title = "Outliers"
+    let traits: Set<CheckTrait> = []
     let advice =
         "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values that are"
         + " rare and correct."
@@ -85,6 +86,8 @@ struct Outliers: Check {
         return .measured(
             Measurement(
                 verdict: found.isEmpty ? .pass : .warn,
+                isMinor: !data.hasOwnThresholds(for: self)
+                    && found.allSatisfy { $0.deviations < 10 * data[Self.minDeviations, $0.column] },
                 summary: summary(found, rows.count, split.name)
                     + Wording.sampleSuffix(rows.count, of: available, "row"),
                 values: [

@@ -8,6 +8,9 @@ internal import TableIO
 struct AnnotatorReliability: InMemoryCheck {
     let id = "labels.workers"
     let title = "Annotator reliability"
+    let problemTitle = "Annotators who seem to guess"
+    let needs: [MissingInput] = [.votes]
+    let traits: Set<CheckTrait> = [.readsVotes]
     let advice = "Review these annotators' answers, and exclude them if they are spam."
 
     /// The number of answers to shared tasks that an annotator needs before being assessed.
@@ -17,12 +20,8 @@ struct AnnotatorReliability: InMemoryCheck {
     /// Below this word accuracy, transcripts are almost independent of the recording.
     private static let minWordAccuracy = 0.5
 
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
-
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let votes = data.input.votes else {
-            return .missingInput(.votes)
-        }
+        let votes = data.input.votes!
         guard let coded = EncodedVoteColumns(votes) else {
             return .skipped("the answers lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
         }

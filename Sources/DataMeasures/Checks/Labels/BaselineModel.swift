@@ -7,6 +7,9 @@ internal import RowAnalysis
 struct BaselineModel: Check {
     let id = "labels.baseline"
     let title = "Baseline model"
+    let problemTitle = "Labels that do not fit the inputs"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.readsLabels, .flagsDoubts]
     let advice = "Read some examples with their labels, and compare how the splits name their classes."
 
     static let failZ = Threshold(
@@ -24,7 +27,6 @@ struct BaselineModel: Check {
     private static let minSplitRows = 30
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.labelColumn != nil else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         return try data.modelSample().result(id, measure).get()
     }

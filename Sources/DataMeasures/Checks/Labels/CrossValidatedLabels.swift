@@ -85,6 +85,8 @@ struct CrossValidatedLabels {
         let areMany = Double(issues.count) >= data[LabelErrors.warnShare] * Double(labeled.rows.count)
         return Measurement(
             verdict: areMany && audit.isSignificant || noisySplit != nil ? .warn : .pass,
+            // The doubts of a model that avoids less than half of the mistakes of guessing are mostly its own mistakes.
+            isMinor: noisySplit == nil && 2 * audit.accuracy < 1 + baseline,
             summary: ([headline, performance] + omissions + [note].compactMap { $0 }).joined(separator: "; "),
             advice: "Have people review these rows in the order listed, starting with test splits. The model is "
                 + "simple, so do not drop or relabel rows on its word alone. If the labels are recorded outcomes, "

@@ -10,21 +10,30 @@ internal import TableIO
 struct LabelAgreement: InMemoryCheck {
     let id = "labels.agreement"
     let title = "Inter-annotator agreement"
+    let problemTitle = "Annotators who disagree"
+    let needs: [MissingInput] = [.votes]
+    let traits: Set<CheckTrait> = [.readsVotes]
     let advice =
         "Add rules for the contested cases to the guidelines, and talk to whoever often differs. The figure rises "
         + "only as people answer more tasks alike."
 
     private static let maxChartedAnnotators = 12
     private static let reliableAlpha = 0.8
-    private static let tentativeAlpha = 0.667
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.votesOrigin == nil ? .votes : nil }
+    static let tentativeAlpha = 0.667
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let votes = data.input.votes else {
-            return .missingInput(.votes)
-        }
-        let limit = data.settings.exampleLimit
+        let votes = data.input.votes!
+        let outcome = measureAll(votes, limit: data.settings.exampleLimit)
+        guard case .measured(var measurement) = outcome, measurement.verdict == .fail,
+            let excuse = AgreementExcuse(votes.onSettledTasks ?? votes)
+        else { return outcome }
+        measurement.verdict = .warn
+        measurement.summary += "; " + excuse.phrase
+        measurement.advice = excuse.advice
+        return .measured(measurement)
+    }
+
+    private func measureAll(_ votes: Dataset.Votes, limit: Int) -> CheckOutcome {
         let own = measure(votes, includingUnsettled: false, exampleLimit: limit)
         guard votes.onSettledTasks != nil,
             case .measured(var all) = measure(votes, includingUnsettled: true, exampleLimit: 0)
@@ -71,8 +80,7 @@ struct LabelAgreement: InMemoryCheck {
                 findings: [Finding(verdict: verdict, size: .init(1 - (figure.value ?? 1), unit: "1 - alpha"))]))
     }
 
-    private static func agreement(of votes: Dataset.Votes, _ coded: CodedVotes, answers: [String]) -> QuestionAgreement
-    {
+    static func agreement(of votes: Dataset.Votes, _ coded: CodedVotes, answers: [String]) -> QuestionAgreement {
         if let question = votes.question { return QuestionAgreement(coded, keys: answers, to: question) }
         if votes.areTranscripts { return QuestionAgreement(coded, keys: answers, metric: .wordError) }
         if let cells = votes.table[votes.label], let tasks = votes.table[votes.task],

@@ -8,6 +8,7 @@ internal import TableIO
 struct LabelAlignment: Check {
     let id = "labels.alignment"
     let title = "Targets shifted against their inputs"
+    let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Find the lost or extra line where the stretch begins, and move the answers back."
 
     static let failZ = Threshold(
@@ -66,10 +67,18 @@ struct LabelAlignment: Check {
         return sample.ranges.flatMap { rows in
             let excluded = earlier.union(Self.offsetsIntoPast(rows, sample.times.first))
             let offsets = ShiftScan.offsets.filter { !excluded.contains($0.signum()) }
-            return scan.stretches(in: rows, offsets: offsets, minZ: data[Self.failZ]).map {
+            return scan.stretches(in: rows, offsets: offsets, minZ: data[Self.failZ]).filter {
+                Self.changesLabels($0, sample.label)
+            }.map {
                 symptom($0, target, sample)
             }
         }
+    }
+
+    /// In a run of one label, as a sorted file has, a shift would change nothing.
+    private static func changesLabels(_ stretch: ShiftScan.Stretch, _ label: SampleColumn?) -> Bool {
+        guard let codes = label?.codes[stretch.rows] else { return true }
+        return zip(codes, codes.dropFirst()).count(where: !=) >= 4
     }
 
     private func symptom(_ stretch: ShiftScan.Stretch, _ target: String, _ sample: ModelSample) -> Symptom {

@@ -10,6 +10,8 @@ internal import TableIO
 struct LabelConflicts: Check {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.readsLabels, .comparesAnswers, .doubtsLabels]
     let advice = "Review each group. Correct the wrong label, or add the feature that distinguishes the rows."
 
     static let failShare = Threshold(
@@ -36,7 +38,6 @@ struct LabelConflicts: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.labelColumn != nil else { return .missingInput(.label) }
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if let reason = try data.reasonForNoClasses() { return .skipped(reason) }
         guard let variant = data.inputVariants.last else { return .skipped(data.reasonForNoComparison) }
@@ -53,6 +54,8 @@ struct LabelConflicts: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                // A small edit can rightly change a label.
+                isMinor: isOnlyNear || equal.count.groups == 1 && equal.count.rows * 1000 < equal.total,
                 summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? ""),
                 values: ["splits": table.values(entries)],
                 examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,

@@ -17,6 +17,8 @@ internal import TableIO
 struct LabelErrors: Check {
     let id = "labels.errors"
     let title = "Likely wrong labels"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.readsLabels, .doubtsLabels, .flagsDoubts]
     let advice = "Review these rows in the order listed and correct the wrong labels, starting with test splits."
 
     static let warnShare = Threshold(
@@ -53,7 +55,7 @@ struct LabelErrors: Check {
     private static let maxJointClasses = 100
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         guard let prefix = data.roles.probabilities else { return try CrossValidatedLabels.measure(data, label: label) }
         let columns = Set(data.splits.flatMap(\.columnNames).filter { $0.hasPrefix(prefix) } + [label])
         guard let rows = data.allRows(id, columns: columns) else {

@@ -7,6 +7,9 @@ internal import RowAnalysis
 struct EditedCopies: Check {
     let id = "leakage.neighbours"
     let title = "Edited copies across splits"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = [.findsCopies]
+    let likeness: Likeness? = .close
     let advice =
         "Compare the pairs. If they are one record exported twice, or one text with small changes, drop the twins "
         + "outside training, or split by what they have in common."
@@ -24,7 +27,6 @@ struct EditedCopies: Check {
     private typealias Result = (split: Int, copies: CloseCopies)
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard data.outline.comparisonNote == nil, !data.outline.hasRecordings, data.outline.pictureParts.isEmpty else {
             return .skipped("the inputs are not only texts and columns")
         }

@@ -9,6 +9,9 @@ internal import MapReduce
 struct ExactOverlap: Check {
     let id = "leakage.exact_overlap"
     let title = "Copies across splits"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = [.comparesSplits, .comparesTexts, .findsCopies]
+    let likeness: Likeness? = .sameInput
     let advice = "Remove the copies outside training, or keep all copies in one split."
 
     static let maxShare = Threshold(
@@ -66,7 +69,6 @@ struct ExactOverlap: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         let (numeric, exact) = try together(
             { try NumericOverlap(data) }, { try data.variants.mapTogether { try assess($0, data) } })

@@ -12,6 +12,9 @@ internal import RowAnalysis
 struct GroupLeakage: Check {
     let id = "leakage.group"
     let title = "Group leakage"
+    let problemTitle = "Groups in several splits"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = []
     let advice = "Keep each group in one split."
 
     /// The groups that the splits `from` and `other` share. `rows` counts their rows in `from`.
@@ -26,7 +29,6 @@ struct GroupLeakage: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         let named = data.roles.groups.filter { data.hasColumn($0.column) }
         try data.startEarly { named.map { data.sharedValues($0.column) } }
         let designs = try data.splitDesigns()
@@ -54,6 +56,8 @@ struct GroupLeakage: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                isMinor: data.interactionColumns.map { names in found.allSatisfy { names.contains($0.column.column) } }
+                    ?? false,
                 summary: isExpected ? "groups recur, as they do in a split by time" : summary(found, columns, data),
                 advice: specificAdvice(found),
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),

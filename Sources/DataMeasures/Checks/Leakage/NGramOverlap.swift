@@ -16,6 +16,8 @@ internal import TextSimilarity
 struct NGramOverlap: Check {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
+    let problemTitle = "Shared passages"
+    let traits: Set<CheckTrait> = [.comparesTexts, .findsCopies]
     let advice =
         "Read the longest spans. Drop the rows if the spans leak the task, and keep them if they are common "
         + "quotations. Report scores with and without these rows."
@@ -98,6 +100,8 @@ struct NGramOverlap: Check {
         return .measured(
             Measurement(
                 verdict: notable.isEmpty ? .pass : isSerious ? .fail : .warn,
+                // A few texts of any field share quotations and formulas. A benchmark must share none.
+                isMinor: notable.allSatisfy { $0.other.table < data.splits.count } && findings.affect(lessThan: 0.05),
                 summary: isClean
                     ? "no text shares a passage with another split"
                     : summary(worst)

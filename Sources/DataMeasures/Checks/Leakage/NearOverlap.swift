@@ -10,6 +10,9 @@ internal import TextSimilarity
 struct NearOverlap: Check {
     let id = "leakage.near_overlap"
     let title = "Near duplicates across splits"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = [.comparesSplits, .comparesTexts, .findsCopies]
+    let likeness: Likeness? = .edited
     let advice = "Remove the copies outside training, or keep similar texts in one split."
 
     static let failShare = Threshold(
@@ -21,7 +24,6 @@ struct NearOverlap: Check {
     private typealias Overlap = SimilarAcrossSplits
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         return try data.ifProse(measureProse)
     }
 

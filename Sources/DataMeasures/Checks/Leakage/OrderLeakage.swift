@@ -9,6 +9,7 @@ internal import MapReduce
 struct OrderLeakage: Check {
     let id = "leakage.order"
     let title = "Row order leakage"
+    let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Shuffle the rows before splitting and training; do not let a model see row numbers."
 
     /// A trend must be both significant and large, because with many rows even a tiny trend is significant.
@@ -44,6 +45,7 @@ struct OrderLeakage: Check {
             Measurement(
                 // Once the data is split, its order does no harm that shuffling batches does not undo.
                 verdict: found.isEmpty || data.splits.count > 1 ? .pass : .warn,
+                isMinor: true,
                 summary: worst.map(summary) ?? "row order does not predict the label",
                 values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)],
                 findings: found.map {

@@ -16,6 +16,8 @@ internal import Statistics
 struct OversamplingLeakage: Check {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
+    let needs: [MissingInput] = [.label, .splits]
+    let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Split first and oversample only the training split, or use class weights instead."
 
     static let minFactor = Threshold(
@@ -53,9 +55,8 @@ struct OversamplingLeakage: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         let kind = try data.labelKind()!
         if let reason = kind.reasonForNoClasses(in: label) { return .skipped(reason) }
         guard let variant = data.variants.first else { return .skipped(data.reasonForNoComparison) }

@@ -10,6 +10,8 @@ internal import TextSimilarity
 struct PartOverlap: Check {
     let id = "leakage.parts"
     let title = "Prompts and passages across splits"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = [.findsCopies]
     let advice =
         "A model has seen a part of these examples. Split by that part, or report scores with and without these "
         + "rows."
@@ -27,7 +29,6 @@ struct PartOverlap: Check {
     private static let maxPassageShare = 0.05
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
         let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
         guard compared.count > 1 else { return .missingInput(.parts) }

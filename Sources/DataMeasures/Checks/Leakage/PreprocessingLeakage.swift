@@ -11,6 +11,8 @@ internal import TableIO
 struct PreprocessingLeakage: Check {
     let id = "leakage.preprocessing"
     let title = "Preprocessing leakage"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = []
     let advice = "Split first, then fit the scaler on the training rows alone and apply it to the others."
 
     /// The tolerance for a mean of 0 and a standard deviation of 1. Single precision leaves an error of about 1e-7.
@@ -46,7 +48,6 @@ struct PreprocessingLeakage: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         let train = data.trainingSplit
         let names = data.splits[train].columnNames.filter {
             data.hasColumn($0) && !data.hasRole($0) && !data.outline.bookkeeping.contains($0)

@@ -9,6 +9,8 @@ internal import TextSimilarity
 struct ReferenceOverlap: Check {
     let id = "leakage.reference"
     let title = "Benchmark contamination"
+    let needs: [MissingInput] = [.reference]
+    let traits: Set<CheckTrait> = []
     let advice = "Remove these examples from training."
 
     private struct Hit: Comparable, Codable {
@@ -36,7 +38,7 @@ struct ReferenceOverlap: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let reference = data.outline.reference else { return .missingInput(.reference) }
+        let reference = data.outline.reference!
         guard !data.textColumns.isEmpty else { return .skipped(data.reasonForNoTexts) }
         guard let items = try BenchmarkItems(data) else {
             return unchecked(BenchmarkItems.reasonForTooLarge(data), data)

@@ -10,8 +10,10 @@ internal import TextSimilarity
 struct SemanticOverlap: InMemoryCheck {
     let id = "leakage.semantic"
     let title = "Paraphrases across splits"
+    let needs: [MissingInput] = [.splitsOrReference, .texts]
+    let traits: Set<CheckTrait> = [.advisory, .findsCopies, .repairedByJoining]
+    let likeness: Likeness? = .reworded
     let advice = "Compare them. If they say the same, remove one of each pair or keep both in one split."
-    let isAdvisory = true
 
     static let warnShare = Threshold(
         "leakage.semantic.rows_warn", 0.005,
@@ -19,12 +21,7 @@ struct SemanticOverlap: InMemoryCheck {
             + "one subject produce a few by chance", within: 0...1)
     var thresholds: [Threshold] { [Self.warnShare] }
 
-    func missingInput(in outline: DatasetOutline) -> MissingInput? {
-        outline.tables.count < 2 ? .splitsOrReference : outline.roles.text == nil ? .texts : nil
-    }
-
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard data.outline.tables.count > 1 else { return .missingInput(.splitsOrReference) }
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
         let betweenSplits = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .compactMap { from, other in
@@ -61,6 +58,9 @@ struct SemanticOverlap: InMemoryCheck {
                 figures: [table.figure("Paraphrases between splits", overlaps)],
                 extent: data.splitPairs.map { pair in found.first { ($0.split, $0.other) == pair }?.rows.count ?? 0 },
                 possibleCauses: found.allSatisfy { $0.other < data.splits.count } ? ["leakage.neighbours"] : [],
+                // The repair command names no model, and one that it lacks finds other pairs.
+                isRepairable: !isIncomplete && data.settings.embeddings == nil && !data.roles.textIsAnswer
+                    && found.allSatisfy { $0.other < data.splits.count },
                 rows: { flaggedRows(found, data) },
                 findings: findings))
     }

@@ -21,6 +21,9 @@ internal import TableIO
 struct TargetLeakage: Check {
     let id = "leakage.target"
     let title = "Label leakage"
+    let problemTitle = "A column that gives the label away"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Check whether it is known before the label is. If not, do not train on it."
 
     static let warnPower = Threshold(
@@ -41,7 +44,7 @@ struct TargetLeakage: Check {
     private static let tooFewRows = "there are fewer than \(minRows) labeled rows"
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let train = data.trainingSplit
         let split = data.splits[train]
@@ -105,10 +108,17 @@ struct TargetLeakage: Check {
                 verdict: .warn, column: $0.feature, splits: [$0.split], kind: "drop",
                 size: .init($0.difference, unit: "difference"))
         }
+        let leaking = ranking.findings.filter { $0.verdict > .pass && $0.verdict == ranking.verdict }.compactMap(
+            \.column
+        )
+        .filter { !ranking.summary.contains("'\($0)'") }
+        let others =
+            leaking.isEmpty
+            ? "" : "; \(Wording.list(leaking)) also \(leaking.count == 1 ? "gives" : "give") the label away"
         let rows = min(labeled, Self.maxRows)
         return Measurement(
             verdict: largeDrops.isEmpty ? ranking.verdict : max(ranking.verdict, .warn),
-            summary: ranking.summary + (largeDrops.first?.summarySuffix ?? "")
+            summary: ranking.summary + others + (largeDrops.first?.summarySuffix ?? "")
                 + Wording.sampleSuffix(rows, of: labeled, "row"),
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
                 + "prediction time. If it names a person or a source with several rows, split by it "

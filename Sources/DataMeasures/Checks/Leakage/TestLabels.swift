@@ -10,6 +10,8 @@ internal import TableIO
 struct TestLabels: InMemoryCheck {
     let id = "leakage.test_labels"
     let title = "Origin of the test labels"
+    let problemTitle = "Test labels that depend on a model"
+    let traits: Set<CheckTrait> = []
     let advice = "Have people label a random sample, and take validation and test from it."
 
     private static let column = RoleNames.labelSource

@@ -11,6 +11,9 @@ internal import TableIO
 struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
+    let problemTitle = "Training on later rows than the test"
+    let needs: [MissingInput] = [.splits]
+    let traits: Set<CheckTrait> = []
     let advice = "Split by time: train on the earlier examples, and test on the later ones."
 
     private struct Overlap {
@@ -24,7 +27,6 @@ struct TimeLeakage: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
         let specified = data.roles.time?.column
         func compare(_ columns: [String]) throws -> [Overlap] {
             try columns.mapTogether { try self.overlaps($0, data, isSpecified: specified != nil) }.flatMap { $0 }

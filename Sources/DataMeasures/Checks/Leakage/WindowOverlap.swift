@@ -9,6 +9,8 @@ internal import TableIO
 struct WindowOverlap: Check {
     let id = "leakage.windows"
     let title = "Overlapping windows across splits"
+    let needs: [MissingInput] = [.splits, .windows]
+    let traits: Set<CheckTrait> = []
     let advice = "Split the series in time first, with a gap of one window, and cut the windows afterwards."
 
     static let failShare = Threshold(
@@ -23,8 +25,7 @@ struct WindowOverlap: Check {
     private typealias Overlap = SharedPieces.Overlap
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard data.splits.count > 1 else { return .missingInput(.splits) }
-        guard let windows = data.schema.windows else { return .missingInput(.windows) }
+        let windows = data.schema.windows!
         let shared = try SharedPieces(id, data) { pieces(of: windows, in: $0) }
         let overlaps = shared.overlaps(data)
         func share(_ overlap: Overlap) -> Double {

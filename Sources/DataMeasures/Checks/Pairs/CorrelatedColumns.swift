@@ -17,6 +17,8 @@ internal import TableIO
 struct CorrelatedColumns: Check {
     let id = "pairs.correlation"
     let title = "Correlated columns"
+    let problemTitle = "A column that repeats the target or another column"
+    let traits: Set<CheckTrait> = []
     let advice = "Keep one column of each pair."
 
     static let warnStrength = Threshold(
@@ -94,6 +96,7 @@ struct CorrelatedColumns: Check {
         return .measured(
             Measurement(
                 verdict: isClean ? .pass : .warn,
+                isMinor: notable.isEmpty,
                 summary: notable.first.map { "'\($0)' and '\($1)' say nearly the same, and one is the target" }
                     ?? summary(identical + recoded, correlated, pairs)
                     + Wording.sampleSuffix(rows.count, of: available, "row")

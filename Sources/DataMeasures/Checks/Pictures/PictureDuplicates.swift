@@ -6,18 +6,18 @@ struct PictureDuplicates: InMemoryCheck {
 
     let id = "duplicates.pictures"
     let title = "Similar images"
+    let needs: [MissingInput] = [.pictures]
+    let traits: Set<CheckTrait> = [.advisory, .findsDuplicates]
+    let likeness: Likeness? = .alteredImage
     let advice =
         "Look at the pairs. Keep one of each, unless the variants are intended; then keep them together whenever "
         + "you split the data."
-    let isAdvisory = true
 
     static let warnSurplus = Threshold(
         "duplicates.pictures.surplus_warn", 0.01,
         "share of rows with an altered copy of another row's image at which the check warns; most collections have "
             + "a few", within: 0...1)
     var thresholds: [Threshold] { [Self.warnSurplus] }
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }

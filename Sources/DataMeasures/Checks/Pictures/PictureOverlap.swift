@@ -6,31 +6,35 @@ struct PictureOverlap: InMemoryCheck {
 
     let id = "leakage.pictures"
     let title = "Similar images across splits"
+    let needs: [MissingInput] = [.pictures, .splits]
+    let traits: Set<CheckTrait> = [.findsCopies, .repairedByJoining]
+    let likeness: Likeness? = .alteredImage
     let advice =
         "Look at the pairs. Drop one of each, or keep all versions of an image in one split. Augment images only "
         + "after splitting."
-    let isAdvisory = true
 
     static let warnShare = Threshold(
         "leakage.pictures.look_alikes_warn", 0.01,
         "share of a split's rows at which copies among look-alikes, such as digits or charts, warn; a few of those "
             + "coincide, while any other copy warns", within: 0...1)
-    var thresholds: [Threshold] { [Self.warnShare] }
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? {
-        outline.pictureParts.isEmpty ? .pictures : outline.splits.count < 2 ? .splits : nil
-    }
+    static let failShare = Threshold(
+        "leakage.pictures.rows_fail", 0.01,
+        "share of a split's rows with an altered copy above which the check fails; look-alikes count a tenth",
+        within: 0...1)
+    var thresholds: [Threshold] { [Self.warnShare, Self.failShare] }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        if let missing = missingInput(in: data.outline) { return .missingInput(missing) }
         guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }
         let overlaps: [Overlap] = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .map { (data.splits[$0.from], data.splits[$0.other], similar.pairs(of: $0.from, in: $0.other)) }
         let found = overlaps.filter { !$0.pairs.isEmpty }
         let findings = found.map { from, other, pairs in
             let share = Double(pairs.count) / Double(min(from.rowCount, other.rowCount))
+            let weight = pairs.reduce(0.0) { $0 + (similar.mayBeChance($1) ? 0.1 : 1) }
             return Finding(
-                verdict: Verdict(warns: share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)),
+                verdict: Verdict(
+                    fails: weight > data[Self.failShare] * Double(from.rowCount),
+                    warns: share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)),
                 splits: [from.name, other.name], size: .init(rows: pairs.count, of: from.rowCount))
         }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
@@ -42,6 +46,7 @@ struct PictureOverlap: InMemoryCheck {
                     + similar.caveats,
                 values: ["pairs": table.values(overlaps)], examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar images between splits", overlaps)],
+                isRepairable: true,
                 rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
                 findings: findings))
     }

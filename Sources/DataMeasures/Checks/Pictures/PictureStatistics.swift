@@ -7,11 +7,11 @@ struct PictureStatistics: InMemoryCheck {
 
     let id = "stats.pictures"
     let title = "Image quality"
+    let problemTitle = "Faulty images"
+    let needs: [MissingInput] = [.pictures]
+    let traits: Set<CheckTrait> = [.advisory]
     let advice = "Replace the missing, unreadable and blank images, or drop their rows."
     /// Only a version has a gate that leaves out advisory checks, and its images cannot all be missing.
-    let isAdvisory = true
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? { outline.pictureParts.isEmpty ? .pictures : nil }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let outcome = decodedPictures(data)

@@ -15,6 +15,8 @@ enum ReadingCheck: String, CaseIterable, Check {
 
     static let ids = Set(allCases.map(\.id))
 
+    var traits: Set<CheckTrait> { [] }
+
     var id: String { "reading." + rawValue }
     var advice: String { "Check what was read. Name the files, or correct them, and measure again." }
 
@@ -35,7 +37,7 @@ enum ReadingCheck: String, CaseIterable, Check {
     func symptoms(_ data: some MeasurementContext) -> [Symptom] {
         switch self {
         case .files: unreadData(data.outline) + unreadParts(data.outline.account)
-        case .choices: doubts(data.outline)
+        case .choices: doubts(data.outline) + renamedColumns(data)
         case .lines: data.settings.declared == nil ? [] : Self.linesLeftOut(data.outline.account)
         }
     }
@@ -100,6 +102,27 @@ enum ReadingCheck: String, CaseIterable, Check {
             doubts.append(("annotations", text))
         }
         return doubts.map { Symptom(kind: $0.kind, summary: $0.text, advice: "Check that this is what you meant.") }
+    }
+
+    /// A column that stands where the training split has another of the same type, each in only one of the two.
+    private func renamedColumns(_ data: some MeasurementContext) -> [Symptom] {
+        guard data.outline.splits.count > 1 else { return [] }
+        let base = data.outline.splits[data.trainingSplit]
+        let baseNames = Set(base.columnNames)
+        return data.outline.splits.filter { $0.columns.count == base.columns.count }.flatMap { split in
+            let names = Set(split.columnNames)
+            return zip(base.columns, split.columns).filter { old, new in
+                old.type == new.type && !names.contains(old.name) && !baseNames.contains(new.name)
+                    && !RoleNames.suggestsIdentity(new.name) && !data.roles.ignored.contains(old.name)
+            }.map { old, new in
+                Symptom(
+                    kind: "renamed",
+                    summary:
+                        "\(split.name) has '\(new.name)' where \(base.name) has '\(old.name)', so they were not compared",
+                    advice: "If the column was renamed, give it one name in all splits, and measure again.",
+                    columns: [old.name])
+            }
+        }
     }
 
     /// Rules must see every row of a file, so whatever the reader has guessed to be no row needs to be accepted.

@@ -106,6 +106,8 @@ struct BrokenRule {
         case .type(let type): return "\(subject) is not of the type \(type.rawValue) in \(rows), such as \(example)"
         case .range(let bounds): return "\(subject) is not \(bounds.phrase) in \(rows), such as \(example)"
         case .values: return "\(subject) has a value that is not allowed in \(rows), such as \(example)"
+        case .references(_, let source):
+            return "\(subject) has a value that is not in \(source) in \(rows), such as \(example)"
         case .pattern(let pattern): return "\(subject) does not match \(pattern) in \(rows), such as \(example)"
         case .length(let unit, let bounds):
             return "\(subject) does not have \(bounds.phrase) \(unit.rawValue)s in \(rows)"
@@ -122,7 +124,7 @@ struct BrokenRule {
             return
                 "'\(rule.columns[0])' has \(Wording.count(count, "gap")) of more than \(longest.text); the longest is "
                 + (longest.isTime ? Self.duration(length) : "\(Float(length))")
-        case .sql, .required, .rows: return "\(subject) is false in \(rows)"
+        case .sql, .required, .rows, .aggregate: return "\(subject) is false in \(rows)"
         }
     }
 

@@ -4,7 +4,7 @@ internal import TableScans
 
 /// The checks of the family `rules`, one for each kind of rule. A check runs only if the settings have such a rule.
 enum RuleCheck: String, CaseIterable, Check {
-    case required, rows, type, range, values, pattern, length, missing, unique, gaps, sql
+    case required, rows, type, range, values, pattern, length, missing, unique, gaps, sql, aggregate, references
 
     init(_ rule: Rule) {
         self =
@@ -20,12 +20,18 @@ enum RuleCheck: String, CaseIterable, Check {
             case .unique: .unique
             case .gaps: .gaps
             case .sql: .sql
+            case .aggregate: .aggregate
+            case .references: .references
             }
     }
+
+    var traits: Set<CheckTrait> { [] }
 
     var id: String { "rules." + rawValue }
 
     var advice: String { "Correct the data at its source. If it is right, change the rule." }
+
+    var problemTitle: String { "A broken rule (\(title.lowercased()))" }
 
     var title: String {
         switch self {
@@ -40,6 +46,8 @@ enum RuleCheck: String, CaseIterable, Check {
         case .unique: "Unique keys"
         case .gaps: "Gaps in time"
         case .sql: "Rules across columns"
+        case .aggregate: "Rules about all rows"
+        case .references: "Foreign keys"
         }
     }
 
@@ -57,7 +65,11 @@ enum RuleCheck: String, CaseIterable, Check {
             let checked = rules.filter { !scan.splits(of: $0).isEmpty }
             guard !checked.isEmpty else { return .skipped("the data has none of the columns of these rules") }
             unchecked = rules.count - checked.count
-            symptoms = try BrokenRule.symptoms(zip(checked, try checked.mapTogether(scan.result)), of: self, data)
+            if self == .aggregate {
+                symptoms = try checked.flatMap { try BrokenAggregate.symptoms(of: $0, in: scan.splits(of: $0), data) }
+            } else {
+                symptoms = try BrokenRule.symptoms(zip(checked, try checked.mapTogether(scan.result)), of: self, data)
+            }
         }
         let count = rules.count - unchecked
         let sound =
@@ -66,7 +78,7 @@ enum RuleCheck: String, CaseIterable, Check {
             : "\(count == 1 ? "the rule holds" : "all \(Wording.count(count)) rules hold")"
         var measurement = Measurement(symptoms, otherwise: sound, exampleLimit: data.settings.exampleLimit)
         if unchecked > 0 { measurement.summary += "; the data lacks the columns of \(Wording.count(unchecked)) more" }
-        if self != .rows, self != .required, measurement.rows == nil {
+        if ![.rows, .required, .aggregate].contains(self), measurement.rows == nil {
             measurement.rows = try data.flaggedRows { _ in [] }
         }
         return .measured(measurement)

@@ -79,7 +79,9 @@ struct RuleScan {
     ///
     /// - Returns: By rule and split.
     private func violations(in part: MeasuredData) -> [[Violations]] {
-        let tested = rules.indices.filter { ![.required, .rows, .unique, .gaps].contains(RuleCheck(rules[$0])) }
+        let tested = rules.indices.filter {
+            ![.required, .rows, .unique, .gaps, .aggregate].contains(RuleCheck(rules[$0]))
+        }
         let tasks = Dictionary(grouping: tested) { rules[$0].columns }.values.sorted { $0[0] > $1[0] }
             .flatMap { indices in splits(of: rules[indices[0]]).map { (indices: indices, split: $0) } }
         let results = parallelMap(tasks.count, threads: data.settings.threads) {

@@ -6,8 +6,8 @@ struct SplitKinds: Check {
     static let id = "splits.kind"
     var id: String { Self.id }
     let title = "Kind of split"
+    let traits: Set<CheckTrait> = [.advisory]
     let advice = "Nothing needs to be done."
-    let isAdvisory = true
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let designs = try data.splitDesigns()

@@ -6,6 +6,8 @@ internal import TableIO
 struct ColumnStatistics: Check {
     let id = "stats.columns"
     let title = "Column statistics"
+    let problemTitle = "Missing values"
+    let traits: Set<CheckTrait> = []
     let advice = "Drop empty columns. Find out why values are missing before imputing them."
 
     static let maxMissing = Threshold(

@@ -5,6 +5,9 @@ internal import MapReduce
 struct LabelStatistics: Check {
     let id = "stats.labels"
     let title = "Label distribution"
+    let problemTitle = "Missing or rare labels"
+    let needs: [MissingInput] = [.label]
+    let traits: Set<CheckTrait> = [.countsLabels]
     let advice =
         "Label the unlabeled rows. For rare classes, collect more data or use class weights, and check per-class "
         + "scores."
@@ -16,7 +19,7 @@ struct LabelStatistics: Check {
     private static let maxListed = 1000
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let label = data.labelColumn else { return .missingInput(.label) }
+        let label = data.labelColumn!
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let (reason, totals) = try together({ try data.reasonForNoClasses() }, { try data.valueTotals(label).get() })
         if let reason { return .skipped(reason) }
@@ -34,6 +37,7 @@ struct LabelStatistics: Check {
         var splits: [ReportValue] = []
         var figures: [Figure] = []
         var notes: [String] = []
+        var remedies: Set<String> = []
         var findings: [Finding] = []
         for (split, classes) in try sizes.get().enumerated() where data.hasLabels(split) {
             let name = data.splits[split].name
@@ -55,10 +59,17 @@ struct LabelStatistics: Check {
                         in: [split], column: label, kind: "imbalance"),
                 ]
                 + (classes.count == 1 ? [data.finding(.warn, .whole, in: [split], column: label, kind: "single")] : [])
-            if missing > 0 { notes.append("\(Wording.count(missing, "unlabeled row")) in \(name)") }
-            if classes.count == 1 { notes.append("\(name) has only one label") }
+            if missing > 0 {
+                notes.append("\(Wording.count(missing, "unlabeled row")) in \(name)")
+                remedies.insert("Label the unlabeled rows, or drop them.")
+            }
+            if classes.count == 1 {
+                notes.append("\(name) has only one label")
+                remedies.insert("Check that '\(label)' is the label, and shuffle the rows before splitting.")
+            }
             if classes.imbalance != nil, imbalance > data[Self.maxImbalance] {
                 notes.append("\(name) has a class imbalance of \(Wording.decimal(imbalance, 0)) to 1")
+                remedies.insert("For rare classes, collect more data or use class weights, and check per-class scores.")
             }
         }
         let values: ReportValue = [
@@ -70,6 +81,7 @@ struct LabelStatistics: Check {
                 verdict: notes.isEmpty ? .pass : .warn,
                 summary: notes.isEmpty
                     ? "\(Wording.count(totals.distinct, "label")) in '\(label)'" : notes.joined(separator: "; "),
+                advice: remedies.sorted().joined(separator: " "),
                 values: values, figures: figures,
                 rows: try data.flaggedRows { flaggedRows(label, $0) },
                 findings: findings))

@@ -17,6 +17,8 @@ internal import TableIO
 struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
+    let problemTitle = "Texts that may be gibberish"
+    let traits: Set<CheckTrait> = []
     let advice = "Review these texts, and drop gibberish, tables, markup and texts in the wrong language."
 
     static let maxDeviations = Threshold(

@@ -8,6 +8,8 @@ internal import TableIO
 struct TextStatistics: Check {
     let id = "stats.text"
     let title = "Text statistics"
+    let problemTitle = "Empty texts or a change of language"
+    let traits: Set<CheckTrait> = []
     let advice = "Remove the empty texts, and make sure that every language is meant to be there."
 
     static let warnLanguageShift = Threshold(
@@ -64,7 +66,7 @@ struct TextStatistics: Check {
         return .measured(
             Measurement(
                 verdict: notes.isEmpty ? .pass : .warn, summary: (notes + overview).joined(separator: "; "),
-                advice: advice.joined(separator: " "),
+                statement: notes.joined(separator: "; "), advice: advice.joined(separator: " "),
                 values: [
                     "column": .text(name), "language_detector": ReportValue(mixes?.first?.detector),
                     "splits": .list(splits), "language_shifts": .list(shifts.map(\.reported)),

@@ -14,6 +14,8 @@ internal import TableIO
 struct WordFrequencies: Check {
     let id = "stats.zipf"
     let title = "Word frequencies (Zipf's law)"
+    let problemTitle = "Unnatural word frequencies"
+    let traits: Set<CheckTrait> = []
     let advice = "Read a random sample and check for templated, generated, shuffled or non-text content."
 
     static let minExponent = Threshold(
@@ -59,6 +61,7 @@ struct WordFrequencies: Check {
         return .measured(
             Measurement(
                 verdict: isUnnatural ? .warn : .pass,
+                isMinor: !data.hasOwnThresholds(for: self),
                 summary:
                     "word frequencies in \(worst.split) follow a power law with exponent "
                     + "\(Wording.decimal(worst.law.alpha, 2)) (xmin \(Wording.count(worst.law.xmin)))"

@@ -7,8 +7,9 @@ internal import QuorumCore
 struct TranscriptFit: InMemoryCheck {
     let id = "labels.transcripts"
     let title = "Transcripts that do not fit"
+    let needs: [MissingInput] = [.recordings, .texts]
+    let traits: Set<CheckTrait> = [.advisory, .readsTranscripts]
     let advice = "Listen to them. Move shifted transcripts back, and correct the others."
-    let isAdvisory = true
 
     static let maxShiftP = Threshold(
         "labels.transcripts.shift_p", 0.001,
@@ -28,10 +29,6 @@ struct TranscriptFit: InMemoryCheck {
 
     private typealias Shift = (rows: [TranscribedRow], offset: Int, p: Double)
     private typealias Suspect = (row: TranscribedRow, kind: String, score: Double?)
-
-    func missingInput(in outline: DatasetOutline) -> MissingInput? {
-        outline.hasRecordings ? (outline.roles.text == nil ? .texts : nil) : .recordings
-    }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let heard = data.settings.heard ?? (data.outline.hasRecordings ? HeardTexts(foundIn: data.input) : nil)

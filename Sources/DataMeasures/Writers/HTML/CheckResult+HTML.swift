@@ -1,31 +1,7 @@
 extension CheckResult {
-    /// A collapsed article for a warning or failure, a collapsed line for a pass, or a list item for a skipped check.
-    ///
-    /// - Parameters:
-    ///   - repeats: The checks that have this alarm as their cause.
-    ///   - repair: The command that repairs what was found.
-    func html(repeats: [CheckResult] = [], repair: String? = nil) -> HTML {
+    /// A collapsed line with the evidence, or a list item for a skipped check.
+    func html() -> HTML {
         switch verdict {
-        case .warn where cause == nil, .fail where cause == nil:
-            let advice: HTML? = advice.map { #"<p class="todo"><strong>What to do:</strong> \#($0)</p>"# }
-            let command: HTML? = repair.map { #"<p class="repair">This repairs it: <code>\#($0)</code></p>"# }
-            let others: HTML? = repeats.isEmpty ? nil : "<h3>With the same cause</h3>\(repeats.map { $0.html() })"
-            let status = verdict == .fail ? "Failed" : "Warning"
-            return """
-                <article id="\(id)"><details>
-                <summary><span class="verdict \(verdict.rawValue)">\(status)</span> <h2>\(title)</h2> \
-                <span class="soft">\(summary)</span></summary>
-                <div class="finding">
-                <div>
-                \(advice)
-                \(command)
-                <p class="soft"><code>\(id)</code></p>
-                </div>
-                <div>\(evidence)
-                \(others)</div>
-                </div>
-                </details></article>
-                """
         case .pass, .warn, .fail:
             return """
                 <details id="\(id)"><summary><strong>\(title)</strong> <span class="soft">\(summary)</span></summary>
@@ -75,8 +51,9 @@ extension CheckResult {
         }
         func place(_ row: ReportValue?) -> String? {
             row.map {
-                [$0["file"]?.displayText, "row " + ($0["row"] ?? $0).displayText].compactMap { $0 }.joined(
-                    separator: ", ")
+                [$0["file"]?.displayText, "row " + ($0["row"] ?? $0).displayed(as: "row").displayText].compactMap { $0 }
+                    .joined(
+                        separator: ", ")
             }
         }
         let pairs = examples.enumerated().map { index, example -> HTML in
@@ -96,8 +73,21 @@ extension CheckResult {
     private var exampleTable: HTML? {
         guard case .object(let members) = examples.first else { return nil }
         let columns = members.map(\.name)
-        let rows = examples.map { example in columns.map { example[$0]?.displayText ?? "" } }
+        let rows = examples.map { example in columns.map { example[$0]?.displayed(as: $0).displayText ?? "" } }
         let quoted = Set(columns.filter { $0.hasSuffix("text") })
         return .table(title: "Examples", columns: columns, rows: rows, quoted: quoted)
+    }
+}
+
+extension ReportValue {
+    /// The member of an example with this name, with its row numbers counted from 1.
+    fileprivate func displayed(as name: String) -> ReportValue {
+        switch self {
+        case .integer(let row) where name == "row" || name.hasSuffix("_row"): .integer(row + 1)
+        case .list(let rows) where name == "rows": .list(rows.map { $0.displayed(as: "row") })
+        case .object(let members):
+            .object(members.map { Member(name: $0.name, value: $0.value.displayed(as: $0.name)) })
+        default: self
+        }
     }
 }

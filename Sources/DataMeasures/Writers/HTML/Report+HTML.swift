@@ -5,11 +5,11 @@ internal import TableIO
 extension Report {
     /// Renders the report as a self-contained HTML page without scripts or external resources.
     public func html() -> [UInt8] {
-        let findings = alarms.map { $0.html(repeats: repeats(of: $0), repair: repair(of: $0)) }
+        let problems = problems
         let body: HTML = """
-            \(header)
+            \(header(problems))
             \(readingSection)
-            \(findings)
+            \(sections(of: problems))
             \(comparisonSection)
             \(acceptanceSection)
             \(passedSection)
@@ -20,37 +20,34 @@ extension Report {
         return HTML.page(title: title, body).bytes
     }
 
-    private var header: HTML {
+    private func header(_ problems: [Problem]) -> HTML {
+        let command = repair(problems).map { repair -> HTML in
+            #"<p class="repair">\#(repair.promise): <code>\#(repair.command)</code></p>"#
+        }
+        let look = problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
         var source: HTML?
         if case .text(let name) = settings["source"] { source = #"<p class="source" tabindex="0">\#(name)</p>"# }
         return """
             <header class="top">\(source)
-            <h1><span class="verdict \(verdict.rawValue)">\(conclusion)</span> \
-            <span class="more">\(headline).</span></h1>
-            \(nextStep)
+            <h1><span class="verdict \(look.rawValue)">\(conclusion(problems))</span> \
+            <span class="more">\(reason(problems))</span></h1>
+            <p class="soft">Checks: \(tally).</p>
+            \(command)
             </header>
             """
     }
 
-    /// The advice for the most severe finding that has any.
-    private var nextStep: HTML? {
-        for check in alarms {
-            guard let advice = check.advice else { continue }
-            return ##"<p class="next">Start with <a href="#\##(check.id)">\##(check.title)</a>. \##(advice)</p>"##
+    /// A check's evidence stands with the first problem that it found.
+    private func sections(of problems: [Problem]) -> HTML {
+        var shown = Set(checks.filter { $0.verdict == .pass }.map(\.id))
+        let parts = problems.map { problem in
+            problem.html(
+                evidence: problem.checks.filter { shown.insert($0).inserted }.compactMap { self[check: $0]?.html() })
         }
-        return nil
-    }
-
-    private var conclusion: String {
-        switch verdict {
-        case .pass:
-            skippedOverlapChecks
-                ? "No check found a problem, but leakage was not checked."
-                : acceptedCount > 0 ? "Every finding is accepted." : "No check found a problem."
-        case .warn: "Look at this before you train."
-        case .fail: "Do not train on this yet."
-        case .skipped: "Nothing could be measured."
-        }
+        let count = problems.count { $0.severity > .minor }
+        let minor: HTML? =
+            count == parts.count ? nil : "<section><h2>Minor notes</h2>\(Array(parts[count...]))</section>"
+        return "\(Array(parts[..<count]))\(minor)"
     }
 
     private var readingSection: HTML? {

@@ -6,71 +6,63 @@ extension Report {
     private static let maxListedChecks = 6
     private static let maxLinesToAccept = 12
 
-    /// Formats the report for a terminal: the verdict, notes, each alarm with its advice, and a line for the rest.
+    /// Formats the report for a terminal: the conclusion, what was read, the problems, and what to do next.
     public func text(_ style: TerminalStyle = .plain) -> String { text(style, listsAllChecks: false) }
 
     package func text(_ style: TerminalStyle, listsAllChecks: Bool) -> String {
         var text = ReportLines(style: style)
-        let rows = inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", ")
-        if checks.isEmpty, verdict == .skipped {
-            text.add("No checks were run  (rows: \(rows))", hanging: 8)
-        } else {
-            text.add("\(headline)  (rows: \(rows))", after: verdict)
-        }
-        if let shape { text.add("the examples are \(shape)", indent: 8, hanging: 2) }
-        let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
-        for note in remarks where isComplete || !MissingInputNotes.isDetail(note) {
-            text.add(note, indent: 8, hanging: 2)
-        }
-        let account = reading.lines(isComplete: listsAllChecks)
-        if !account.isEmpty { text.addBlank() }
-        for line in account { text.add(line.text, under: line.heading) }
+        let problems = problems
+        text.add([conclusion(problems), reason(problems)].filter { !$0.isEmpty }.joined(separator: " "))
         text.addBlank()
-        let passed = checks.filter { $0.verdict == .pass }
-        let shown = alarms + (isComplete ? passed : [])
-        let width = shown.map(\.id.count).max() ?? 0
-        for (index, check) in shown.enumerated() {
-            text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width)
-            let indent = text.indent(nameWidth: width)
-            for other in repeats(of: check) {
-                text.add("also \(other.id): \(other.summary)", indent: indent, hanging: 2)
-            }
-            // Checks in a row with the same advice share it.
-            if let advice = check.advice, advice != shown.dropFirst(index + 1).first?.advice {
-                text.add("→ " + advice, indent: indent, hanging: 2)
-            }
+        let account = reading.lines(isComplete: listsAllChecks)
+        for line in account { text.add(line.text, under: line.heading) }
+        if account.isEmpty || reading.account.sources.contains(where: { $0.splits.count > 1 }) {
+            text.add(inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", "), under: "Rows")
         }
-        let skipped = checks.filter { $0.verdict == .skipped }
-        if isComplete {
-            if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
-        } else {
-            text.add(
-                "\(Wording.count(passed.count, "check")), and \(skipped.count) skipped; \(option: .all) lists them",
-                after: .pass)
-        }
-        if let command = alarms.lazy.compactMap(repair).first {
-            text.addBlank()
-            text.addUnwrapped("Repair: " + command)
-        }
+        let listed = problems.filter { $0.severity > .minor }
+        for (index, problem) in listed.enumerated() { text.add(problem, number: listed.count > 1 ? index + 1 : nil) }
+        text.addBlank()
+        text.add(problems.filter { $0.severity == .minor }.map(\.line), under: "Minor")
+        text.add(acceptedLines, under: "Accepted")
+        let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
+        let notes = [shape.map { "the examples are \($0)" }].compactMap(\.self) + remarks
+        text.add(notes.filter { isComplete || !MissingInputNotes.isDetail($0) }, under: "Notes")
+        if account.isEmpty || listsAllChecks { text.add(roles, under: "Roles") }
+        text.add(
+            "\(tally) in \(Wording.decimal(seconds, 2)) s" + (isComplete ? "" : "; \(option: .all) lists them"),
+            under: "Checks")
+        if isComplete { addChecks(to: &text, withAlarms: listsAllChecks) }
         if let comparison {
             text.addBlank()
             text.add("Since \(comparison.path):")
             for line in comparison.lines { text.add(line, indent: 2, hanging: 2) }
         }
-        addAcceptances(to: &text, listsAll: listsAllChecks)
-        text.addBlank()
-        if account.isEmpty || listsAllChecks { text.add("Column roles: \(roles)", hanging: 2) }
-        text.add("\(Wording.decimal(seconds, 2)) s")
+        if let (promise, command) = repair(problems) {
+            text.addBlank()
+            text.addUnwrapped("Repair: " + command)
+            text.add(promise + ".", indent: 8)
+        }
+        if declared != nil || listsAllChecks {
+            addAcceptances(to: &text, listsAll: listsAllChecks)
+        } else if !listed.isEmpty {
+            if repair(problems) == nil { text.addBlank() }
+            text.add(
+                "To see the rows behind each problem, add --html report.html. \(option: .all) shows how to accept one.")
+        }
         return text.lines.joined(separator: "\n") + "\n"
     }
 
+    private func addChecks(to text: inout ReportLines, withAlarms: Bool) {
+        let shown = checksBySeverity.filter { $0.verdict == .pass || withAlarms && $0.verdict > .pass }
+        let skipped = checks.filter { $0.verdict == .skipped }
+        let width = shown.map(\.id.count).max() ?? 0
+        if shown.count + skipped.count > 0 { text.addBlank() }
+        for check in shown { text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width) }
+        if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
+    }
+
     private func addAcceptances(to text: inout ReportLines, listsAll: Bool) {
-        let (accepted, lines) = (acceptedLines, declared != nil || listsAll ? linesToAccept : [])
-        if !accepted.isEmpty {
-            text.addBlank()
-            text.add("Accepted:")
-            for line in accepted { text.add(line, indent: 2, hanging: 2) }
-        }
+        let lines = linesToAccept
         guard !lines.isEmpty else { return }
         text.addBlank()
         text.add(instructionToAccept, hanging: 2)
@@ -81,21 +73,19 @@ extension Report {
         }
     }
 
-    /// A one-line tally of the verdicts.
-    var headline: String {
-        let counts = [Verdict.fail, .warn, .pass, .skipped].map { verdict in
-            (verdict: verdict, count: checks.count { $0.verdict == verdict && $0.cause == nil })
-        }
-        let words = counts.filter { $0.count > 0 }.map { entry in
-            switch entry.verdict {
-            case .fail: "\(Wording.count(entry.count, "check")) failed"
-            case .warn: "\(Wording.count(entry.count, "warning"))"
-            case .pass: "\(entry.count) passed"
-            case .skipped: "\(entry.count) skipped"
-            }
+    /// The number of checks with each verdict.
+    var tally: String {
+        let words: [(Verdict, String)] = [
+            (.fail, "failed"), (.warn, "warned"), (.pass, "passed"), (.skipped, "skipped"),
+        ]
+        let counts = words.compactMap { verdict, word -> String? in
+            let ids = checks.filter { $0.verdict == verdict }.map(\.id)
+            return ids.isEmpty
+                ? nil : "\(ids.count) \(word)" + (verdict == .fail ? " (\(ids.joined(separator: ", ")))" : "")
         }
         let accepted = acceptedCount > 0 ? "\(Wording.count(acceptedCount, "finding")) accepted" : nil
-        return [caveat, words.joined(separator: ", "), accepted].compactMap { $0 }.joined(separator: "; ")
+        return [caveat, accepted, checks.isEmpty ? "none" : counts.joined(separator: ", ")].compactMap(\.self).joined(
+            separator: "; ")
     }
 
     /// Lists the column for each role and how it was chosen.
@@ -114,5 +104,33 @@ extension Report {
     private static func role(_ name: String, _ value: ReportValue) -> String {
         guard case .text(let column) = value["column"], case .text(let chosen) = value["chosen"] else { return name }
         return "\(name) '\(column)' (\(chosen))"
+    }
+}
+
+extension Problem {
+    /// A minor matter in one line.
+    var line: String {
+        let cell = quotes.first { $0.column != nil }.map { " See \($0.place): \(Excerpt.quoted(Array($0.text.utf8)))." }
+        return "\(statement)\(cell ?? "") [\(id)]"
+    }
+}
+
+extension ReportLines {
+    fileprivate mutating func add(_ problem: Problem, number: Int?) {
+        let indent = indent(nameWidth: 0)
+        addBlank()
+        let size = problem.extent.map { ", in " + $0.phrase } ?? ""
+        add((number.map { "\($0). " } ?? "") + "\(problem.title)\(size) [\(problem.id)]", after: problem.verdict)
+        add(([problem.statement] + problem.details).joined(separator: " "), indent: indent)
+        let width = problem.quotes.map(\.place.count).max() ?? 0
+        for quote in problem.quotes {
+            let padding = String(repeating: " ", count: width - quote.place.count + 2)
+            add(quote.place + padding + quote.phrase, indent: indent + 2, hanging: 2)
+        }
+        if let advice = problem.advice { add("→ " + advice, indent: indent, hanging: 2) }
+    }
+
+    fileprivate mutating func add(_ lines: [String], under heading: String) {
+        for (index, line) in lines.enumerated() { add(line, under: index == 0 ? heading : "") }
     }
 }

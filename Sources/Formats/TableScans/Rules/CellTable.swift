@@ -2,7 +2,7 @@ internal import CoreAlgorithms
 internal import GRDBSQLite
 internal import TableIO
 
-/// Shows columns to SQLite as the virtual table `cells(c0, c1, …)`, so that one statement can read all of their rows.
+/// Shows columns to SQLite as a virtual table with the columns `c0, c1, …`, so that one statement can read all of their rows.
 struct CellTable {
     /// One column, borrowed while the table is read.
     struct Source {
@@ -40,10 +40,10 @@ struct CellTable {
     private init(width: Int) { self.width = width }
 
     /// The table lives as long as the database.
-    static func create(width: Int, in database: OpaquePointer?) -> UnsafeMutablePointer<CellTable> {
+    static func create(_ name: String, width: Int, in database: OpaquePointer?) -> UnsafeMutablePointer<CellTable> {
         let table = UnsafeMutablePointer<CellTable>.allocate(capacity: 1)
         table.initialize(to: CellTable(width: width))
-        sqlite3_create_module_v2(database, "cells", module, table) {
+        sqlite3_create_module_v2(database, name, module, table) {
             $0!.assumingMemoryBound(to: CellTable.self).deinitialize(count: 1).deallocate()
         }
         return table

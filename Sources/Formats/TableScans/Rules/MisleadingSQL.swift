@@ -17,7 +17,7 @@ enum MisleadingSQL {
 
     /// What is wrong with a valid expression and what to write instead, or nil.
     static func problem(in sql: String) -> Message? {
-        let tokens = tokens(of: sql)
+        let tokens = tokens(of: sql).map { $0.hasPrefix("'") ? String($0) : $0.uppercased() }
         var open = [Condition()]
         for (index, token) in tokens.enumerated() {
             let before = index > 0 ? tokens[index - 1] : ""
@@ -80,14 +80,13 @@ enum MisleadingSQL {
         text.wholeMatch(of: #/(?:1[89]|2[01])\d\d[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:1[89]|2[01])\d\d/#) != nil
     }
 
-    /// The tokens without comments. Keywords are in upper case, and what looks like a date is one token.
-    private static func tokens(of sql: String) -> [String] {
+    /// The tokens without comments. What looks like a date is one token.
+    static func tokens(of sql: String) -> [Substring] {
         let token =
             #/
             --[^\n]* | /\*(?s:.*?)\*/ | '(?:[^']|'')*' | "(?:[^"]|"")*" | `[^`]*` | \[[^\]]*\]
             | \d+[-/]\d+[-/]\d+ | [\w.]+ | ->> | -> | << | >> | <> | [<>=!]= | \|\| | \S
             /#
         return sql.matches(of: token).map(\.output).filter { !$0.hasPrefix("--") && !$0.hasPrefix("/*") }
-            .map { $0.hasPrefix("'") ? String($0) : $0.uppercased() }
     }
 }

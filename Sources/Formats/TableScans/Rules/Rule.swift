@@ -19,6 +19,10 @@ package struct Rule: Codable, Equatable, Sendable {
         /// The number of rows in a split, or in all.
         case rows(split: String?, Bounds)
         case sql(String)
+        /// A condition on SQL aggregates of all rows, or of those of each split.
+        case aggregate(String, perSplit: Bool)
+        /// The distinct values of a column in another file, which `source` names.
+        case references([String], source: String)
     }
 
     package let condition: Condition

@@ -92,22 +92,56 @@ package struct RuleReader {
         }
     }
 
+    /// Reads a foreign key, and the file that it refers to.
+    ///
+    /// - Parameter locate: Returns the files that a field names.
+    package mutating func readReference(of name: String, _ mapping: YAMLMapping, locate: (YAMLField) throws -> [String])
+        throws
+    {
+        guard let field = mapping["references"] else { return }
+        let reference = try YAMLMapping(field)
+        let file = try reference.require("file", example: "customers.csv")
+        let key = try reference["column"]?.text() ?? name
+        try reference.rejectUnknownKeys()
+        var values: Set<String> = []
+        for path in try locate(file) {
+            let table: Table
+            do { table = try TableReader.read(path) } catch { throw file.error("\(error)") }
+            guard let column = table[key] else {
+                throw field.error(
+                    "\(try file.text()) has no column '\(key)'; name its key, as in {file: customers.csv, column: id}")
+            }
+            values.formUnion((0..<column.count).lazy.compactMap { column.text($0) })
+        }
+        stated.append(
+            Rule(
+                condition: .references(values.sorted(), source: "'\(key)' of \(try file.text())"), columns: [name],
+                line: field.line,
+                onlyWarns: try Self.onlyWarns(mapping)))
+    }
+
     /// Reads a rule across columns.
     package mutating func readRule(_ field: YAMLField) throws {
         let mapping = try YAMLMapping(field)
         let (name, onlyWarns) = (try mapping["name"]?.text(), try Self.onlyWarns(mapping))
         _ = try mapping["description"]?.text()
-        let found = try mapping.oneOf(["sql", "unique"])
+        let found = try mapping.oneOf(["sql", "unique", "aggregate"])
         let perSplit = found?.key == "sql" ? nil : try mapping["per_split"]?.boolean()
         try mapping.rejectUnknownKeys()
         guard let (key, value) = found else {
-            throw field.error("a rule needs 'sql' or 'unique', as in {name: dates in order, sql: \"b >= a\"}")
+            throw field.error(
+                "a rule needs 'sql' or 'unique', as in {name: dates in order, sql: \"b >= a\"}, or 'aggregate'")
         }
         var rule: Rule
-        if key == "sql" {
+        if key != "unique" {
             let sql = try value.text()
             do {
-                rule = Rule(condition: .sql(sql), columns: try RowExpression.columns(in: sql), line: field.line)
+                rule =
+                    key == "sql"
+                    ? Rule(condition: .sql(sql), columns: try RowExpression.columns(in: sql), line: field.line)
+                    : Rule(
+                        condition: .aggregate(sql, perSplit: perSplit == true),
+                        columns: try AggregateExpression(sql).columns(), line: field.line)
             } catch {
                 throw value.error(error.problem)
             }

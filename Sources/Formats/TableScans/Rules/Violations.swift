@@ -24,13 +24,13 @@ extension Violations {
         switch rule.condition {
         case .type(let type): self.init(rows: cells.rows(notOf: type))
         case .range(let bounds): self.init(rows: cells.rows(outside: bounds, orOfOtherType: !isTyped))
-        case .values(let values): self.init(rows: cells.rows(notAmong: values))
+        case .values(let values), .references(let values, _): self.init(rows: cells.rows(notAmong: values))
         case .length(let unit, let bounds): self.init(rows: cells.rows(withLengthOutside: bounds, in: unit))
         case .missing: self.init(rows: cells.missingRows)
         case .pattern(let pattern): self = (try? TextPattern(pattern))?.violations(in: cells) ?? .abandoned
         case .sql(let sql):
             self = (try? RowExpression(sql, columns: rule.columns))?.violations(in: columns) ?? .abandoned
-        case .required, .unique, .gaps, .rows: self.init()
+        case .required, .unique, .gaps, .rows, .aggregate: self.init()
         }
     }
 }

@@ -20,6 +20,10 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
     package private(set) var numbers: Histogram
     /// The lengths of the cells that are text, in characters.
     package private(set) var lengths: Histogram
+    /// The first and the last date or timestamp, in seconds.
+    package private(set) var times: ClosedRange<Double>?
+    /// Whether the file stores cells as strings, if its format has types.
+    package private(set) var hasStrings: Bool
     private var spellings: [UInt32: Value]?
 
     /// The cells that are not missing, by their hash. Nil if too many of them are distinct.
@@ -38,6 +42,8 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
                     cells.kinds[$0].isNumber ? cells.number($0) : .nan
                 })
         lengths = kinds[.text, .marker, .placeholder] == 0 ? .empty : cells.lengths
+        times = kinds[.date, .timestamp] == 0 ? nil : cells.times
+        hasStrings = cells.column.storedTypes.contains(.string)
         var table = CountTable()
         var firstRows: [UInt64: Int] = [:]
         let isBinary = kinds[.binary] > 0
@@ -73,6 +79,10 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
         kinds.merge(other.kinds)
         numbers.merge(other.numbers)
         lengths.merge(other.lengths)
+        if let more = other.times {
+            times = times.map { min($0.lowerBound, more.lowerBound)...max($0.upperBound, more.upperBound) } ?? more
+        }
+        hasStrings = hasStrings || other.hasStrings
         if let more = other.spellings { spellings?.merge(more) } else { spellings = nil }
         if spellings?.count ?? 0 > CountTable.maxCount { spellings = nil }
     }
@@ -89,6 +99,16 @@ extension Cells {
     fileprivate func histogram(_ number: (_ row: Int) -> Double) -> Histogram {
         guard let dictionary else { return Histogram(rows: count, number) }
         return Histogram(weighted: zip(dictionary.firstRows.map(number), dictionary.counts))
+    }
+
+    fileprivate var times: ClosedRange<Double>? {
+        var first = Double.infinity
+        var last = -Double.infinity
+        for row in 0..<count where kinds[row].isTime {
+            first = min(first, number(row))
+            last = max(last, number(row))
+        }
+        return first <= last ? first...last : nil
     }
 
     fileprivate var lengths: Histogram {

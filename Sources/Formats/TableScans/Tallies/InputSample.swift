@@ -36,6 +36,18 @@ package struct InputSample: Mergeable, Equatable, Sendable {
     /// The largest key up to which the sample has every input.
     package var bound: UInt64 { entries.count < Self.size ? .max : entries.keys.max()! }
 
+    /// The first keys. A baseline keeps a digest of each cell of their rows.
+    package var probes: [UInt64] { Array(entries.keys.sorted().prefix(32)) }
+
+    /// The probes that only one row has, each with that row.
+    func probedRows(among inputs: [UInt64]) -> [(key: UInt64, row: Int)] {
+        guard let last = probes.last else { return [] }
+        return inputs.indices.compactMap { row in
+            let key = inputs[row] >> UInt64(64 - 8 * Self.keyBytes)
+            return key <= last && entries[key]!.rows == 1 ? (key, row) : nil
+        }
+    }
+
     /// - Parameter targets: 0 for a row without any.
     init(inputs: [UInt64], targets: [UInt64]) {
         var bound = UInt64.max

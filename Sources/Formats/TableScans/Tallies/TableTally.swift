@@ -8,6 +8,8 @@ package struct TableTally: Mergeable, Equatable, Sendable {
     package private(set) var columns: [ColumnTally]
     /// One by all inputs, and one by each half of them. If a column changes, the other half still recognises the rows.
     package private(set) var samples: [InputSample]
+    /// For each input, one byte of some of its cells, by the key of their rows in the other half.
+    private var digests: [String: [UInt64: UInt8]] = [:]
 
     /// - Parameters:
     ///   - inputs: The columns by which a row is recognised in another version. Their order does not matter.
@@ -46,6 +48,24 @@ package struct TableTally: Mergeable, Equatable, Sendable {
                 InputSample(inputs: $0, targets: sums.targets)
             }
         }
+        guard views == 3 else { return }
+        let probed = sums.withLock { [samples] sums in zip(samples[1...], sums.halves).map { $0.probedRows(among: $1) }
+        }
+        for column in table.columns where inputs.contains(column.name) {
+            let rows = probed[1 - Self.half(of: column.name)]
+            let hashes = Cells(column.rows(rows.map(\.row)), as: .values).hashes(rounds: true)
+            digests[column.name] = Dictionary(
+                uniqueKeysWithValues: zip(rows, hashes).map {
+                    ($0.key, UInt8(1 + ByteHash.hash(word: $1, seed: $0.key) % 255))
+                })
+        }
+    }
+
+    /// A byte for each probe of the other half, which is 0 unless it stands for one row.
+    package func digests(of column: String) -> [UInt8] {
+        guard let known = digests[column] else { return [] }
+        let sample = samples[2 - Self.half(of: column)]
+        return sample.probes.map { sample.entries[$0]!.rows == 1 ? known[$0] ?? 0 : 0 }
     }
 
     /// 0 or 1. It depends on the name alone, so it stays when other columns come and go.
@@ -58,5 +78,7 @@ package struct TableTally: Mergeable, Equatable, Sendable {
     package mutating func merge(_ other: TableTally) {
         columns.merge(other.columns)
         samples.merge(other.samples)
+        let probes = Set(samples.flatMap(\.probes))
+        digests.merge(other.digests) { $0.merging($1, uniquingKeysWith: min).filter { probes.contains($0.key) } }
     }
 }

@@ -1,0 +1,46 @@
+internal import DatasetReader
+internal import MapReduce
+internal import TableScans
+
+/// Tests a rule on aggregates, and puts its failure into words. A rule that cannot be tested is broken.
+enum BrokenAggregate {
+    static func symptoms(of rule: Rule, in splits: [Int], _ data: PartitionedData) throws -> [Symptom] {
+        guard case .aggregate(let sql, let perSplit) = rule.condition else { return [] }
+        func symptom(_ kind: String, _ verdict: Verdict, in splits: [Int] = [], _ state: String, advice: String)
+            -> Symptom
+        {
+            var finding = data.finding(
+                verdict, .whole, in: splits, column: kind == rule.name ? nil : rule.name, kind: kind)
+            finding.requiresKind = true
+            return Symptom(
+                kind: kind, verdict: verdict, summary: "the rule '\(rule.name!)' \(state)", advice: advice,
+                columns: rule.columns,
+                values: .init(["line": .integer(rule.line)]), findings: [finding])
+        }
+        guard let whole = try data.parts.whole else {
+            return [
+                symptom(
+                    BrokenRule.untestedKind, .fail, "cannot be tested in a distributed job",
+                    advice: "Test it with quorum measure.")
+            ]
+        }
+        let columns = try RuledColumns(data)
+        return (perSplit ? splits.map { [$0] } : [splits]).compactMap { splits in
+            let tables = splits.map { split in rule.columns.map { columns.cells($0, in: whole.splits[split]) } }
+            guard let outcome = AggregateExpression(sql).outcome(on: tables, columns: rule.columns) else {
+                return symptom(
+                    BrokenRule.untestedKind, .fail, "ends in an error or takes too much work",
+                    advice: "Simplify the rule.")
+            }
+            guard !outcome.holds else { return nil }
+            let figures = outcome.figures.map { call, value in
+                "\(call) is "
+                    + (value.map { Excerpt.of(Double($0).map(Wording.number) ?? $0) } ?? "null")
+            }
+            return symptom(
+                rule.name!, rule.onlyWarns ? .warn : .fail, in: perSplit ? splits : [],
+                "does not hold\(perSplit ? " in " + data.splits[splits[0]].name : ""): \(Wording.series(figures))",
+                advice: RuleCheck.aggregate.advice)
+        }
+    }
+}

@@ -1,0 +1,53 @@
+extension Report {
+    /// Whether to train on the data.
+    func conclusion(_ problems: [Problem]) -> String {
+        if verdict == .skipped { return checks.isEmpty ? "No checks were run." : "Nothing could be measured." }
+        if verdict == .fail { return "Do not train on this yet." }
+        if problems.first?.severity == .warn || inputs.count > 1 && skippedOverlapChecks {
+            return "Look at this before you train."
+        }
+        if skippedOverlapChecks { return "No check found a problem, but leakage was not checked." }
+        return acceptedCount > 0 ? "Every problem is accepted." : "No check found a problem."
+    }
+
+    /// The sentence after the conclusion, which says what the first problem is and how large.
+    func reason(_ problems: [Problem]) -> String {
+        guard let first = problems.first, first.severity > .minor else {
+            if skippedOverlapChecks, inputs.count > 1 { return "No rows were compared between splits." }
+            return problems.isEmpty
+                ? "" : "There \(problems.count == 1 ? "is" : "are") \(Wording.count(problems.count, "minor note"))."
+        }
+        let more = problems.count { $0.severity > .minor } - 1
+        return headline(of: first)
+            + (more > 0 ? " \(Wording.count(more, "more problem")) \(more == 1 ? "follows" : "follow")." : "")
+    }
+
+    private func headline(of first: Problem) -> String {
+        if first.id == ProblemFamily.copies.rawValue, let extent = first.extent {
+            guard extent.share < 0.01 else { return "\(extent.phrase) has a copy in \(first.splits[1])." }
+            return
+                "The leak is small: \(Wording.count(extent.rows)) of \(Wording.count(extent.total)) \(first.splits[0]) rows."
+        }
+        let title = first.title.prefix(1).lowercased() + first.title.dropFirst()
+        return "The main problem: \(title)\(first.extent.map { ", in " + $0.phrase } ?? "")."
+    }
+
+    /// The command that cleans the data, with a phrase that says what it achieves. Nil if that is nothing.
+    func repair(_ problems: [Problem]) -> (promise: String, command: String)? {
+        let listed = problems.filter { $0.severity > .minor }
+        let effects = [Problem.Repair.solves, .reduces].compactMap { effect -> String? in
+            let numbers = listed.indices.filter { listed[$0].repair == effect }.map { String($0 + 1) }
+            guard !numbers.isEmpty else { return nil }
+            return effect.rawValue
+                + (listed.count == 1
+                    ? " this problem" : " problem\(numbers.count > 1 ? "s" : "") \(Wording.series(numbers))")
+        }
+        guard let repairCommand, !effects.isEmpty else { return nil }
+        return ("This command writes cleaned files, which " + effects.joined(separator: ", and "), repairCommand)
+    }
+
+    /// The checks whose findings the repair command is to remove, and that have a trait.
+    package func repairedChecks(with trait: CheckTrait) -> [String] {
+        checks.filter { $0.isRepairable && $0.traits.contains(trait) }.map(\.id)
+    }
+}

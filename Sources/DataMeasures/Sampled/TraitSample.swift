@@ -1,0 +1,192 @@
+internal import CoreAlgorithms
+internal import DatasetReader
+internal import RowAnalysis
+internal import TableIO
+
+/// Evenly spaced rows of a split with the traits of their cells. A chat has a pair of cells for each of its exchanges.
+struct TraitSample {
+    /// A part of the examples, or a column.
+    struct Source {
+        let column: String
+        /// The file's column.
+        let name: String
+        /// What a sentence calls it.
+        let title: String
+        /// Who says it, if the column holds chats.
+        var speaker: ChatTurn.Speaker?
+        /// Whether a model reads it or learns it. The others can only explain a finding.
+        var isUsed = true
+        var role: ExamplePart.Role?
+        /// Whether a cell has several texts, such as all accepted answers. Splits often differ in how many.
+        var isList = false
+    }
+
+    /// The thresholds of the comparisons were chosen for this size.
+    private static let maxCells = 3000
+    private static let maxExchangesPerChat = 10
+
+    let split: Int
+    let sources: [Source]
+    /// The row of each cell.
+    private(set) var rows: [Int]
+    private(set) var columns: [TraitColumn] = []
+    private let table: Table
+
+    fileprivate init(_ data: MeasuredData, split: Int) {
+        let table = data.splits[split].table
+        self.split = split
+        self.table = table
+        sources = Self.sources(data).filter {
+            data.outline.type(of: $0.column, in: split) != .binary && table[$0.column] != nil
+        }
+        rows = Self.spaced(table.rowCount)
+        var exchanges: [Exchange] = []
+        if let chats = sources.first(where: { $0.speaker != nil }).map({ table[$0.column]!.asText() }) {
+            func read(_ rows: [Int]) -> [Exchange] {
+                chats.withCells { cells in
+                    rows.flatMap { Exchange.all(in: cells[scattered: $0], row: $0).prefix(Self.maxExchangesPerChat) }
+                }
+            }
+            let trial = Self.spaced(table.rowCount, limit: 100)
+            exchanges = read(
+                Self.spaced(table.rowCount, limit: Self.maxCells * trial.count / max(1, trial.count, read(trial).count))
+            )
+            rows = exchanges.map(\.row)
+        }
+        let base = split == data.trainingSplit ? nil : data.traitSample(data.trainingSplit)
+        columns = sources.map { [rows] source in
+            let isLabel = source.column == data.labelColumn
+            let isText = base?.column(like: source)?.isText
+            if let speaker = source.speaker {
+                return TraitColumn(source.title, texts: exchanges.map { $0[speaker] }, isText: isText)
+            }
+            let column = table[source.column]!
+            if isText != true, let numbers = column.asNumbers(rows) {
+                return TraitColumn(
+                    source.title, numbers: numbers, maxCategories: isLabel ? BlockSearch.maxClasses : nil)
+            }
+            let texts = column.rows(rows).asText().withCells { cells in rows.indices.map { Array(cells[$0]) } }
+            return TraitColumn(source.title, texts: texts, isText: isText)
+        }
+    }
+
+    func column(like source: Source) -> TraitColumn? { columns.first { $0.name == source.title } }
+
+    /// The rows of the whole split with a text that meets a condition, and the first of those texts.
+    func rows(of source: Source, quoting limit: Int, where isIncluded: ([UInt8]) -> Bool) -> (
+        rows: [Int], texts: [[UInt8]]
+    ) {
+        var quoted: [[UInt8]] = []
+        let found = table[source.column]!.asText().withCells { cells in
+            (0..<table.rowCount).filter { row in
+                let texts = source.speaker.map { speaker in Exchange.all(in: cells[row], row: row).map { $0[speaker] } }
+                guard let text = (texts ?? [Array(cells[row])]).first(where: isIncluded) else { return false }
+                if quoted.count < limit { quoted.append(text) }
+                return true
+            }
+        }
+        return (found, quoted)
+    }
+
+    /// A sampled cell as an example in a report.
+    func example(_ cell: Int, of column: Int, _ data: MeasuredData) -> ReportValue {
+        let source = sources[column]
+        let text =
+            columns[column].texts.isEmpty
+            ? Array((table[source.column]!.text(rows[cell]) ?? "").utf8) : columns[column].texts[cell]
+        return example(text, of: source, row: rows[cell], data)
+    }
+
+    func example(_ text: [UInt8], of source: Source, row: Int, _ data: MeasuredData) -> ReportValue {
+        let members = data.example(split: split, row: row)
+        guard source.column != data.labelColumn else { return .object(members) }
+        return ReportValue(
+            members,
+            adding: ["column": .text(source.name), "value": .text(Excerpt.of(String(decoding: text, as: UTF8.self)))])
+    }
+
+    /// One row from each of equal stretches. Its place varies, so that a fault in every tenth row is not missed.
+    private static func spaced(_ count: Int, limit: Int = maxCells) -> [Int] {
+        guard count > limit else { return Array(0..<count) }
+        return (0..<limit).map { index in
+            let stretch = index * count / limit..<(index + 1) * count / limit
+            return stretch.lowerBound + Int(ByteHash.hash(word: UInt64(index), seed: 0) >> 32) % stretch.count
+        }
+    }
+
+    private static func sources(_ data: MeasuredData) -> [Source] {
+        let parts = data.schema.parts.filter {
+            ![.picture, .tags, .opening].contains($0.role) && $0.reading != .attachments
+        }
+        let chat = parts.first { $0.reading == .prompts && data.schema.shape == .chat }?.source
+        let ofParts = parts.map { part in
+            let speaker: ChatTurn.Speaker? =
+                part.source != chat
+                ? nil : part.reading == .prompts ? .user : part.reading == .replies ? .assistant : nil
+            return Source(
+                column: speaker == nil ? part.column : part.source, name: part.source, title: part.title,
+                speaker: speaker,
+                isUsed: part.role != .system, role: part.role,
+                isList: speaker == nil && part.role != .tokens && data.schema.shape != .translation
+                    && data.splits[data.trainingSplit].table[part.source]?.isNested == true)
+        }
+        let taken = Set(data.schema.parts.map(\.source)).union(data.outline.bookkeeping)
+        let used = Set(
+            data.outline.comparedColumns + data.textColumns + data.schema.targetColumns
+                + [data.labelColumn].compactMap(\.self))
+        return ofParts
+            + data.outline.splits[data.trainingSplit].columnNames.filter { !taken.contains($0) }.map {
+                Source(
+                    column: $0, name: $0, title: "'\($0)'", isUsed: used.contains($0),
+                    isList: data.splits[data.trainingSplit].table[$0]?.isNested == true)
+            }
+    }
+}
+
+/// A reply, with the user's message that it answers.
+private struct Exchange {
+    let row: Int
+    var asked: [UInt8] = []
+    var answered: [UInt8] = []
+
+    subscript(speaker: ChatTurn.Speaker) -> [UInt8] { speaker == .user ? asked : answered }
+
+    static func all(in cell: UnsafeRawBufferPointer, row: Int) -> [Exchange] {
+        var exchanges: [Exchange] = []
+        for turn in ChatMessages(inChatColumn: cell)?.turns ?? [] {
+            if turn.speaker == .user {
+                exchanges.append(Exchange(row: row, asked: turn.text))
+            } else if turn.speaker == .assistant, !turn.callsTool {
+                if exchanges.last?.answered.isEmpty != true { exchanges.append(Exchange(row: row)) }
+                exchanges[exchanges.count - 1].answered = turn.text
+            }
+        }
+        return exchanges
+    }
+}
+
+extension MeasuredData {
+    func traitSample(_ split: Int) -> TraitSample {
+        let sample = traitSamples[split] ?? TraitSample(self, split: split)
+        traitSamples[split] = sample
+        return sample
+    }
+}
+
+extension Trait {
+    /// What several cells do, such as `contain a capital`.
+    var phrase: String {
+        switch self {
+        case .empty: "are empty"
+        case .wholeNumber: "are whole numbers"
+        case .number(let value): "are " + Excerpt.of(Wording.number(value))
+        case .equals(let text): "are " + Excerpt.quoted(text)
+        case .begins(let text): "begin with " + Excerpt.quoted(text)
+        case .ends(let text): "end with " + Excerpt.quoted(text)
+        case .contains(let one): "contain " + one.phrase
+        case .pair(let one, let next): "contain \(one.phrase) followed by \(next.phrase)"
+        case .first(let one): "begin with " + one.phrase
+        case .last(let one): "end with " + one.phrase
+        }
+    }
+}

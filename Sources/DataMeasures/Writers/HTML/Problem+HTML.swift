@@ -1,0 +1,24 @@
+extension Problem {
+    /// - Parameter evidence: The collapsed results of its checks.
+    func html(evidence: [HTML]) -> HTML {
+        guard severity > .minor else { return evidence.isEmpty ? "<p>\(statement)</p>" : "\(evidence)" }
+        let rows = quotes.map { quote -> HTML in
+            #"<li><span class="soft">\#(quote.place)</span> <span class="quoted" dir="auto">\#(quote.phrase)</span></li>"#
+        }
+        let list: HTML? = rows.isEmpty ? nil : #"<ul class="quotes">\#(rows)</ul>"#
+        let todo: HTML? = advice.map { #"<p class="todo"><strong>What to do:</strong> \#($0)</p>"# }
+        return """
+            <article>
+            <p class="size"><span class="verdict \(severity.rawValue)">\(severity == .fail ? "Failed" : "Warning")</span> \
+            <span class="soft">\(extent?.phrase ?? "")</span></p>
+            <div>
+            <h2>\(title)</h2>
+            <p>\(([statement] + details).joined(separator: " ")) <code class="soft">\(id)</code></p>
+            \(list)
+            \(todo)
+            \(evidence)
+            </div>
+            </article>
+            """
+    }
+}

@@ -1,0 +1,98 @@
+internal import GRDBSQLite
+internal import QuorumCore
+
+/// An SQLite condition on aggregates of a table, such as `avg(price) < 50`.
+package struct AggregateExpression {
+    package struct Outcome {
+        /// False also if the condition is null, as the mean of no values is.
+        package let holds: Bool
+        /// Each aggregate as it is written, with its value.
+        package let figures: [(call: String, value: String?)]
+    }
+
+    private static let functions: Set = ["avg", "count", "max", "min", "sum", "total"]
+
+    private let sql: String
+    private let tokens: [Substring]
+    private var calls: [Range<String.Index>] = []
+
+    package init(_ sql: String) {
+        self.sql = sql
+        tokens = MisleadingSQL.tokens(of: sql)
+        var index = 0
+        while index < tokens.count {
+            // With several arguments, min and max are about one row.
+            if Self.functions.contains(tokens[index].lowercased()), let call = brackets(at: index + 1), !call.hasComma {
+                let hasFilter = tokens.dropFirst(call.end + 1).first?.lowercased() == "filter"
+                let end = (hasFilter ? brackets(at: call.end + 2)?.end : nil) ?? call.end
+                calls.append(tokens[index].startIndex..<tokens[end].endIndex)
+                index = end
+            }
+            index += 1
+        }
+    }
+
+    /// Validates the expression, and returns the columns that it names.
+    func columns() throws(RuleError) -> [String] {
+        guard
+            !tokens.contains(where: { ["select", "values", "over", ";", "?", ":", "@", "$"].contains($0.lowercased()) })
+        else {
+            throw Self.invalid("subqueries, windows and parameters are not allowed")
+        }
+        let columns = try RuleDatabase.columns(
+            in: sql, statement: "SELECT NOT (\(sql)\n) FROM cells", invalid: Self.invalid)
+        guard !columns.isEmpty else {
+            throw Self.invalid("it names no column, and the key 'rows' limits the number of rows")
+        }
+        // SQLite would take such a column from any one row.
+        let starts = [sql.startIndex] + calls.map(\.upperBound)
+        let rest = zip(starts, calls.map(\.lowerBound) + [sql.endIndex]).map { sql[$0..<$1] }.joined(separator: " 0 ")
+        if let bare = try RuleDatabase.columns(
+            in: sql, statement: "SELECT 1 FROM cells WHERE \(rest)\n", invalid: Self.invalid
+        ).first {
+            throw Self.invalid("'\(bare)' stands outside an aggregate")
+        }
+        guard rest.contains(#/[<>=]|\b(?i:between|in|is|like|glob)\b/#) else {
+            throw Self.invalid("it compares nothing")
+        }
+        if let problem = MisleadingSQL.problem(in: sql) { throw RuleError(problem: problem) }
+        return columns
+    }
+
+    /// Tests the rows of some tables together. Nil if that takes too much work, or ends in an error.
+    package func outcome(on tables: [[(cells: Cells, areReals: Bool)]], columns: [String]) -> Outcome? {
+        let database = RuleDatabase()
+        let rows = tables.map { _ in database.addTable(columns) }.joined(separator: " UNION ALL ")
+        let calls = calls.map { String(sql[$0]) }
+        guard database.prepare("SELECT (\(sql)\n) IS TRUE, \(calls.joined(separator: ", ")) FROM (\(rows))") == nil
+        else { return nil }
+        return database.showing(tables) {
+            guard sqlite3_step(database.statement) == SQLITE_ROW,
+                !database.tables.contains(where: { $0.pointee.exceedsLimit })
+            else { return nil }
+            return Outcome(
+                holds: sqlite3_column_int(database.statement, 0) == 1,
+                figures: zip(calls, Int32(1)...).map {
+                    ($0, sqlite3_column_text(database.statement, $1).map { String(cString: $0) })
+                })
+        }
+    }
+
+    /// The token that closes the bracket at an index, and whether a comma stands directly inside.
+    private func brackets(at start: Int) -> (end: Int, hasComma: Bool)? {
+        guard tokens.dropFirst(start).first == "(" else { return nil }
+        var depth = 0
+        var hasComma = false
+        for index in start..<tokens.count {
+            depth += tokens[index] == "(" ? 1 : tokens[index] == ")" ? -1 : 0
+            hasComma = hasComma || depth == 1 && tokens[index] == ","
+            if depth == 0 { return (index, hasComma) }
+        }
+        return nil
+    }
+
+    private static func invalid(_ problem: String) -> RuleError {
+        RuleError(
+            problem: "\(problem); write a condition on avg, count, max, min, sum or total, such as \"avg(price) < 50\"")
+    }
+}
