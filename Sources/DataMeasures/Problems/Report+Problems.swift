@@ -142,9 +142,9 @@ extension Report {
         // A repair would lose the data that was not read.
         guard self[check: ReadingCheck.files.id]?.verdict != .fail else { return .leaves }
         let rows = copies.reduce(0) { $0 + $1.rows }
-        // Shared passages go with the copies, unless many more rows have them.
+        // Shared passages go with the copies, unless more rows have them. Shared parts are counted apart from copies.
         let further = group.members.filter {
-            $0.check.likeness == nil && !Measures.explains(rows, of: Int($0.finding.size.value))
+            $0.check.likeness == nil && (!$0.check.traits.contains(.comparesTexts) || Int($0.finding.size.value) > rows)
         }
         let needed = (copies.isEmpty ? group.members : copies.map(\.member) + further).map(\.check)
         return needed.allSatisfy(\.isRepairable) ? .solves : needed.contains(where: \.isRepairable) ? .reduces : .leaves
