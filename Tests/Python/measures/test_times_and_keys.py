@@ -45,7 +45,7 @@ def ruled(folder, settings):
     today = datetime.datetime.now(datetime.UTC).date()
     train = pandas.DataFrame({"day": ["2020-01-01"] * 3, "price": [1, 2, None], "shop": [7, 8, None]})
     test = pandas.DataFrame({"day": [today] * 2, "price": [9, 10], "shop": [8, 9]})
-    data = write_splits(folder / "data", train=train, test=test)
+    data = write_splits(folder / "data", train=train.assign(paid=[1, 2, "pending"]), test=test.assign(paid=3))
     return [data, "--checks", "rules", "--settings", settings_file(folder, settings)]
 
 
@@ -53,6 +53,11 @@ def ruled(folder, settings):
     ("max(day) >= date('now', '-2 days')", False, None),
     ("max(day) >= date('now', '-2 days')", True, "in train: max(day) is 2020-01-01"),
     ("avg(price) = 5.5 AND count(DISTINCT shop) = 3 AND max(min(price), 0) = 1", False, None),
+    ("sum(shop > 8) / count(*) < 0.05", False, "does not hold"),
+    ("max(day) >= 2999", False, "another type than 2999"),
+    ("'5' > max(price)", False, "another type than '5'"),
+    ("max(paid) >= 1000", False, "'paid' has text among"),
+    ("count(paid) = 5", False, None),
     ("avg(price) < 5", False, "avg(price) is 5.5"),
     ("avg(price) FILTER (WHERE shop = 1) < 5", False, "is null"),
 ])
@@ -83,3 +88,10 @@ def test_foreign_keys(tmp_path):
     assert flagged(tmp_path / "rows") == {("rules.references", "shop"): [1]}
     assert "has no column 'shop'" in run(*refer(file="shops.parquet"), expect=(2,)).stderr
     assert "none.csv" in run(*refer(file="none.csv"), expect=(2,)).stderr
+
+
+def test_long_keys_are_not_rounded(tmp_path):
+    (tmp_path / "keys.csv").write_text("key\n12345678901234567890\n")
+    (tmp_path / "data.csv").write_text("key\n12345678901234567890\n12345678901234567891\n")
+    settings = settings_file(tmp_path, {"columns": {"key": {"references": {"file": "keys.csv"}}}})
+    assert "1 row" in outcome(tmp_path / "data.csv", "--settings", settings, "--checks", "rules")[1]["rules.references"]

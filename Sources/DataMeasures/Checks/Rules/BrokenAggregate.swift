@@ -27,10 +27,13 @@ enum BrokenAggregate {
         let columns = try RuledColumns(data)
         return (perSplit ? splits.map { [$0] } : [splits]).compactMap { splits in
             let tables = splits.map { split in rule.columns.map { columns.cells($0, in: whole.splits[split]) } }
-            guard let outcome = AggregateExpression(sql).outcome(on: tables, columns: rule.columns) else {
+            let outcome: AggregateExpression.Outcome
+            switch AggregateExpression(sql).outcome(on: tables, columns: rule.columns) {
+            case .success(let found): outcome = found
+            case .failure(let obstacle):
                 return symptom(
-                    BrokenRule.untestedKind, .fail, "ends in an error or takes too much work",
-                    advice: "Simplify the rule.")
+                    BrokenRule.untestedKind, .fail, "could not be tested: " + obstacle.wording.reason,
+                    advice: obstacle.wording.advice)
             }
             guard !outcome.holds else { return nil }
             let figures = outcome.figures.map { call, value in
@@ -41,6 +44,18 @@ enum BrokenAggregate {
                 rule.name!, rule.onlyWarns ? .warn : .fail, in: perSplit ? splits : [],
                 "does not hold\(perSplit ? " in " + data.splits[splits[0]].name : ""): \(Wording.series(figures))",
                 advice: RuleCheck.aggregate.advice)
+        }
+    }
+}
+
+extension AggregateExpression.Obstacle {
+    fileprivate var wording: (reason: String, advice: String) {
+        switch self {
+        case .mixedColumn(let name):
+            ("'\(name)' has text among its numbers or dates", "Correct these cells. A rule for its type lists them.")
+        case .otherType(let call, let literal):
+            ("\(call) has another type than \(literal)", "Write numbers without quotes, and dates as '2026-01-31'.")
+        case .error: ("it ends in an error or takes too much work", "Simplify the rule.")
         }
     }
 }

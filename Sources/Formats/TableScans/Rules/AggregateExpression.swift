@@ -1,5 +1,6 @@
 internal import GRDBSQLite
 internal import QuorumCore
+internal import TableIO
 
 /// An SQLite condition on aggregates of a table, such as `avg(price) < 50`.
 package struct AggregateExpression {
@@ -8,6 +9,14 @@ package struct AggregateExpression {
         package let holds: Bool
         /// Each aggregate as it is written, with its value.
         package let figures: [(call: String, value: String?)]
+    }
+
+    /// Why the condition would say nothing about the data. In SQLite, any text is larger than any number.
+    package enum Obstacle: Error {
+        case mixedColumn(String)
+        case otherType(call: String, literal: String)
+        /// It ended in an error, or took too much work.
+        case error
     }
 
     private static let functions: Set = ["avg", "count", "max", "min", "sum", "total"]
@@ -59,23 +68,63 @@ package struct AggregateExpression {
         return columns
     }
 
-    /// Tests the rows of some tables together. Nil if that takes too much work, or ends in an error.
-    package func outcome(on tables: [[(cells: Cells, areReals: Bool)]], columns: [String]) -> Outcome? {
+    /// Tests the rows of some tables together.
+    package func outcome(on tables: [[(cells: Cells, areReals: Bool)]], columns: [String]) -> Result<Outcome, Obstacle>
+    {
+        for (name, column) in tables.flatMap({ zip(columns, $0) }) where isCalculated(name) {
+            let counts = KindCounts(column.cells)
+            if counts[.text] > 0, counts[.integer, .real, .date, .timestamp] > 0 { return .failure(.mixedColumn(name)) }
+        }
         let database = RuleDatabase()
         let rows = tables.map { _ in database.addTable(columns) }.joined(separator: " UNION ALL ")
-        let calls = calls.map { String(sql[$0]) }
-        guard database.prepare("SELECT (\(sql)\n) IS TRUE, \(calls.joined(separator: ", ")) FROM (\(rows))") == nil
-        else { return nil }
-        return database.showing(tables) {
-            guard sqlite3_step(database.statement) == SQLITE_ROW,
-                !database.tables.contains(where: { $0.pointee.exceedsLimit })
-            else { return nil }
-            return Outcome(
-                holds: sqlite3_column_int(database.statement, 0) == 1,
-                figures: zip(calls, Int32(1)...).map {
-                    ($0, sqlite3_column_text(database.statement, $1).map { String(cString: $0) })
-                })
+        let texts = calls.map { String(sql[$0]) }
+        let query = "SELECT (\(sql)\n) IS TRUE, \(texts.joined(separator: ", "))"
+        guard database.prepare(Self.dividingExactly(query) + " FROM (\(rows))") == nil else { return .failure(.error) }
+        return database.showing(tables) { [statement = database.statement] in
+            guard sqlite3_step(statement) == SQLITE_ROW, !database.tables.contains(where: { $0.pointee.exceedsLimit })
+            else { return .failure(.error) }
+            for (call, index) in zip(calls, Int32(1)...) {
+                let type = sqlite3_column_type(statement, index)
+                if type != SQLITE_NULL, let literal = literal(comparedWith: call),
+                    (literal.first == "'") != (type == SQLITE_TEXT)
+                {
+                    return .failure(.otherType(call: String(sql[call]), literal: String(literal)))
+                }
+            }
+            let figures = zip(texts, Int32(1)...).map {
+                ($0, sqlite3_column_text(statement, $1).map { String(cString: $0) })
+            }
+            return .success(Outcome(holds: sqlite3_column_int(statement, 0) == 1, figures: figures))
         }
+    }
+
+    /// A share such as `sum(a > 0) / count(*)` would otherwise be rounded down to 0.
+    private static func dividingExactly(_ sql: String) -> String {
+        let slashes = MisleadingSQL.tokens(of: sql).filter { $0 == "/" }.map(\.startIndex)
+        return zip([sql.startIndex] + slashes, slashes + [sql.endIndex]).map { sql[$0..<$1] }.joined(
+            separator: " * 1.0 ")
+    }
+
+    /// Whether an aggregate other than `count` reads a column.
+    private func isCalculated(_ column: String) -> Bool {
+        calls.map { sql[$0].lowercased() }.contains { call in
+            !call.hasPrefix("count")
+                && MisleadingSQL.tokens(of: call).contains {
+                    $0.filter { !"\"`[]".contains($0) } == column.lowercased()
+                }
+        }
+    }
+
+    /// The number or text on the other side of a comparison with an aggregate.
+    private func literal(comparedWith call: Range<String.Index>) -> Substring? {
+        let sides = [
+            tokens.filter { $0.startIndex >= call.upperBound },
+            tokens.filter { $0.endIndex <= call.lowerBound }.reversed(),
+        ]
+        return sides.first { side in
+            side.count > 1 && ("<>=!".contains(side[0].first!) || side[0].lowercased() == "between")
+                && (side[1].first == "'" || side[1].first!.isNumber)
+        }?[1]
     }
 
     /// The token that closes the bracket at an index, and whether a comma stands directly inside.

@@ -93,6 +93,9 @@ extension [Rule] {
         for condition in conditions {
             switch condition {
             case .range, .gaps: return .numbers
+            // As numbers, keys beyond 64 bits would be rounded to one another.
+            case .references(let keys, _)
+            where keys.contains { $0.utf8.count > 18 && $0.allSatisfy(\.isNumber) && Int64($0) == nil }: return .text
             default: continue
             }
         }
