@@ -11,7 +11,7 @@ enum Excerpt {
 
     /// A shorter excerpt in quotation marks, for use in a sentence.
     static func quoted(_ bytes: [UInt8]) -> String {
-        let text = of(String(decoding: bytes, as: UTF8.self)).replacing("\n", with: "\\n")
+        let text = TerminalText.plain(of(String(decoding: bytes, as: UTF8.self)).replacing("\n", with: "\\n"))
         return "\"\(text.count > 60 ? text.prefix(59) + "…" : text)\""
     }
 

@@ -130,11 +130,13 @@ struct TraitSample {
                 isList: speaker == nil && part.role != .tokens && data.schema.shape != .translation
                     && data.splits[data.trainingSplit].table[part.source]?.isNested == true)
         }
+        let results =
+            chat.map { [Source(column: $0, name: $0, title: "the tools' results in '\($0)'", speaker: .tool)] } ?? []
         let taken = Set(data.schema.parts.map(\.source)).union(data.outline.bookkeeping)
         let used = Set(
             data.outline.comparedColumns + data.textColumns + data.schema.targetColumns
                 + [data.labelColumn].compactMap(\.self))
-        return ofParts
+        return ofParts + results
             + data.outline.splits[data.trainingSplit].columnNames.filter { !taken.contains($0) }.map {
                 Source(
                     column: $0, name: $0, title: "'\($0)'", isUsed: used.contains($0),
@@ -148,14 +150,18 @@ private struct Exchange {
     let row: Int
     var asked: [UInt8] = []
     var answered: [UInt8] = []
+    /// What the last tool returned before the reply.
+    var result: [UInt8] = []
 
-    subscript(speaker: ChatTurn.Speaker) -> [UInt8] { speaker == .user ? asked : answered }
+    subscript(speaker: ChatTurn.Speaker) -> [UInt8] { speaker == .user ? asked : speaker == .tool ? result : answered }
 
     static func all(in cell: UnsafeRawBufferPointer, row: Int) -> [Exchange] {
         var exchanges: [Exchange] = []
         for turn in ChatMessages(inChatColumn: cell)?.turns ?? [] {
             if turn.speaker == .user {
                 exchanges.append(Exchange(row: row, asked: turn.text))
+            } else if turn.speaker == .tool, !exchanges.isEmpty {
+                exchanges[exchanges.count - 1].result = turn.allText
             } else if turn.speaker == .assistant, !turn.callsTool {
                 if exchanges.last?.answered.isEmpty != true { exchanges.append(Exchange(row: row)) }
                 exchanges[exchanges.count - 1].answered = turn.text

@@ -100,3 +100,14 @@ def test_a_sentence_may_recur_with_another_rated_word(varies, verdict, tmp_path)
             for n, row in enumerate(completions(100)) for word in range(2)]
     report = measure(dataset(tmp_path, train=rows), "--label", "score", "--checks", "duplicates.near")
     assert report["verdict"] == verdict
+
+
+def test_one_error_as_the_result_of_many_calls(tmp_path):
+    rows = [chat(row, [call("a")], "a") for row in completions(400)]
+    for index, other in enumerate(completions(400, seed=1)):
+        rows[index]["messages"][2]["content"] = other["completion"] if index % 20 else "Error 500"
+    only_problem(dataset(tmp_path, train=rows), "integrity.minority", range(0, 400, 20), "--checks", "integrity")
+
+
+def test_a_table_of_constants_is_no_minor_matter(tmp_path):
+    assert problems(dataset(tmp_path, train=[{"a": 1, "b": 2}] * 300))

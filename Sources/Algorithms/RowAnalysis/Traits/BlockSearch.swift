@@ -48,7 +48,8 @@ package struct BlockSearch {
         let changes = columns.map(Self.changesIfSorted)
         keyChanges = Dictionary(
             uniqueKeysWithValues: changes.enumerated().compactMap { index, rows in rows.map { (index, $0) } })
-        mainSignals = zip(columns, changes).filter { $1 == nil && $0.kind != .phrase }.map { column, _ in
+        mainSignals = zip(columns, changes).filter { $1 == nil && $0.kind != .phrase && $0.filledCount > 0 }.map {
+            column, _ in
             RowSignal(
                 column.measures.first?.values.filledRanks
                     ?? column.indicator(of: column.index.cells.max { $0.count < $1.count } ?? []))

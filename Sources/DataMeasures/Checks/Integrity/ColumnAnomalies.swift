@@ -14,7 +14,7 @@ struct ColumnAnomalies: Sendable {
     /// Nil if it is not a text column.
     private let rules: AnomalyRules?
     private let nullSpellings: [(spelling: String, rows: Int)]
-    private let isConstant: Bool
+    let isConstant: Bool
     private let variants: SpellingVariants
 
     init(_ name: String, _ values: Partitioned<DistinctCells>, isFreeText: Bool) throws {

@@ -103,7 +103,11 @@ struct DamagedTexts: Check {
             columns: [name],
             values: .init(values) + .init(["rows": .integer(found.count), "of_rows": .integer(texts.count)]),
             examples: found.prefix(sample.data.settings.exampleLimit).map {
-                ReportValue(sample.example($0), adding: ["column": .text(name)])
+                ReportValue(
+                    sample.example($0),
+                    adding: [
+                        "column": .text(name), "value": .text(Excerpt.of(String(decoding: texts[$0], as: UTF8.self))),
+                    ])
             },
             // On one machine, the sample's data has all rows.
             rows: { [splits = sample.data.splits] in

@@ -58,7 +58,7 @@ struct InconsistentValues: Check {
         return .measured(
             Measurement(
                 verdict: notable.isEmpty ? .pass : .warn,
-                isMinor: notable.allSatisfy(\.isHarmless),
+                isMinor: notable.allSatisfy(\.isHarmless) && 2 * notable.count(where: \.isConstant) < names.count,
                 summary: summary(notable.isEmpty ? found : notable, names.count),
                 statement: statement(notable.isEmpty ? found : notable),
                 advice: specificAdvice(notable),

@@ -1,6 +1,6 @@
 extension Problem {
     /// - Parameter evidence: The collapsed results of its checks.
-    func html(evidence: [HTML]) -> HTML {
+    func html(number: Int, evidence: [HTML]) -> HTML {
         guard severity > .minor else { return evidence.isEmpty ? "<p>\(statement)</p>" : "\(evidence)" }
         let rows = quotes.map { quote -> HTML in
             #"<li><span class="soft">\#(quote.place)</span> <span class="quoted" dir="auto">\#(quote.phrase)</span></li>"#
@@ -12,7 +12,7 @@ extension Problem {
             <p class="size"><span class="verdict \(severity.rawValue)">\(severity == .fail ? "Failed" : "Warning")</span> \
             <span class="soft">\(extent?.phrase ?? "")</span></p>
             <div>
-            <h2>\(title)</h2>
+            <h2>\(String(number)). \(title)</h2>
             <p>\(([statement] + details).joined(separator: " ")) <code class="soft">\(id)</code></p>
             \(list)
             \(todo)

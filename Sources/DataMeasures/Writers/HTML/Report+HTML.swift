@@ -31,8 +31,8 @@ extension Report {
             <header class="top">\(source)
             <h1><span class="verdict \(look.rawValue)">\(conclusion(problems))</span> \
             <span class="more">\(reason(problems))</span></h1>
-            <p class="soft">Checks: \(tally).</p>
             \(command)
+            <p class="soft">Checks: \(tally).</p>
             </header>
             """
     }
@@ -40,8 +40,9 @@ extension Report {
     /// A check's evidence stands with the first problem that it found.
     private func sections(of problems: [Problem]) -> HTML {
         var shown = Set(checks.filter { $0.verdict == .pass }.map(\.id))
-        let parts = problems.map { problem in
+        let parts = zip(1..., problems).map { number, problem in
             problem.html(
+                number: number,
                 evidence: problem.checks.filter { shown.insert($0).inserted }.compactMap { self[check: $0]?.html() })
         }
         let count = problems.count { $0.severity > .minor }
