@@ -177,14 +177,10 @@ def test_somebody_alone_gets_a_skipped_task_back(site, start):
 
 
 @pytest.mark.slow
-def test_a_term_is_explained_where_it_first_appears(site, start):
+def test_the_terms_of_a_page_are_explained(site, start):
     project = site.create_project("Words")
     start.goto(f"/projects/{project['id']}")
     expect(start.get_by_role("heading", level=1)).to_have_text("This project has no tasks yet.")
-    first_use = start.wait_for_function("() => [...CSS.highlights.get('term') ?? []].find((use) => use == 'tasks')")
-    box = first_use.evaluate("(use) => use.getBoundingClientRect().toJSON()")
-    start.mouse.move(box["x"] + 2, box["y"] + box["height"] / 2)
-    assert start.locator(".term-tooltip:visible").get_attribute("data-text").startswith("One thing to label")
     start.get_by_role("button", name="Help").click()
     start.get_by_role("button", name="Words on this page").click()
     expect(start.get_by_role("definition").first).to_contain_text("One thing to label")

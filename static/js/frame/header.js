@@ -28,12 +28,14 @@ export function setTitle(...parts) {
 /**
  * The menus for help and for the user's account.
  *
- * @param {{topic?: string, onShortcuts?: () => void}} [page] `topic` is its page in the manual
+ * @param {{topic?: string, onShortcuts?: () => void, moreEntries?: () => HTMLElement[]}} [page] `topic` is its page in
+ *   the manual, and `moreEntries` come first in the help menu
  */
-export function accountLinks(session, { topic, onShortcuts } = {}) {
+export function accountLinks(session, { topic, onShortcuts, moreEntries } = {}) {
   const { name } = session.user;
   const manual = (page, text) => element("a", { href: `/manual?page=${page}`, target: "_blank" }, text);
-  const help = menu({ class: "button small", id: "help" }, t("frame.help"), () => [
+  const help = menu({ class: "button quiet small", id: "help" }, t("frame.help"), () => [
+    moreEntries?.(),
     topic && manual(topic, t("frame.about-page")),
     manual("reference/labeling/index", t("frame.manual")),
     actionButton(null, t("terms.title"), openTerms),

@@ -4,7 +4,6 @@ import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { guardDialogs } from "../ui/dialog-escape.js";
 import { Notice } from "../ui/notice.js";
-import { markTerms } from "../ui/term.js";
 import { showToast } from "../ui/toast.js";
 import { accountLinks, showHeader } from "./header.js";
 import { claimTab, clearLeftovers } from "./leftovers.js";
@@ -39,7 +38,6 @@ export class Session {
     guardDialogs();
     const session = new Session(api, user);
     showHeader(accountLinks(session));
-    markTerms();
     return session;
   }
 

@@ -56,7 +56,7 @@ class CutDialog {
     this.#project = project;
     this.#task = task;
     this.#slider = new CutSlider({ onChange: () => this.#update(), onError: (error) => this.#notice.showError(error) });
-    const cancel = actionButton("button", t("common.cancel"), () => this.#dialog.close());
+    const cancel = actionButton("button quiet", t("common.cancel"), () => this.#dialog.close());
     const form = element(
       "form",
       { class: "stack", on: { submit: (event) => this.#submit(event) } },

@@ -25,15 +25,19 @@ export class FormDialog {
         dialog.close();
       },
     });
-    dialog.querySelector("[data-cancel]").addEventListener("click", async () => {
-      if (await this.form.draft.confirmDiscard()) dialog.close();
-    });
+    dialog.querySelector("[data-cancel]").addEventListener("click", () => this.cancel());
     dialog.addEventListener("close", () => this.form.clear());
     if (this.form.draft.isChanged) this.open();
   }
 
   open() {
     this.#dialog.showModal();
+  }
+
+  /** Closes the dialog, unless the user wants to keep what they entered. Returns whether it closed. */
+  async cancel() {
+    if (await this.form.draft.confirmDiscard()) this.#dialog.close();
+    return !this.#dialog.open;
   }
 }
 
@@ -51,7 +55,7 @@ export class FormDialog {
  * @template T
  */
 export function openFormDialog({ title, content, action, isDestructive, draftName, submit, ...options }) {
-  const cancel = actionButton("button", t("common.cancel"), async () => {
+  const cancel = actionButton("button quiet", t("common.cancel"), async () => {
     if (draft === null || (await draft.confirmDiscard())) dialog.close();
   });
   const confirm = element("button", { class: isDestructive ? "button danger" : "button primary" }, action);

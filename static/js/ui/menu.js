@@ -14,9 +14,14 @@ export function menu(properties, label, entries) {
   list.addEventListener("click", () => list.hidePopover(), { capture: true });
   list.addEventListener("toggle", async (/** @type {{newState: string}} */ { newState }) => {
     list.replaceChildren(...(newState === "open" ? await entries() : []).flat().filter(Boolean));
-    const { left, top, bottom } = button.getBoundingClientRect();
-    list.style.left = `${Math.max(Math.min(left, document.body.clientWidth - list.offsetWidth - 8), 0)}px`;
-    list.style.top = `${top < innerHeight / 2 ? bottom : top - list.offsetHeight}px`;
+    placeAt(button, list);
   });
   return element("div", { class: "menu-anchor" }, button, list);
+}
+
+/** @type {(button: HTMLElement, popover: HTMLElement) => void} below the button, or above it where there is more room */
+export function placeAt(button, popover) {
+  const { left, top, bottom } = button.getBoundingClientRect();
+  popover.style.left = `${Math.max(Math.min(left, document.body.clientWidth - popover.offsetWidth - 8), 0)}px`;
+  popover.style.top = `${top < innerHeight / 2 ? bottom : top - popover.offsetHeight}px`;
 }

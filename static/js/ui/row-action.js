@@ -10,7 +10,7 @@ import { showToast } from "./toast.js";
  * @param {() => Promise<unknown> | void} action
  */
 export function rowAction(text, label, action) {
-  return busyButton("button quiet small action", text, action, { "aria-label": label });
+  return busyButton("button quiet small", text, action, { "aria-label": label });
 }
 
 /** Like `actionButton`, but it ignores clicks until its action has ended, and shows an error as a toast. */

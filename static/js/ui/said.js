@@ -11,7 +11,7 @@ export function said(content, { language, tag = "span" } = {}) {
   return element(tag, { class: "said", dir: "auto", lang: languageTag(language) }, content);
 }
 
-/** Like `said`, truncated after the last whole word that fits one line. */
+/** Like `said`, truncated to one line. */
 export function saidInOneLine(content, { language } = {}) {
   const line = said(element("span", {}, content), { language });
   line.classList.add("one-line");
