@@ -93,7 +93,9 @@ class Component:
 def find(inputs: Inputs, libraries: dict[str, Library]) -> list[Component]:
     found = [
         *_libraries(inputs, libraries), *_swift_packages(inputs), _swift_runtime(), _speech_model(inputs), *_fonts(),
-        _katex(), _lexbor(inputs), _whisper_vocabulary(inputs),
+        _vendored("libjs-katex", "node-katex", ["katex.*", "fonts/*"]),
+        _vendored("node-prismjs", "node-prismjs", ["prism/*"]),
+        _lexbor(inputs), _whisper_vocabulary(inputs),
     ]
     return sorted(found, key=lambda component: component.name)
 
@@ -229,12 +231,13 @@ def _whisper_vocabulary(inputs: Inputs) -> Component:
     )
 
 
-def _katex() -> Component:
-    version = debian.installed_version("libjs-katex")
-    package = Package("libjs-katex", version, "node-katex", version)
+def _vendored(name: str, source: str, patterns: list[str]) -> Component:
+    """A Debian package to which these files of static/vendor link."""
+    version = debian.installed_version(name)
+    package = Package(name, version, source, version)
     texts = {"copyright": debian.copyright_file(package.name)}
     static = REPOSITORY / "static"
-    vendored = sorted(path.relative_to(static) for path in (static / "vendor").rglob("*") if path.is_file())
+    vendored = sorted(path.relative_to(static) for pattern in patterns for path in (static / "vendor").glob(pattern))
     return _packaged(package, [f"share/quorum/static/{path}" for path in vendored], texts)
 
 

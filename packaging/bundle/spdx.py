@@ -41,6 +41,7 @@ SOURCE_PACKAGES = {
     "mpg123": "LGPL-2.1-only",
     "nettle": "LGPL-3.0-or-later",
     "node-katex": "MIT AND OFL-1.1",
+    "node-prismjs": "MIT",
     "openldap": "OLDAP-2.8",
     "openssl": "Apache-2.0",
     "opus": "BSD-3-Clause",

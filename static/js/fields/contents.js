@@ -3,6 +3,7 @@
 import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { showMarkdown } from "../ui/markdown.js";
+import { showCode } from "./code.js";
 import { showFormulas } from "./formulas.js";
 
 /**
@@ -16,6 +17,7 @@ export function showText(container, text, html) {
   if (!html) return container.replaceChildren(text);
   showMarkdown(container, html, fitIntoTask);
   showFormulas(container, text);
+  showCode(container);
 }
 
 /** @param {HTMLElement} body */
@@ -23,7 +25,7 @@ function fitIntoTask(body) {
   for (const image of body.querySelectorAll("img")) image.replaceWith(`![${image.alt}](${image.getAttribute("src")})`);
   // These are no part of the page's outline.
   for (const heading of body.querySelectorAll("h3, h4, h5, h6")) heading.setAttribute("role", "none");
-  for (const scrolling of body.querySelectorAll("pre, table")) scrolling.setAttribute("tabindex", "0");
+  for (const scrolling of body.querySelectorAll("table")) scrolling.setAttribute("tabindex", "0");
 }
 
 /** @param {any} call in OpenAI's form, or only its `function` */

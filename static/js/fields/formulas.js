@@ -3,6 +3,7 @@
 // MathML would show another formula: Chromium drops line breaks, letter styles, boxes and cancellations.
 
 import { element } from "../dom.js";
+import { loadVendored } from "./vendor.js";
 
 const MAX_FORMULAS = 500;
 const CODE_OR_ADDRESS = /```[^]*?(?:```|$)|`[^`\n]*`|https?:\S+|\\[$\\]/;
@@ -26,9 +27,6 @@ const PLACEHOLDER = /\uE000(\d+)\uE001/;
 const DEFINES_MACRO = /\\([egx]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/;
 /** In TeX, a percent sign would hide the rest of its line. */
 const HAS_COMMENT = /(?<!\\)(\\\\)*%/;
-
-/** @type {Promise<any> | undefined} */
-let loading;
 
 /** @param {string} source */
 export function withoutFormulas(source) {
@@ -78,20 +76,10 @@ function rendered(formula) {
   // A displayed formula scrolls where it is too wide, also by keyboard.
   const place = element("span", { class: "formula", dir: "ltr", tabindex: options.displayMode && 0 }, formula);
   if (DEFINES_MACRO.test(formula) || HAS_COMMENT.test(formula)) return place;
-  loading ??= Promise.all([
-    load("script", { src: new URL("../../vendor/katex.js", import.meta.url) }),
-    load("link", { rel: "stylesheet", href: new URL("../../vendor/katex.css", import.meta.url) }),
-  ]);
-  loading
+  Promise.all(["katex.js", "katex.css"].map(loadVendored))
     .then(() => place.replaceChildren(draw(tex, options)))
     .catch(() => (place.textContent = formula));
   return place;
-}
-
-/** @type {(tag: "script" | "link", attributes: object) => Promise<unknown>} */
-function load(tag, attributes) {
-  return new Promise((resolve, reject) =>
-    document.head.append(element(tag, { ...attributes, on: { load: resolve, error: reject } })));
 }
 
 /**
