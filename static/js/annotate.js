@@ -1,5 +1,6 @@
 // The annotator's desk. This file builds its parts and binds the keys, and `Desk` runs the tasks.
 
+import { showBar } from "./annotate/bar.js";
 import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
 import { reloadWhenFormChanges } from "./annotate/form-changes.js";
@@ -13,18 +14,17 @@ import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
 import { AnswerInput } from "./answers/input.js";
 import { shapeOf } from "./answers/shapes.js";
-import { byId, element, projectIdFromURL } from "./dom.js";
+import { byId, projectIdFromURL } from "./dom.js";
 import { DeskFlags } from "./flags/desk-flags.js";
-import { accountLinks, setTitle, showHeader } from "./frame/header.js";
 import { mayOpen, pageURL } from "./frame/project-nav.js";
 import { Session } from "./frame/session.js";
 import { t } from "./i18n/messages.js";
+import { UNDO_KEYS } from "./keys/actions.js";
 import { bindKey, keyHint, openShortcuts } from "./keys/keys.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { editCut } from "./player/cut-editor.js";
 import { Player } from "./player/player.js";
 import { TextContext } from "./player/text-context.js";
-import { showMarkdown } from "./ui/markdown.js";
 
 const SILENCE = "[silence]";
 
@@ -37,21 +37,22 @@ else if (project) start();
 
 function start() {
   usePreferencesOf(user);
-  showFrame();
+  showBar(session, project);
   const drafts = new Drafts(user.id);
   const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id ? MAX_TASKS : 0) });
   const queue = new TaskQueue({ api, project, outbox, drafts });
   const history = new AnswerHistory({ api, project, outbox });
   const player = new Player(api, { tape: byId("tape"), controls: byId("player") }, { context: true });
-  const flags = new DeskFlags({ api, path, user, container: byId("flags") });
+  const textContext = new TextContext(api, byId("text-context"));
+  const flags = new DeskFlags({ api, path, user, textContext, container: byId("flags") });
   const input = new AnswerInput(project, {
     api,
     player,
     container: byId("answer"),
+    docks: true,
     onChange: (answer) => desk.saveDraft(answer),
     onSubmit: () => desk.submit(),
   });
-  const textContext = new TextContext(api, byId("text-context"));
   const taskView = new TaskView({ project, player, textContext, input, flags });
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
@@ -83,28 +84,13 @@ function synchronize(outbox, queue, history) {
   });
 }
 
-function showFrame() {
-  const name = mayOpen(project, "progress")
-    ? element("a", { href: pageURL(project, "progress") }, project.name)
-    : project.name;
-  setTitle(project.name);
-  showHeader(
-    element("h1", { class: "project-name", id: "project-name" }, element("bdi", {}, name)),
-    element("progress", { id: "own-progress", "aria-label": t("desk.progress"), hidden: true }),
-    element("p", { class: "note number", id: "tasks-left", hidden: true }),
-    element("p", { class: "note muted number", id: "counter" }),
-    accountLinks(session, { topic: "reference/labeling/annotator", onShortcuts: openShortcuts }),
-  );
-  byId("guidelines").hidden = project.guidelines.trim() === "";
-  // On a narrow screen they stand above the task, and would push it out of sight.
-  byId("guidelines").open = matchMedia("(min-width: 64rem)").matches;
-  showMarkdown(byId("guidelines-text"), project.guidelines_html);
-}
-
 function bindActions(desk, flags, input) {
   const hasTask = () => desk.task !== null;
+  // Hints avoid the keys that the input takes for itself.
+  const hasOwnUndo = project.form.questions.some(({ kind }) => kind === "transcription" || kind === "segments");
+  const avoided = [shapeOf(project).ownKey, ...(hasOwnUndo ? UNDO_KEYS : [])].join(" ");
   const bindButton = (action, handler, when) => {
-    byId(action).append(keyHint(action, shapeOf(project).ownKey));
+    byId(action).append(keyHint(action, avoided));
     byId(action).addEventListener("click", (event) => {
       event.preventDefault();
       handler();
@@ -118,11 +104,6 @@ function bindActions(desk, flags, input) {
   bindKey("shortcuts", () => openShortcuts());
   if (shapeOf(project).isTranscript) bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
   bindKey("history", () => desk.openPrevious());
-  if (byId("guidelines").hidden) return;
-  byId("guidelines-title").append(keyHint("guidelines"));
-  bindKey("guidelines", () => {
-    if (byId("guidelines").toggleAttribute("open")) byId("guidelines").scrollIntoView({ block: "nearest" });
-  });
 }
 
 /** Does not replace what the user has typed, because a slip of the finger would lose it. */

@@ -32,16 +32,18 @@ def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
         first = page.locator(".sides > *").first
         is_fine = "Fine" in first.inner_text()
         orders.add(is_fine)
+        score = "5" if is_fine else "2"
         press(page, "5 2 1" if is_fine else "2 5 2")
-        expect(first.get_by_role("radio", name="5" if is_fine else "2")).to_be_checked()
+        expect(page.locator(".side-questions > *").first.get_by_role("radio", name=score)).to_be_checked()
         submit(page)
     assert orders == {True, False}
     assert answers(team) == [{"old_score": 2, "new_score": 5, "better": "b"}] * len(REPLIES)
+    press(page, "Alt+g")
     expect(page.get_by_text("Correct comes first.")).to_be_in_viewport()
 
     log_in(page, "lead", team.path)
     counts = [["10", "212", "30", "40", "50"], ["10", "20", "30", "40", "512"],
-              ["A is better0", "B is better12", "Neither is better0"]]
+              ["old is better0", "new is better12", "Neither is better0"]]
     expect(page.locator("#label-counts ul")).to_have_text(["".join(each) for each in counts])
 
 
@@ -53,7 +55,7 @@ def test_a_lead_sees_replies_by_their_titles_and_few_purposes(site, new_page):
     team.vote({"score": 3, "safe": "yes", "kind": "no", "better": "a"})
     page = new_page(site.base)
     log_in(page, "lead", f"{team.path}/tasks")
-    expect(page.get_by_role("columnheader", name="How good? (Old model)")).to_be_visible()
+    expect(page.get_by_role("columnheader", name="How good? (old)")).to_be_visible()
     page.goto(f"{team.path}/download")
     purposes = ["A spreadsheet", "The whole dataset", "Preference tuning", "Preference tuning"]
     expect(page.locator("#purposes strong")).to_contain_text(purposes)
@@ -71,16 +73,22 @@ def test_a_question_can_only_be_about_a_field(site):
         FormTeam(site, [rating("score", about="nothing")])
 
 
-def test_on_a_phone_the_question_comes_after_both_replies_and_quotes_their_starts(site, new_page):
-    team = FormTeam(site, [BETTER], [REPLIES[0] | {"prompt": "A long request. " * 120}])
+def test_a_phone_shows_one_reply_at_a_time_and_has_the_tools_in_a_menu(site, new_page):
+    ratings = [rating(f"{side}_score", title="How good is it?", about=side) for side in ("old", "new")]
+    team = FormTeam(site, [*ratings, BETTER], [REPLIES[0] | {"prompt": "A long request. " * 120}])
     page = open_form(new_page(site.base, viewport=NARROW), "ann", team.id)
-    expect(slot(page, "better")).not_to_be_in_viewport()
-    slot(page, "better").scroll_into_view_if_needed()
-    for reply in ("Poor reply", "Fine reply"):
-        expect(page.get_by_text(reply)).to_be_in_viewport()
-    read = "(starts) => starts.map((start) => getComputedStyle(start, '::after').content)"
-    quoted = page.locator(".side-start").evaluate_all(read)
-    assert quoted == [*(f'"{text}" / ""' for text in page.locator(".sides .said").all_inner_texts()), "none"]
+    expect(slot(page, "better")).to_be_in_viewport(ratio=1)
+    first, second = page.locator(".sides .said").all_text_contents()
+    shown = page.locator(".sides .said:visible")
+    expect(shown).to_have_text(first)
+    press(page, "3")
+    expect(shown).to_have_text(second)
+    page.get_by_role("button", name="The first").click()
+    expect(shown).to_have_text(first)
+    page.get_by_role("button", name="Help").click()
+    page.get_by_role("button", name="Flag").click()
+    expect(page.get_by_role("dialog")).to_contain_text("another language")
+    expect(page.get_by_role("dialog")).not_to_contain_text("cut in the wrong place")
 
 
 @pytest.mark.slow
@@ -92,10 +100,12 @@ def test_long_replies_are_quoted_where_they_differ_and_reviewed_from_the_top(sit
     quoted = page.locator(".side-start").evaluate_all("(starts) => starts.map(({ dataset }) => dataset.text)")
     assert sorted(quoted) == ["", "…the steps. Then call us.", "…the steps. Then wait."]
     team.vote({"better": "a"}, {"better": "b"})
-    page = new_page(site.base)
+    page = new_page(site.base, viewport=NARROW)
     log_in(page, "lead", f"/adjudicate/{team.id}")
-    expect(slot(page, "better").get_by_role("radio").first).to_be_focused()
+    expect(page.get_by_role("group", name="The task")).to_be_focused()
     expect(page.get_by_text(row["prompt"])).to_be_in_viewport()
+    press(page, "Space ArrowDown")
+    expect(slot(page, "better").locator(":checked")).to_have_count(0)
 
 
 def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
@@ -175,6 +185,7 @@ def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_questio
     press(page, "1 2")
     submit(page)
     expect(page.get_by_role("progressbar", name="Your progress today")).to_have_js_property("position", 0.25)
+    page.get_by_role("button", name="1 answer today").click()
     assert "Safe? yes\nKind? no" in page.locator("#own-answers").inner_text()
 
 

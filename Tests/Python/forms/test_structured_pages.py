@@ -71,6 +71,7 @@ def test_replies_are_ranked_as_they_are_shown(site, new_page):
     assert answers(team) == [answer]
 
     page.reload()
+    page.get_by_role("button", name="1 answer today").click()
     page.get_by_role("button", name="D > A = C > B").click()
     page.get_by_role("button", name="Move B up").click()
     answer_form(page, team.project["form"], {})

@@ -73,6 +73,7 @@ def test_annotator_listens_types_submits_and_gets_the_next(site, spoken, new_pag
     wait_for(lambda: has_waveform(page), "the waveform to be drawn")
     field = page.get_by_label("What do you hear?")
     expect(field).to_be_focused()
+    page.get_by_role("button", name="Guidelines").click()
     expect(page.get_by_text(spoken["guidelines"])).to_be_visible()
 
     wait_for(lambda: page.evaluate("() => audio.ended"), "the first playing to end")
@@ -204,7 +205,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
 
     row.get_by_role("link", name="upload.wav").click()
     expect(page.locator("tbody tr").first).to_contain_text("Settled")
-    page.get_by_role("button", name="Settled").click()
+    page.get_by_label("Tasks to show").select_option("settled")
     task = page.locator("#panel")
     expect(task).to_contain_text("Settled")
     expect(task.locator(".task-label")).to_have_text("three five")

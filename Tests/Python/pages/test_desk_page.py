@@ -308,8 +308,8 @@ def test_the_key_hint_of_the_guidelines_keeps_its_distance_in_arabic(site, new_p
     team = Team(site, ["ada"], tasks=1, guidelines="Read it twice.")
     page = new_page(site.base, locale="ar")
     log_in(page, "ada", f"/annotate/{team.id}")
-    expect(page.locator("#guidelines kbd")).to_be_visible()
-    title, hint = (page.locator(f"#guidelines-title > {part}").bounding_box() for part in ("span", "kbd"))
+    expect(page.locator("#show-guidelines kbd")).to_be_visible()
+    title, hint = (page.locator(f"#show-guidelines > {part}").bounding_box() for part in ("span", "kbd"))
     assert title["x"] - (hint["x"] + hint["width"]) >= 4
 
 

@@ -43,18 +43,16 @@ def test_type_size_follows_length(site, new_page):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_long_text_comes_whole_before_its_choices(site, new_page, kind):
+def test_a_long_text_scrolls_while_its_choices_stay_in_view(site, new_page, kind):
     row = {"text": REVIEW * 3} | ({"a": REVIEW, "b": REVIEW} if kind == "pairwise" else {})
     page = open_desk(new_page(site.base, viewport=LAPTOP), text_project(site, kind, [row], **KINDS[kind]), "ann")
     for window in (LAPTOP, NARROW):
         page.set_viewport_size(window)
-        text, choice = page.locator("#answer .said").last, page.locator(".label-choice").first
-        expect(choice).not_to_be_in_viewport()
-        box = text.bounding_box()
-        assert box["y"] + box["height"] <= choice.bounding_box()["y"]
+        expect(page.locator(".label-choice, .segment").first).to_be_in_viewport(ratio=1)
     assert faults_of(page) == []
     press(page, "PageDown")
-    page.wait_for_function("() => scrollY > 0")
+    page.wait_for_function("() => document.querySelector('.reading').scrollTop > 0")
+    expect(page.locator(".label-choice, .segment").first).to_be_in_viewport(ratio=1)
 
 
 def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_them(site, new_page):
@@ -136,8 +134,17 @@ def test_a_picked_label_marks_many_spans_also_in_the_next_task(site, new_page):
 
 
 def test_the_desk_says_how_many_tasks_are_left(site, new_page):
-    project = text_project(site, "Countdown", [f"Text {number}" for number in range(101)], **MOODS)
-    expect(open_desk(new_page(site.base), project, "ann").locator("#tasks-left")).to_have_text("100+ tasks left")
+    project = text_project(site, "Countdown", [f"Text {number}" for number in range(200)], **MOODS)
+    page = new_page(site.base)
+    page.clock.install()
+    left = open_desk(page, project, "ann").locator("#tasks-left")
+    expect(left).to_have_text("At least 200 tasks left")
+    with page.expect_response("**/annotation"):
+        press(page, "1")
+    page.clock.fast_forward(31_000)
+    expect(left).to_have_text("About 199 tasks left")
+    press(page, "1")
+    expect(left).to_have_text("About 198 tasks left")
     project = text_project(site, "Few", [f"Text {number}" for number in range(30)], **MOODS)
     page = open_desk(new_page(site.base), project, "ann")
     left = page.locator("#tasks-left")

@@ -26,7 +26,7 @@ def annotators(site):
 def test_one_digit_of_any_layout_answers_but_arrows_and_held_keys_do_not(site, new_page):
     project = text_project(site, "Mood", TEXTS, kind="classification", labels=["good", "bad", "mixed"])
     page = open_desk(new_page(site.base), project, "ann")
-    press(page, "Space", "ArrowDown", "ArrowDown")
+    press(page, "Tab", "Space", "ArrowDown", "ArrowDown")
     press_in_layout(page, "1", "Digit1", repeat=True)
     expect(page.locator(".passage")).to_have_text("Message 0")
     press(page, "Enter", "2")
@@ -60,7 +60,7 @@ def test_a_long_list_takes_digits_in_its_search_and_keeps_the_chosen_in_view(sit
     page.keyboard.type("21ch")
     expect(search).to_have_value("ch")
     expect(page.locator(".label-choice.match")).to_have_count(3)
-    assert sound.bounding_box()["y"] + page.evaluate("scrollY") == position["y"]
+    assert sound.bounding_box()["y"] + page.locator(".dock").evaluate("(dock) => dock.scrollTop") == position["y"]
     assert faults_of(page) == []
     press(page, "ArrowDown", "Enter")
     page.keyboard.type("cafe\nb12\n34")

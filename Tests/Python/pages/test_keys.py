@@ -66,7 +66,7 @@ def test_a_key_that_is_set_offline_works_and_is_sent_later(site, new_page, mood)
 def test_alt_keys_work_in_every_layout_but_not_behind_a_dialog(site, new_page, mood):
     page = open_desk(new_page(site.base), mood, "bob")
     guidelines = page.get_by_text("Write every word in small letters.")
-    for key, is_visible in [("g", False), ("©", True), ("ل", False)]:
+    for key, is_visible in [("g", True), ("©", False), ("ل", True), ("g", False)]:
         press_in_layout(page, key, "KeyG", altKey=True)
         expect(guidelines).to_be_visible(visible=is_visible)
     press(page, "F1", "Alt+g", "1")

@@ -10,7 +10,7 @@ import { showToast } from "../ui/toast.js";
 
 const MAX_ANSWER_LENGTH = 270;
 
-/** Shows the user's recent answers in the margin, their number in the bar, and experts' remarks under the task. */
+/** Shows the user's recent answers in their panel, their number in the bar, and experts' remarks under the task. */
 export class HistoryView {
   #project;
   #history;
@@ -31,7 +31,7 @@ export class HistoryView {
   render(opened, canUndo) {
     const { answers, remarks, count, isLoaded } = this.#history;
     byId("counter").textContent = isLoaded ? t("desk.today", { count }) : "";
-    byId("history").hidden = answers.length === 0;
+    byId("counter").hidden = !isLoaded;
     byId("undo").hidden = !canUndo;
     const rows = answers.map((own) => [own.assignment, own.answer, own.counted, own.changeable]);
     const openedIndex = answers.findIndex((own) => isSameAnswer(own, opened));

@@ -1,9 +1,12 @@
 import { answerText, shapeOf } from "../answers/shapes.js";
 import { byId, element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { onPreferencesChange, preference } from "../keys/preferences.js";
 import { Notice } from "../ui/notice.js";
 import { excerpt } from "../ui/said.js";
 import { quoted } from "./history-view.js";
+
+const SINGLE_CHOICES = ["classification", "rating", "pairwise"];
 
 /** Shows one task: its recording, the input for its answer, and the buttons that fit. */
 export class TaskView {
@@ -13,6 +16,9 @@ export class TaskView {
   #input;
   #flags;
   #feedback = new Notice(byId("feedback"));
+  // These move into the input, which takes them off the page when it changes its layout.
+  #actions = byId("actions");
+  #neighbours = byId("text-context");
 
   constructor({ project, player, textContext, input, flags }) {
     this.#project = project;
@@ -20,6 +26,7 @@ export class TaskView {
     this.#textContext = textContext;
     this.#input = input;
     this.#flags = flags;
+    onPreferencesChange(() => this.#showSubmitHint());
   }
 
   /** Shows a task to answer. */
@@ -51,8 +58,8 @@ export class TaskView {
   }
 
   hide() {
-    for (const id of ["tape", "player", "answer-form"]) byId(id).hidden = true;
-    byId("desk").classList.remove("wide");
+    for (const id of ["tape", "player", "answer-form", "flag"]) byId(id).hidden = true;
+    byId("desk").classList.remove("wide", "has-dock");
     this.#player.unload();
     this.#textContext.show(null);
     this.#flags.show(null);
@@ -79,7 +86,7 @@ export class TaskView {
   }
 
   #show(task, value, { context, tone = "", isLocked = false }) {
-    byId("answer-form").hidden = false;
+    byId("answer-form").hidden = byId("flag").hidden = false;
     byId("answer-form").dataset.task = task.id;
     byId("tape").hidden = byId("player").hidden = !task.audio;
     byId("submit").hidden = isLocked;
@@ -92,20 +99,31 @@ export class TaskView {
     this.#input.show(task, value);
     this.#input.isLocked = isLocked;
     this.#arrange(isLocked);
-    scrollTo({ top: 0 });
+    this.#showSubmitHint();
+    const { dock } = this.#input;
+    for (const pane of [window, byId("desk"), dock?.reading, dock?.questions]) pane?.scrollTo({ top: 0 });
     this.#input.focus();
     this.#player.load(task);
     this.#textContext.show(task);
     this.#flags.show(task);
   }
 
-  /** With a long list of labels, the buttons stay in view with the chosen ones. A locked input would disable them. */
+  /** The buttons stay in view with the questions or the chosen labels. A locked input would disable them. */
   #arrange(isLocked) {
     const form = byId("answer-form");
-    const parent = (!isLocked && form.querySelector(".answer-input > .chosen-labels")) || form;
-    if (byId("actions").parentElement !== parent) parent.append(byId("actions"));
-    const needsWidth = ".passage:not([hidden]) ~ * .label-list.long, .task-items, .segment-editor";
-    byId("desk").classList.toggle("wide", form.querySelector(needsWidth) !== null);
+    const { dock } = this.#input;
+    const parent = (!isLocked && (dock?.questions ?? form.querySelector(".answer-input > .chosen-labels"))) || form;
+    if (this.#actions.parentElement !== parent) parent.append(this.#actions);
+    if (dock) dock.reading.append(this.#neighbours);
+    else form.after(this.#neighbours);
+    byId("desk").classList.toggle("has-dock", dock !== null);
+    byId("desk").classList.toggle("wide", form.querySelector(".task-items, .pair, .segment-editor") !== null);
+  }
+
+  #showSubmitHint() {
+    const [first, ...others] = this.#project.form.questions.filter(({ retired }) => !retired);
+    const isOneChoice = others.length === 0 && SINGLE_CHOICES.includes(first?.kind) && !first.each && first.match !== "path";
+    byId("choice-submits").hidden = !isOneChoice || this.#input.isLocked || !preference("choice-submits", true);
   }
 }
 

@@ -14,6 +14,8 @@ export class TasksLeft {
   #element = byId("tasks-left");
   /** @type {{min: number, max: number | null}} */
   #bounds = { min: 0, max: 0 };
+  /** The server tells annotators large numbers only in hundreds. This counts their own steps in between. */
+  #estimate;
   #nextAt = 0;
   #isScheduled = false;
 
@@ -28,6 +30,7 @@ export class TasksLeft {
   constructor({ api, path, outbox, queue, history }) {
     this.#api = api;
     this.#path = `${path}/tasks-left`;
+    this.#estimate = Number(sessionStorage.getItem(this.#storageKey));
     this.#outbox = outbox;
     this.#history = history;
     history.addEventListener("change", () => this.#show(this.#bounds));
@@ -38,7 +41,12 @@ export class TasksLeft {
   /** @param {number} step -1 for a task that is done, and 1 for one that is back */
   change(step) {
     const { min, max } = this.#bounds;
-    if (min === max) this.#show({ min: min + step, max: min + step });
+    this.#estimate += step;
+    this.#show(min === max ? { min: min + step, max: min + step } : this.#bounds);
+  }
+
+  get #storageKey() {
+    return `quorum.estimate.${this.#path}`;
   }
 
   #schedule() {
@@ -55,18 +63,22 @@ export class TasksLeft {
     const bounds = await this.#api.get(this.#path).catch(() => null);
     if (!bounds) return;
     this.#nextAt = performance.now() + (bounds.min < FEW_TASKS ? INTERVAL_MS.few : INTERVAL_MS.many);
-    if (revision === this.#outbox.revision) this.#show(bounds);
-    else setTimeout(() => this.#schedule());
+    if (revision === this.#outbox.revision) {
+      this.#estimate = Math.min(Math.max(this.#estimate, bounds.min), bounds.max ?? bounds.min);
+      this.#show(bounds);
+    } else setTimeout(() => this.#schedule());
   }
 
   /** @param {{min: number, max: number | null}} bounds */
   #show(bounds) {
     const { min, max } = (this.#bounds = bounds);
+    sessionStorage.setItem(this.#storageKey, String(this.#estimate));
     const done = this.#history.count;
     Object.assign(byId("own-progress"), { hidden: min <= 0 || max === null, max: done + (max ?? min), value: done });
     this.#element.hidden = min <= 0;
     if (min === max) this.#element.textContent = t("desk.left.exactly", { count: min });
     else if (max !== null && min === 1) this.#element.textContent = t("desk.left.under", { limit: max + 1 });
+    else if (this.#estimate > min) this.#element.textContent = t("desk.left.about", { limit: this.#estimate });
     else this.#element.textContent = t("desk.left.over", { limit: min });
   }
 }

@@ -16,6 +16,11 @@ export class EditHistory {
     return this.#states[this.#position];
   }
 
+  /** Whether there has been a change, even one that was undone. */
+  get isEdited() {
+    return this.#states.length > 1;
+  }
+
   /** @param {State} state */
   push(state) {
     this.#position += 1;

@@ -9,9 +9,11 @@ import { DraftGate } from "./draft-gate.js";
 import { FormCursor } from "./form-cursor.js";
 import { FormSlot } from "./form-slot.js";
 import {
-  commonPart, formAsAsked, isAsked, markedField, partTitle, partsOf, questionAsProject, readValues, valueAt, writeValues,
+  commonPart, formAsAsked, isAsked, isComment, markedField, partTitle, partsOf, questionAsProject, readValues, valueAt,
+  writeValues,
 } from "./forms.js";
 import { answerText, shapeOf } from "./question-shapes.js";
+import { showSide } from "./side-tabs.js";
 
 /**
  * @typedef {import("./forms.js").Part} Part
@@ -58,9 +60,13 @@ export class FormAnswer {
   #project;
   #form;
   #options;
-  #fieldPane = element("div", { class: "form-fields", role: "group", "aria-label": t("fields.all") });
+  #fieldPane = element("div", { class: "form-fields", tabindex: -1, role: "group", "aria-label": t("fields.all") });
   #questionPane = element("div", { class: "form-questions" });
   #panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
+  /** In the dock, a column of questions for each compared text. */
+  #sidePane = element("div", { class: "side-questions" });
+  dockedParts = [this.#sidePane, this.#questionPane];
+  #isDocked = false;
   #cursor;
   /** @type {any} */
   #gate = new DraftGate(() => this.#commit());
@@ -86,6 +92,12 @@ export class FormAnswer {
     this.#project = project;
     this.#form = project.form;
     this.#cursor = new FormCursor(root, this.#fieldPane, () => this.#task?.chunk.duration > 0);
+    const followUps = this.#form.questions.filter((question) => question.when && !question.each && !isComment(question));
+    this.#questionPane.classList.toggle("grows", followUps.length > 0);
+    this.#cursor.onMark = ({ part }) => {
+      const side = this.#sideOf(part);
+      if (side) showSide(side);
+    };
     const changed = () => {
       this.#update();
       onChange();
@@ -94,7 +106,7 @@ export class FormAnswer {
       api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn(),
       onSubmit: showsVotes ? undefined : onSubmit, isWholeAnswer: () => this.#isSingle,
     };
-    this.parts = [element("div", { class: "form-answer" }, this.#panes)];
+    this.parts = [element("div", { class: "form-answer" }, this.#panes, this.#cursor.status)];
   }
 
   get #isSingle() {
@@ -121,6 +133,12 @@ export class FormAnswer {
     return t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage });
   }
 
+  /** @param {boolean} isDocked */
+  set isDocked(isDocked) {
+    this.#isDocked = isDocked;
+    if (!isDocked) this.#fieldPane.after(this.#questionPane);
+  }
+
   /** @param {boolean} isLocked */
   set isLocked(isLocked) {
     const groups = [...this.#pools.values(), ...this.#segments.values()];
@@ -136,11 +154,12 @@ export class FormAnswer {
     if (task.chunk !== this.#task?.chunk) {
       this.#fields = new FieldsView(this.#options.api, this.#form, task);
       this.#fieldPane.replaceChildren(this.#fields.element);
+      this.#sidePane.replaceChildren();
       this.#fieldPane.hidden = this.#fields.element.childElementCount === 0;
     }
     this.#task = task;
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
-    this.#panes.classList.toggle("single", this.#isSingle);
+    for (const pane of [this.#panes, this.#questionPane]) pane.classList.toggle("single", this.#isSingle);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
     for (const { used } of this.#pools.values()) used.clear();
     const fixed = task.committed && JSON.stringify({ ...JSON.parse(value || "{}"), ...JSON.parse(task.committed) });
@@ -283,7 +302,34 @@ export class FormAnswer {
   }
 
   /**
-   * Puts each slot beside what it is about. Those that are in place stay, and so keep the focus.
+   * The compared text that a part is about.
+   *
+   * @param {Part} part
+   */
+  #sideOf({ question, index }) {
+    const owner = this.#fields?.place(question.each ?? question.about, index)?.parentElement;
+    return owner?.matches(".sides > *") ? owner : null;
+  }
+
+  /**
+   * A question stands beside what it is about. With a dock, only those do that mark a text, or that are asked of each
+   * turn or item.
+   *
+   * @type {(part: Part, field: string) => Element}
+   */
+  #placeOf(part, field) {
+    const beside = this.#fields?.place(field, part.index);
+    const marksText = ["span", "relations"].includes(part.question.kind);
+    if (!this.#isDocked || !beside || marksText) return beside ?? this.#questionPane;
+    const side = this.#sideOf(part);
+    if (!side) return part.index === undefined ? this.#questionPane : beside;
+    const sides = [...this.#fieldPane.querySelectorAll(".sides > *")];
+    while (this.#sidePane.childElementCount < sides.length) this.#sidePane.append(element("div"));
+    return this.#sidePane.children[sides.indexOf(side)];
+  }
+
+  /**
+   * Puts each slot in its place. Those that are in place stay, and so keep the focus.
    *
    * @param {FormSlot[]} slots
    */
@@ -291,10 +337,11 @@ export class FormAnswer {
     const kept = new Set(slots);
     for (const slot of this.#cursor.slots) if (!kept.has(slot)) slot.element.remove();
     const previous = new Map();
-    for (const { element: node, part: { question, index, text } } of slots) {
+    for (const { element: node, part } of slots) {
+      const { question, text } = part;
       const marked = markedField(this.#form, question);
       const field = question.each ?? question.about ?? marked;
-      const place = this.#fields?.place(field, index) ?? this.#questionPane;
+      const place = this.#placeOf(part, field);
       node.classList.toggle("shows-field", text !== "" && marked === field);
       const next = previous.has(place) ? previous.get(place).nextSibling : place.firstChild;
       if (next !== node) place.insertBefore(node, next);

@@ -1,6 +1,8 @@
+import { element } from "../dom.js";
 import { isComposing, keyOf } from "../keys/key-names.js";
 import { keysOf } from "../keys/keymap.js";
 import { bindKey } from "../keys/keys.js";
+import { partTitle } from "./forms.js";
 
 /** @typedef {import("./form-slot.js").FormSlot} FormSlot */
 
@@ -10,6 +12,10 @@ export class FormCursor {
   slots = [];
   /** @type {((from: FormSlot) => boolean)[]} each may lead elsewhere than to the next question, and says if it did */
   detours = [];
+  /** @type {(slot: FormSlot) => void} */
+  onMark = () => {};
+  /** Names the next question to screen readers, while the focus stays on the task. */
+  status = element("p", { class: "visually-hidden", "aria-live": "polite" });
   /** @type {FormSlot | undefined} */
   #current;
   #fields;
@@ -34,7 +40,13 @@ export class FormCursor {
     const plays = (/** @type {KeyboardEvent} */ { key, target }) =>
       key !== "Tab" && !(target instanceof HTMLAudioElement) &&
       (this.#ownRecording ?? (hasPlayer() ? null : fields.querySelector("audio"))) !== null;
-    bindKey("play", () => this.#play(), { within: root, when: plays });
+    const hasRecording = () => fields.querySelector("audio") !== null;
+    bindKey("play", () => this.#play(), { within: root, when: plays, isListed: hasRecording });
+    const comment = () => this.slots.find((slot) => slot.isOpen && slot.element.matches(".dock .comment"));
+    const hasComment = () => comment() !== undefined;
+    // In a long list of labels, a letter has just started the search.
+    const comments = () => hasComment() && !document.activeElement?.matches("[type='search']");
+    bindKey("comment", () => this.goTo(comment()), { within: root, when: comments, isListed: hasComment });
   }
 
   /** Starts again at the first open question. */
@@ -49,8 +61,9 @@ export class FormCursor {
   /** @param {FormSlot} [slot] */
   goTo(slot = this.#current) {
     this.#mark(slot);
-    slot?.focus();
     slot?.element.scrollIntoView({ block: "nearest" });
+    slot?.focus();
+    this.status.textContent = slot && !slot.element.matches(":focus-within") ? partTitle(slot.part) : "";
   }
 
   /** A choice by key leads to the next question. After a click, nothing moves under the pointer. */
@@ -66,7 +79,8 @@ export class FormCursor {
 
   /** @param {Event} event */
   #follow({ target }) {
-    this.#mark(this.slots.find((slot) => slot.element.contains(target)) ?? this.#current);
+    const slot = this.slots.find((each) => each.element.contains(target));
+    if (slot) this.#mark(slot);
   }
 
   /** @param {FormSlot | undefined} slot */
@@ -74,6 +88,7 @@ export class FormCursor {
     this.#current?.element.classList.remove("current");
     this.#current = slot;
     slot?.element.classList.add("current");
+    if (slot) this.onMark(slot);
   }
 
   #advance() {

@@ -1,9 +1,13 @@
 import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { keyHint } from "../keys/keys.js";
 import { said } from "../ui/said.js";
 import { isComment, partTitle, questionAsProject, storedValue } from "./forms.js";
 import { digitHint } from "./option.js";
 import { shapeOf } from "./question-shapes.js";
+
+/** A longer question would not fit into its field. */
+const MAX_PLACEHOLDER_LENGTH = 30;
 
 /** One part of a form on the page, with its votes for an expert. Widgets bind keys, so slots are used again. */
 export class FormSlot {
@@ -14,6 +18,7 @@ export class FormSlot {
   #root = element("fieldset", { class: "stack tight", role: "none" });
   #summary = element("summary");
   #subject = element("p", { class: "slot-subject" });
+  #side = element("bdi", { class: "slot-side", "aria-hidden": "true" });
   #voteList = element("div", { class: "slot-votes", tabindex: -1, role: "group", "aria-label": t("review.answers") });
   /** @type {string[]} the votes that digits choose; inputs that are not typed have digits of their own */
   #texts = [];
@@ -49,12 +54,15 @@ export class FormSlot {
     // Under its field, the question need not name it.
     this.widget = new Widget(questionAsProject(project, { ...question, about: null }), options);
     this.#clear = actionButton("button quiet small", t("answers.form.clear"), () => this.#take(""));
-    const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), this.#clear);
+    // What is typed is cleared in its field.
+    const clear = !isComment(question) && this.#clear;
+    const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), clear);
     if (!this.#isReadOnly) this.#root.append(...this.widget.parts, question.optional ? optional : "");
     const properties = { class: "form-slot", dataset: { question: question.name } };
     this.element = showsVotes
       ? element("details", properties, this.#summary, this.#voteList, this.#root)
       : element("div", { ...properties, role: "group" }, this.#subject, this.#root);
+    if (isComment(question) && !isLabel) this.#showAsComment();
   }
 
   /** @returns {string} */
@@ -103,6 +111,8 @@ export class FormSlot {
     // An item or a turn stands right above its questions.
     this.#subject.hidden = subject === "" || index !== undefined || Boolean(question.about);
     this.#subject.replaceChildren(said(subject));
+    this.#side.textContent = this.#subject.hidden ? subject : "";
+    if (subject) this.#root.querySelector("legend")?.prepend(this.#side);
     if (subject) this.element.ariaLabel = partTitle(this.part);
     if (votes) {
       const standing = votes.standing(this.part);
@@ -144,6 +154,17 @@ export class FormSlot {
     this.widget.show(this.#task, value);
     this.#onChange();
     this.focus();
+  }
+
+  /** In the dock, a comment is one line that has its question as the placeholder. */
+  #showAsComment() {
+    const field = this.#root.querySelector(".written");
+    if (!field) return;
+    const question = field.ariaLabel ?? "";
+    field.placeholder = this.part.question.optional ? t("answers.form.optional-comment", { question }) : question;
+    field.before(keyHint("comment"));
+    this.element.classList.add("comment");
+    this.element.classList.toggle("brief", question.length <= MAX_PLACEHOLDER_LENGTH && !this.part.subject);
   }
 
   #showValue() {

@@ -1,4 +1,5 @@
 import { t } from "../i18n/messages.js";
+import { focusChoice } from "./choice-focus.js";
 import { ChosenLabels } from "./chosen-labels.js";
 import { LabelList } from "./label-list.js";
 import { option, question } from "./option.js";
@@ -64,7 +65,7 @@ export class LabelSetAnswer {
 
   focus() {
     if (this.#list.isLong) return this.#list.focus();
-    (this.#boxes.find((box) => box.checked) ?? this.#boxes[0] ?? this.#none).focus({ preventScroll: true });
+    focusChoice(this.#boxes.find((box) => box.checked) ?? this.#boxes[0] ?? this.#none);
   }
 
   press(digit) {
@@ -83,11 +84,12 @@ export class LabelSetAnswer {
 
   #toggle(box) {
     box.checked = !box.checked;
-    if (!this.#list.isLong) box.focus({ preventScroll: true });
     this.#changed(box);
   }
 
   #changed(box) {
+    if (!this.#list.isLong) focusChoice(box);
+    else if (box.matches(":focus:not(:focus-visible)") && matchMedia("(pointer: fine)").matches) this.#list.focus();
     if (box.checked) for (const other of box === this.#none ? this.#boxes : [this.#none]) other.checked = false;
     this.#chosen.show(this.#labels);
     this.#onChange();

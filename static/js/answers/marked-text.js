@@ -22,6 +22,8 @@ export class MarkedText {
   /** The indices of the word where the mark began, and of the word that the arrow keys move from. */
   #anchor = -1;
   #head = -1;
+  /** Whether Space completes the mark. After a click or a key that also scrolls, Space is meant to scroll. */
+  #takesSpace = false;
   #onMark;
   #onSelect;
   #onRemove;
@@ -103,6 +105,7 @@ export class MarkedText {
 
   #startSelecting({ altKey, pointerType }) {
     this.#isExact = altKey;
+    this.#takesSpace = false;
     // A finger adjusts the native selection with its handles, so that has to stay.
     if (pointerType !== "touch") addEventListener("pointerup", (event) => this.#endSelecting(event), { once: true });
   }
@@ -113,15 +116,20 @@ export class MarkedText {
     const range = this.#selectedRange();
     if (!range) return;
     this.#isSelected = true;
-    const [span] = this.#spans.filter(({ start, end }) => start <= range.start && range.start <= end)
-      .sort((a, b) => a.end - a.start - (b.end - b.start));
-    const clicked = span ? { start: span.start, end: span.end } : this.#text.wordAt(range.start);
+    const clicked = this.#spanAround({ start: range.start, end: range.start }) ?? this.#text.wordAt(range.start);
     this.#setMark(range.start === range.end ? clicked : this.#fitted(range));
     const { words } = this.#text;
     if (this.#mark === null) return;
     this.#anchor = words.findIndex((word) => word.end > this.#mark.start);
     this.#head = words.findLastIndex((word) => word.start < this.#mark.end);
     this.#onSelect(range.start === range.end);
+  }
+
+  /** The range of the innermost span that contains a range, or null. */
+  #spanAround(range) {
+    const [span] = this.#spans.filter(({ start, end }) => start <= range.start && range.end <= end)
+      .sort((a, b) => a.end - a.start - (b.end - b.start));
+    return span ? { start: span.start, end: span.end } : null;
   }
 
   /** Follows the native selection. The mark stays when the selection leaves the text, as for the label search. */
@@ -165,22 +173,66 @@ export class MarkedText {
     if (event.metaKey) return;
     const forward = getComputedStyle(this.element).direction === "rtl" ? -1 : 1;
     const step = { ArrowRight: forward, ArrowLeft: -forward }[event.key];
+    const lineStep = !event.altKey && { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step || lineStep) this.#takesSpace = Boolean(step);
     if (step && event.altKey) this.#moveEdge(event.shiftKey ? "end" : "start", step);
-    else if (step) this.#moveByWord(step, event.shiftKey);
+    else if (step) this.#moveTo(this.#nextWord(step, event), event);
     else if (event.ctrlKey) return;
-    else if (event.key === " " && this.#mark) this.#onSelect(false);
+    else if (lineStep) this.#moveTo(this.#wordInNextLine(lineStep), event);
+    else if (event.key === " " && this.#mark && this.#takesSpace) this.#onSelect(false);
     else if ((event.key === "Delete" || event.key === "Backspace") && this.#mark) this.#onRemove(this.#mark);
     else return;
     event.preventDefault();
   }
 
-  #moveByWord(step, isExtending) {
+  /** The index of the neighbouring word. An arrow alone leaves a marked span in one step. */
+  #nextWord(step, { shiftKey, ctrlKey }) {
+    const { words } = this.#text;
+    const isInMarkedSpan = (word) => {
+      const span = word && this.#spanAround(word);
+      return span && span.start === this.#mark?.start && span.end === this.#mark.end;
+    };
+    let index = this.#head + step;
+    if (!shiftKey && !ctrlKey) while (isInMarkedSpan(words[index])) index += step;
+    return index;
+  }
+
+  /** The index of the nearest word in the line below (`step` 1) or above. */
+  #wordInNextLine(step) {
+    const { words } = this.#text;
+    if (this.#head < 0) return 0;
+    const from = this.#boxOf(words[this.#head]);
+    const isLevel = (a, b) => Math.abs(a.top - b.top) < a.height / 2;
+    let best = null;
+    for (let index = this.#head + step; index in words; index += step) {
+      const box = this.#boxOf(words[index]);
+      if (isLevel(from, box)) continue;
+      if (best && !isLevel(best.box, box)) break;
+      const distance = Math.abs(box.left - from.left);
+      if (!best || distance < best.distance) best = { index, box, distance };
+    }
+    return best?.index ?? this.#head;
+  }
+
+  /** Where a word's first character is drawn. */
+  #boxOf({ start }) {
+    const piece = [...this.element.children].findLast(({ dataset }) => Number(dataset.start) <= start);
+    const offset = this.textOf({ start: Number(piece.dataset.start), end: start }).length;
+    const range = new Range();
+    range.setStart(piece.firstChild, offset);
+    range.setEnd(piece.firstChild, offset + 1);
+    return range.getBoundingClientRect();
+  }
+
+  /** A word of a span marks the whole span, so that a digit changes its label. With Ctrl it is marked alone. */
+  #moveTo(index, { shiftKey, ctrlKey }) {
     const { words } = this.#text;
     if (words.length === 0) return;
-    this.#head = Math.min(Math.max(this.#head + step, 0), words.length - 1);
-    if (!isExtending || this.#anchor < 0) this.#anchor = this.#head;
+    this.#head = Math.min(Math.max(index, 0), words.length - 1);
+    if (!shiftKey || this.#anchor < 0) this.#anchor = this.#head;
     const [first, last] = [Math.min(this.#anchor, this.#head), Math.max(this.#anchor, this.#head)];
-    this.#setMark({ start: words[first].start, end: words[last].end });
+    const range = { start: words[first].start, end: words[last].end };
+    this.#setMark(shiftKey || ctrlKey ? range : (this.#spanAround(range) ?? range));
     this.element.querySelector(".marked").scrollIntoView({ block: "nearest" });
   }
 

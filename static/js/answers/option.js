@@ -29,6 +29,16 @@ export function option({ type, name, value, text, fullText = text, code = null, 
   );
 }
 
+/**
+ * A radio button in a joined strip of the class `segments`.
+ *
+ * @param {{name: string, value: string, text: string, code?: string | null, description?: string}} item
+ */
+export function segment({ name, value, text, code = null, description }) {
+  const radio = element("input", { type: "radio", name, value, "aria-description": description });
+  return element("label", { class: "segment" }, radio, labelText({ text }).content, digitBadge(code));
+}
+
 /** The number of a `color-N` class. A label that is no longer offered has the index -1, and gets the last colour. */
 export function colorAt(index) {
   return (index + COLORS) % COLORS;

@@ -3,7 +3,7 @@ import { optionAt, withExcerpts } from "../fields/options.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { PAIR_LABELS, swapSides } from "./kinds.js";
-import { option, question } from "./option.js";
+import { question, segment } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
 /**
@@ -23,7 +23,7 @@ export class PairAnswer {
 
   parts;
   missingMessage = t("answers.missing.pair");
-  text = element("div", { class: "pair" });
+  text = element("div", { class: "pair", tabindex: -1 });
   #project;
   #choices;
   #radios;
@@ -33,15 +33,19 @@ export class PairAnswer {
     const name = uniqueID("answer-choice");
     this.#project = project;
     this.#choices = Object.entries(PAIR_LABELS).map(([value, text], index) =>
-      option({ type: "radio", name, value, text, code: String(index + 1) }),
+      segment({ name, value, text, code: String(index + 1) }),
     );
-    // On a phone the texts stand one below the other, so each choice quotes from its own.
+    // On a reviewer's phone the texts stand one below the other, so each choice quotes from its own.
     for (const choice of this.#choices) choice.querySelector("bdi").after(element("span", { class: "side-start" }));
-    const list = element("div", { class: "choice-row" }, this.#choices);
+    const list = element("div", { class: "segments" }, this.#choices);
     this.#radios = new RadioGroup(list, options);
     this.parts = options.isInForm
       ? [question(project, t("answers.question.sides"), list)]
       : [this.text, question(project, t("answers.question.pair"), list)];
+  }
+
+  get dockedParts() {
+    return this.parts.filter((part) => part !== this.text);
   }
 
   get value() {
@@ -52,15 +56,19 @@ export class PairAnswer {
     this.#isSwapped = options ? options[0]?.position === 1 : Boolean(swapped);
     const side = (name) =>
       tightStack(
-        element("p", { class: "muted" }, t(`answers.text.${name}`)),
+        element("p", { class: "field-title" }, t(`answers.text.${name}`)),
         said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
       );
     this.text.replaceChildren(side("a"), side("b"));
     const sides = options ?? withExcerpts([chunk.a, chunk.b].map((text, position) => ({ position, text: text ?? "" })));
     for (const choice of this.#choices) {
       const answer = this.#swapped(choice.control.value);
-      choice.querySelector("bdi").textContent = PairAnswer.describe(this.#project, answer, { options }, { swapped });
-      choice.querySelector(".side-start").dataset.text = optionAt(sides, ["a", "b"].indexOf(answer)).text;
+      const shown = optionAt(sides, ["a", "b"].indexOf(answer));
+      const sentence = PairAnswer.describe(this.#project, answer, { options }, { swapped });
+      const name = answer === "tie" ? t("answers.neither") : shown.title;
+      choice.control.ariaLabel = sentence;
+      choice.querySelector("bdi").textContent = options ? name : sentence;
+      choice.querySelector(".side-start").dataset.text = shown.text;
     }
     this.#radios.value = this.#swapped(value);
   }

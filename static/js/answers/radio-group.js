@@ -2,6 +2,7 @@ import { t } from "../i18n/messages.js";
 import { addToShortcuts } from "../keys/keys.js";
 import { preferenceSwitch } from "../keys/preference-switch.js";
 import { preference } from "../keys/preferences.js";
+import { focusChoice } from "./choice-focus.js";
 
 /** Radio buttons of which one is the answer. Choosing one submits it, unless the person has turned that off. */
 export class RadioGroup {
@@ -29,7 +30,7 @@ export class RadioGroup {
   }
 
   focus() {
-    (this.#radios.find((radio) => radio.checked) ?? this.#radios[0])?.focus({ preventScroll: true });
+    focusChoice(this.#radios.find((radio) => radio.checked) ?? this.#radios[0]);
   }
 
   choose(value) {

@@ -1,7 +1,7 @@
 import { element, uniqueID } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { option, question } from "./option.js";
+import { question, segment } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
 /** The input for a rating on the project's scale. A digit chooses that number, and 0 is 10 on a scale without 0. */
@@ -22,11 +22,14 @@ export class RatingAnswer {
     const choices = this.#points.map((point) => {
       const code = point === 10 && lowest > 0 ? "0" : null;
       const text = formatCount(point);
-      return option({ type: "radio", name, value: String(point), text, code, description: ends[point] });
+      return segment({ name, value: String(point), text, code, description: ends[point] });
     });
-    const list = element("div", { class: "choice-row points" }, choices);
+    const list = element("div", { class: "segments points" }, choices);
     this.#radios = new RadioGroup(list, options);
     this.parts = [question(project, t("answers.question.rating", { lowest, highest }), list)];
+    const described = [lowest, highest].filter((point) => ends[point]);
+    const meanings = described.map((point) => t("answers.scale-end", { point, meaning: ends[point] }));
+    this.parts[0].querySelector("legend").append(element("small", { "aria-hidden": "true" }, meanings.join(" · ")));
   }
 
   get value() {

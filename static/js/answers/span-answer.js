@@ -1,5 +1,6 @@
 import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { keyLabel } from "../keys/key-names.js";
 import { addToShortcuts, bindKey, keyHint } from "../keys/keys.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { chip } from "./chosen-labels.js";
@@ -45,6 +46,8 @@ export class SpanAnswer {
   parts;
   missingMessage = t("answers.missing.spans");
   showsText = true;
+  /** The labels stay with the text that they mark. */
+  dockedParts = [];
   #root;
   #labels;
   #text;
@@ -82,14 +85,17 @@ export class SpanAnswer {
     const code = this.#list.hasDigits ? "0" : null;
     const none = option({ type: "checkbox", value: "", text: t("answers.spans.none"), code });
     this.#none = none.control;
-    this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
+    this.#none.addEventListener("change", () => {
+      this.#commit(this.#none.checked ? [] : null);
+      if (!this.#none.matches(":focus-visible")) this.focus();
+    });
     const markAllText = [t("keys.action.mark-all"), keyHint("mark-all")];
-    const markAll = actionButton("button small push", markAllText, () => this.#markAll());
+    const markAll = actionButton("button quiet small push", markAllText, () => this.#markAll());
     const tools = element("div", { class: "row span-tools" }, none, markAll);
-    const controls = [this.#status, this.#list.element, tools, this.#chips];
+    const bar = element("div", { class: "span-bar" }, this.#list.element, tools, keyHints(this.#list.hasDigits));
     bindKey("mark-all", () => this.#markAll(), { within: root });
-    this.parts = [question(project, t("answers.question.spans"), this.text, ...controls)];
-    bindKey("undo-span", () => this.#travel(-1), { within: root, repeats: true });
+    this.parts = [question(project, t("answers.question.spans"), bar, this.text, this.#status, this.#chips)];
+    bindKey("undo-span", () => this.#travel(-1), { within: root, when: () => this.#history.isEdited, repeats: true });
     bindKey("redo-span", () => this.#travel(1), { within: root, repeats: true });
     addToShortcuts(root, spanKeys);
   }
@@ -230,10 +236,24 @@ export class SpanAnswer {
   }
 }
 
+function keyHints(hasDigits) {
+  const hint = (keys, text) => element("span", {}, element("kbd", { dir: "ltr" }, keys), " ", text);
+  return element(
+    "p",
+    { class: "row caption digits-hint span-hints" },
+    hint("← → ↑ ↓", t("answers.spans.hints.move")),
+    hint(`${keyLabel("Shift")} ← →`, t("answers.spans.hints.extend")),
+    hasDigits && hint("1–9", t("answers.spans.hints.label")),
+    hint(keyLabel("Delete"), t("answers.spans.hints.remove")),
+  );
+}
+
 function spanKeys() {
   const arrows = (modifiers) => [`${modifiers}ArrowLeft`, `${modifiers}ArrowRight`];
   return fixedKeyList([
     [arrows(""), t("answers.spans.keys.move")],
+    [["ArrowUp", "ArrowDown"], t("answers.spans.keys.line")],
+    [arrows("Ctrl+"), t("answers.spans.keys.inside")],
     [arrows("Shift+"), t("answers.spans.keys.extend")],
     [arrows("Alt+"), t("answers.spans.keys.start")],
     [arrows("Alt+Shift+"), t("answers.spans.keys.end")],

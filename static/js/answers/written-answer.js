@@ -1,5 +1,6 @@
 import { actionButton, element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { focusChoice } from "./choice-focus.js";
 import { option, question } from "./option.js";
 import { replaceText } from "./text-editing.js";
 
@@ -58,8 +59,8 @@ export class WrittenAnswer {
   }
 
   focus() {
-    const target = this.#ownRow.control.checked ? this.#field : (this.#accepted ?? this.#offers[0]);
-    target.focus({ preventScroll: true });
+    if (this.#ownRow.control.checked) this.#field.focus({ preventScroll: true });
+    else focusChoice(this.#accepted ?? this.#offers[0]);
   }
 
   /** @param {string} digit */

@@ -15,14 +15,19 @@ export class DeskFlags {
   #api;
   #path;
   #user;
+  #textContext;
   #readKey;
   #notes = element("div", { class: "stack tight" });
   #own = element("div", { class: "stack tight" });
   #flags = [];
   #task = null;
 
-  /** @param {{api: API, path: string, user: object, container: HTMLElement}} options `path`: the project's API path */
-  constructor({ api, path, user, container }) {
+  /**
+   * @param {{api: API, path: string, user: object, textContext: TextContext, container: HTMLElement}} options
+   *   `path`: the project's API path
+   */
+  constructor({ api, path, user, textContext, container }) {
+    this.#textContext = textContext;
     this.#api = api;
     this.#path = path;
     this.#user = user;
@@ -45,7 +50,7 @@ export class DeskFlags {
 
   /** Lets the user flag the current task. Returns the flag, or null if there is none. */
   async open() {
-    const flag = this.#task && (await askForFlag(this.#api, this.#task));
+    const flag = this.#task && (await askForFlag(this.#api, this.#task, this.#textContext.isPassage));
     if (!flag) return null;
     showToast(flag.reason === "question" ? t("flags.asked") : t("flags.flagged"));
     this.#loadOwn();

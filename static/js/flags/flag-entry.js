@@ -1,11 +1,11 @@
 import { shapeOf } from "../answers/shapes.js";
 import { actionButton, element, flexRow, stack, tightStack, whenVisible } from "../dom.js";
 import { FieldsView } from "../fields/fields-view.js";
-import { pageURL } from "../frame/project-nav.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { editCut } from "../player/cut-editor.js";
 import { Player } from "../player/player.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { said } from "../ui/said.js";
 import { conversation } from "./conversation.js";
 
@@ -39,11 +39,7 @@ export function flagEntry(flag, { api, path, project }, onToggle, onDiscard) {
         withholds && actionButton("button", t("flags.discard"), onDiscard),
         actionButton("button", withholds ? t("flags.release") : isOpen ? t("flags.resolve") : t("flags.reopen"), onToggle),
         isOpen && task.audio !== null && flag.reason === "cut" && actionButton("button", t("flags.move-cut"), moveCut),
-        element(
-          "a",
-          { href: pageURL(project, "tasks", { task: task.id }) },
-          t("flags.open-task", { task: String(task.id) }),
-        ),
+        numberedLink(project, task),
       ),
     ),
     conversation(flag, { api, path, mayShare: true }),

@@ -1,5 +1,7 @@
 const SLOTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const isMac = navigator.platform.startsWith("Mac");
+/** The keys with which text fields undo typing. */
+export const UNDO_KEYS = isMac ? ["Meta+Z", "Ctrl+Z"] : ["Ctrl+Z"];
 
 /**
  * Every action that a key can run, with its default keys, in the order of the shortcuts dialog. `key-names.js` defines
@@ -9,10 +11,11 @@ export const ACTIONS = {
   submit: ["Enter", "Ctrl+Enter"],
   skip: ["Escape"],
   flag: ["Alt+F"],
-  undo: ["Alt+Z"],
+  undo: [...UNDO_KEYS, "Alt+Z"],
   history: ["Alt+ArrowUp"],
   "next-question": ["Alt+N"],
   "previous-question": ["Alt+B"],
+  comment: ["C"],
   "next-task": ["Alt+PageDown"],
   "previous-task": ["Alt+PageUp"],
   edit: ["E"],
@@ -62,7 +65,7 @@ export const ACTIONS = {
   "segment-difference": ["C", "Alt+Shift+C"],
 
   "mark-all": ["Alt+C"],
-  "undo-span": isMac ? ["Meta+Z", "Ctrl+Z"] : ["Ctrl+Z"],
+  "undo-span": UNDO_KEYS,
   "redo-span": isMac ? ["Shift+Meta+Z", "Ctrl+Shift+Z"] : ["Ctrl+Shift+Z", "Ctrl+Y"],
   "next-uncertain": ["Alt+W"],
   silence: ["Alt+S"],

@@ -1,7 +1,7 @@
 // Runs the actions of `actions.js` when their keys are pressed, wherever the focus is.
 
 import { element } from "../dom.js";
-import { ACTIONS } from "./actions.js";
+import { ACTIONS, UNDO_KEYS } from "./actions.js";
 import { digitOf, isComposing, isTypingKey, keyLabel, keyOf } from "./key-names.js";
 import { keysOf } from "./keymap.js";
 import { onPreferencesChange } from "./preferences.js";
@@ -54,7 +54,10 @@ export function bindDigits(within, handler) {
   within.addEventListener("keydown", (event) => pressDigit(within, event));
 }
 
-/** A `<kbd>` that shows the action's first key, also after the person changes it. It prefers any to `avoided`. */
+/**
+ * A `<kbd>` that shows the action's first key, also after the person changes it. It prefers any to `avoided`,
+ * which is one key or several with spaces between them.
+ */
 export function keyHint(action, avoided = "") {
   return fillHint(element("kbd", { "aria-hidden": "true", dir: "ltr", dataset: { action, avoided } }));
 }
@@ -75,7 +78,7 @@ export function openShortcuts() {
 
 function fillHint(hint) {
   const keys = keysOf(hint.dataset.action);
-  const key = keys.find((each) => each !== hint.dataset.avoided) ?? keys[0];
+  const key = keys.find((each) => !hint.dataset.avoided.split(" ").includes(each)) ?? keys[0];
   hint.textContent = key ? keyLabel(key) : "";
   hint.hidden = !key;
   return hint;
@@ -94,7 +97,9 @@ function press(event) {
     ({ action, within, when }) => keysOf(action).includes(key) && isReachable(within) && when(event),
   );
   // Several questions of a form may bind the same action.
-  const binding = candidates.find(({ within }) => within?.contains(target)) ?? candidates[0];
+  const focused = candidates.find(({ within }) => within?.contains(target));
+  // A change to this answer is undone before the last answer is.
+  const binding = focused ?? candidates.find(({ action }) => action !== "undo") ?? candidates[0];
   if (!binding) return;
   event.preventDefault();
   if (event.repeat && !binding.repeats) return;
@@ -125,6 +130,9 @@ function isReachable(within) {
 /** Whether the focused element has its own use for the key. */
 function isNeededBy(target, key) {
   const isInAnswer = target.closest(".answer-input") !== null && !target.matches(PRESSABLE);
+  // A search for labels has the focus from the start, and nothing of its own to undo.
+  const isEmptySearch = isInAnswer && target.matches("[type='search'], [role='combobox']:not(textarea)") && !target.value;
+  if (UNDO_KEYS.includes(key)) return target.matches(TEXT_FIELD) && !isEmptySearch;
   switch (key) {
     case "Tab": return !isInAnswer && target !== document.body;
     case "Enter": return !isInAnswer && target.matches(`${PRESSABLE}, ${TEXT_FIELD}`);

@@ -20,6 +20,11 @@ export class TextContext {
     bindKey("context", () => details.toggleAttribute("open"), { within: details, when: () => !details.hidden });
   }
 
+  /** Whether the task was cut from a longer text. */
+  get isPassage() {
+    return !this.#details.hidden;
+  }
+
   /** @param {{id: number, audio: string | null, language?: string} | null} task */
   async show(task) {
     this.#task = task;

@@ -78,7 +78,7 @@ export class RelationAnswer {
     const labels = project.labels.length > 1 && this.#list.element;
     this.parts = [question(project, "", this.#board.element, this.#status, labels, none, this.#chips)];
     root.addEventListener("keydown", (event) => this.#pressKey(event));
-    const when = () => root.contains(document.activeElement);
+    const when = () => root.contains(document.activeElement) && this.#history.isEdited;
     bindKey("undo-span", () => this.#travel(-1), { within: root, when, repeats: true });
     bindKey("redo-span", () => this.#travel(1), { within: root, when, repeats: true });
     addToShortcuts(root, relationKeys);
