@@ -1,4 +1,4 @@
-// A project's people: its members and pending invitations, and the three ways to bring somebody in.
+// A project's people: its members and pending invitations, and the dialogs that bring somebody in.
 
 import { byId, element } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
@@ -41,9 +41,13 @@ await openProjectPage("people", (page) => {
 
   /** @param {string[]} roles those that the user may grant */
   function enableForms(roles) {
-    enableInvitationForm(page, roles, reload);
-    enableAddForm(page, roles, reload);
-    if (session.isAdmin && allowsPasswords) enableAccountForm(page, roles, reload);
+    const invitation = enableInvitationForm(page, roles, reload);
+    const offerInstead = (button, dialog) => {
+      button.hidden = false;
+      button.addEventListener("click", async () => (await invitation.cancel()) && dialog.open());
+    };
+    offerInstead(byId("add"), enableAddForm(page, roles, reload));
+    if (session.isAdmin && allowsPasswords) offerInstead(byId("create"), enableAccountForm(page, roles, reload));
     byId("actions").hidden = false;
   }
 

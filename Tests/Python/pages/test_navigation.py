@@ -2,9 +2,10 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
-from support.browser import faults_of, go_to, log_in
+from support.browser import faults_of, go_to, log_in, more_actions
 from support.desk import Team
 from support.form_pages import check_look
 from support.forms import FormTeam, choice
@@ -20,10 +21,10 @@ def test_team_matters_show_once_there_is_a_team(site, new_page):
     expect(page.get_by_text("1 of 4 settled")).to_be_visible()
     page.get_by_role("link", name=alone["name"]).click()
     places = page.get_by_role("navigation", name="Project").get_by_role("link")
-    expect(places).to_have_text(["Overview", "Tasks", "Quality", "Export", "Settings"])
+    expect(places).to_have_text(["Overview", "Tasks", "Quality", "Model", "Export", "Settings"])
     page.get_by_role("button", name="Mine").click()
     page.get_by_role("link", name=team.project["name"]).click()
-    expect(places).to_have_text(["Overview", "Tasks4", "Review", "Quality", "Export", "Settings"])
+    expect(places).to_have_text(["Overview", "Tasks4", "Review", "Quality", "Model", "Export", "Settings"])
     go_to(page, "Quality", "Agreement")
 
 
@@ -60,15 +61,50 @@ def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):
     expect(guest.get_by_role("link", name="Start labeling")).to_be_visible()
 
 
+@pytest.mark.slow
+def test_an_untouched_invitation_closes_and_everybody_who_waits_is_approved_at_once(site, new_page):
+    team = Team(site, [], 1)
+    token = team.call("lead", "POST", f"{team.path}/invitations", {"role": "annotator", "uses": 3})["token"]
+    for name in ("ines", "omar"):
+        guest = new_page(site.base)
+        guest.expected.append("401")
+        guest.goto(f"/invitation#{token}")
+        guest.get_by_label("Name").fill(name)
+        guest.get_by_label("Password").fill(PASSWORD)
+        guest.get_by_role("button", name="Create an account and join").click()
+        expect(guest.get_by_text("You have asked to join")).to_be_visible()
+    lead = new_page(site.base)
+    log_in(lead, "lead", f"{team.path}/people#team")
+    lead.get_by_role("button", name="Cancel").click()
+    expect(lead.get_by_role("dialog")).to_have_count(0)
+    lead.get_by_role("button", name="Approve all").click()
+    for name in ("ines", "omar"):
+        expect(lead.locator("#members")).to_contain_text(name)
+
+
+@pytest.mark.slow
+def test_a_help_tip_opens_and_closes_by_keyboard(site, new_page):
+    team = Team(site, ["ann"], 2)
+    team.answer("ann", "cat")
+    page = new_page(site.base)
+    log_in(page, "lead", team.path)
+    page.get_by_role("button", name="What “Settled” means").press("Enter")
+    meaning = page.get_by_text("A settled task has its label.")
+    expect(meaning).to_be_in_viewport()
+    page.keyboard.press("Escape")
+    expect(meaning).to_be_hidden()
+
+
 def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page):
     team = Team(site, ["ann"], 4)
-    tasks = [team.answer("ann", label)["task"]["id"] for label in ("cat", "dog", "cat", "cat")]
+    for label in ("cat", "dog", "cat", "cat"):
+        team.answer("ann", label)
     page = new_page(site.base)
     log_in(page, "lead", f"{team.path}/tasks?label=cat")
-    page.get_by_role("button", name="Review one by one").click()
+    more_actions(page, "Review one by one")
     dialog = page.get_by_role("dialog")
     for index, key in [(0, "2"), (2, "Alt+PageDown"), (3, "2")]:
-        expect(dialog).to_contain_text(re.compile(rf"task {tasks[index]}\."))
+        expect(dialog).to_contain_text(re.compile(rf"task {index + 1}\."))
         expect(dialog.locator(".answer-groups")).to_have_text("1 ×cat")
         page.keyboard.press(key)
     expect(dialog).to_have_count(0)

@@ -66,6 +66,7 @@ def test_an_existing_person_is_added_and_gets_a_new_password_by_a_link(site, pro
     site.lead.call("POST", "/api/v1/users", {"name": "Noor", "password": PASSWORD, "role": "member"})
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}/people")
+    lead.get_by_role("button", name="Invite somebody").click()
     lead.get_by_role("button", name="Add an existing person").click()
     lead.keyboard.type("noo")
     expect(lead.locator("#candidates option")).to_have_count(1)

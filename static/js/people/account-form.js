@@ -25,9 +25,7 @@ export function enableAccountForm({ api, project }, roles, reload) {
 
   byId("person-role").append(...roleOptions([...roles, "admin"]));
   passwordInput.defaultValue = generatePassword();
-  const dialog = new FormDialog(byId("account-dialog"), { submit: create });
-  byId("create").addEventListener("click", () => dialog.open());
-  byId("create").hidden = false;
+  return new FormDialog(byId("account-dialog"), { submit: create });
 }
 
 /** This is the only time that the password is shown. */

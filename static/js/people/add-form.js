@@ -27,6 +27,5 @@ export function enableAddForm({ api, path, session }, roles, reload) {
   byId("add-text").textContent = t(session.isAdmin ? "people.add-anybody" : "people.add-known");
   byId("member-role").append(...roleOptions(roles));
   for (const event of ["focus", "input"]) byId("member-name").addEventListener(event, suggest);
-  const dialog = new FormDialog(byId("add-dialog"), { submit: add });
-  byId("add").addEventListener("click", () => dialog.open());
+  return new FormDialog(byId("add-dialog"), { submit: add });
 }

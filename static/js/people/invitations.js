@@ -35,6 +35,9 @@ export function enableInvitationForm(page, roles, reload) {
   }
 
   byId("invitation-role").append(...roleOptions(roles));
+  const startsForTeam = location.hash === "#team";
+  // As the default, it does not count as something that the user has entered.
+  if (startsForTeam) byId("invitation-uses").defaultValue = TEAM_LINK.uses;
   const dialog = new FormDialog(byId("invite-dialog"), { submit: invite });
   const showFields = () => {
     const isForTeam = byId("invitation-uses").valueAsNumber > 1;
@@ -42,11 +45,12 @@ export function enableInvitationForm(page, roles, reload) {
   };
   for (const event of ["input", "focusin"]) byId("invite-dialog").addEventListener(event, showFields);
   byId("invite").addEventListener("click", () => dialog.open());
-  if (location.hash !== "#team") return;
-  history.replaceState(null, "", location.pathname);
-  dialog.open();
-  byId("invitation-uses").value = TEAM_LINK.uses;
-  showFields();
+  if (startsForTeam) {
+    history.replaceState(null, "", location.pathname);
+    showFields();
+    dialog.open();
+  }
+  return dialog;
 }
 
 /** The invitations that nobody has accepted yet. */

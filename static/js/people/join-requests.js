@@ -3,7 +3,7 @@
 import { byId, element, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { rowAction } from "../ui/row-action.js";
+import { busyButton, rowAction } from "../ui/row-action.js";
 
 /**
  * @typedef {import("../api.js").API} API
@@ -30,12 +30,24 @@ export async function showOwnJoinRequests(api, reload) {
 
 /** @type {(page: {api: API, path: string}, reload: () => unknown) => Promise<void>} */
 export async function showJoinRequests({ api, path }, reload) {
+  /** @type {(user: number, approved: boolean) => Promise<unknown>} */
+  const decide = (user, approved) => api.post(`${path}/join-requests/${user}`, { approved });
   const entry = (/** @type {JoinRequest} */ { user, name, created_at: time }) => {
     /** @type {(text: string, approved: boolean) => HTMLElement} */
     const button = (text, approved) =>
-      rowAction(text, `${text}: ${name}`, () => api.post(`${path}/join-requests/${user}`, { approved }).finally(reload));
+      rowAction(text, `${text}: ${name}`, () => decide(user, approved).finally(reload));
     const question = element("p", {}, t("join.asks", { name, time: formatDateTime(time) }));
     return element("div", { class: "notice" }, question, button(t("join.approve"), true), button(t("join.decline"), false));
   };
-  renderIfChanged(byId("join-requests"), await load(api, path), (requests) => requests.map(entry));
+  // Only those who are listed, and nobody who has asked since.
+  const approveAll = (/** @type {JoinRequest[]} */ requests) => {
+    const approve = async () => {
+      for (const { user } of requests) await decide(user, true);
+    };
+    return element("div", {}, busyButton("button small", t("join.approve-all"), () => approve().finally(reload)));
+  };
+  renderIfChanged(byId("join-requests"), await load(api, path), (requests) => [
+    requests.map(entry),
+    requests.length > 1 && approveAll(requests),
+  ]);
 }
