@@ -29,6 +29,8 @@ public struct MeasureSettings: Sendable {
     public var takesSnapshot = true
     /// The rules and accepted findings of a settings file.
     package var declared: Declarations?
+    /// What people have accepted on a report's page.
+    var addedAcceptances: [Acceptance] = []
     /// Whether to find out if cleaning would succeed, so that the report can offer it as a repair.
     package var triesRepair = false
     /// False in a job, even one that fits into one process, so that the size of the data does not choose the checks.

@@ -125,7 +125,7 @@ public enum Measures {
             let outcome = try! ofForm[check.id] ?? check.outcome(on: data)
             if let onFailure {
                 [check.result(of: outcome)].accepting(
-                    settings.declared?.acceptances ?? [], in: data, copiedRows: copiedRows
+                    settings.acceptances, in: data, copiedRows: copiedRows
                 ).filter {
                     $0.verdict == .fail
                 }.forEach(onFailure)
@@ -228,7 +228,7 @@ extension Report {
         reading: ReadingReport, snapshot: DataSnapshot?,
         seconds: Double
     ) {
-        let results = results.accepting(data.settings.declared?.acceptances ?? [], in: data, copiedRows: copiedRows)
+        let results = results.accepting(data.settings.acceptances, in: data, copiedRows: copiedRows)
         let notes = ReportNotes.sentences(data, results)
         let repeated = ReportNotes.repeatingAccount(data, results)
         self.init(
@@ -240,6 +240,7 @@ extension Report {
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
             seconds: seconds, reading: reading, remarks: notes.filter { !repeated.contains($0) })
         self.copiedRows = copiedRows
+        acceptances = data.settings.acceptances
         unlabeledSplits = data.unlabeledSplits
         (declared, self.snapshot) = (data.settings.declared, snapshot)
         (thresholds, ranAllChecks) = (data.settings.thresholds, data.settings.checks == nil)

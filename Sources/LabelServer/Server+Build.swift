@@ -145,6 +145,7 @@ func buildControllers(
             evaluations: EvaluationService(settings.work, limit: limit, store: store, data: data, logger: logger)),
         LineageController(store: store),
         SplitTieController(store: store),
+        AcceptedProblemController(store: store, versions: versions, media: mediaFiles.media),
         DataCheckController(
             checks: DataCheckService(settings.work, imports: imports, store: store, data: data, logger: logger)),
         ExportController(store: store, versions: versions, whisperModels: settings.work.whisperModels),

@@ -12,6 +12,7 @@ import Testing
         DELETE /api/v1/adjudications/:adjudication: adjudicate, annotate
         DELETE /api/v1/assignments/:assignment/annotation: label, annotate
         DELETE /api/v1/assignments/:assignment: label, annotate
+        DELETE /api/v1/data-checks/:check/accepted-problems/:decision: admin, manage
         DELETE /api/v1/data-checks/:check: admin, manage
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
@@ -33,6 +34,7 @@ import Testing
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
         DELETE /api/v1/projects/:project/task-actions/:action: adjudicate, annotate
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
+        DELETE /api/v1/projects/:project/versions/:version/accepted-problems/:decision: curate, manage
         DELETE /api/v1/projects/:project/webhooks/:webhook: curate, manage
         DELETE /api/v1/session: user
         DELETE /api/v1/tasks/:task/spot-check: adjudicate, annotate
@@ -96,9 +98,11 @@ import Testing
         GET /api/v1/projects/:project/storage: results, read
         GET /api/v1/projects/:project/task-actions/:action: adjudicate, annotate read
         GET /api/v1/projects/:project/task-actions: adjudicate, annotate read
+        GET /api/v1/projects/:project/task-numbers: results, read
         GET /api/v1/projects/:project/task-search/choices: results, read
         GET /api/v1/projects/:project/task-search/counts: results, read
         GET /api/v1/projects/:project/task-search/download: results, read
+        GET /api/v1/projects/:project/task-search/table-summary: results, read
         GET /api/v1/projects/:project/task-search: results, read
         GET /api/v1/projects/:project/tasks-left: label, annotate read
         GET /api/v1/projects/:project/tasks: results, read
@@ -106,6 +110,7 @@ import Testing
         GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/uploads/:upload: curate, manage
         GET /api/v1/projects/:project/version-jobs: results, read
+        GET /api/v1/projects/:project/versions/:version/accepted-problems: results, read
         GET /api/v1/projects/:project/versions/:version/archives/:format: results, read
         GET /api/v1/projects/:project/versions/:version/diff: results, read
         GET /api/v1/projects/:project/versions/:version/exports/:format/**: results, read
@@ -115,6 +120,7 @@ import Testing
         GET /api/v1/projects/:project/versions/:version/models: results, read
         GET /api/v1/projects/:project/versions/:version/report.html: results, read
         GET /api/v1/projects/:project/versions/:version/report.json: results, read
+        GET /api/v1/projects/:project/versions/:version/splits: results, read
         GET /api/v1/projects/:project/versions/:version: results, read
         GET /api/v1/projects/:project/versions: results, read
         GET /api/v1/projects/:project/webhooks/:webhook/deliveries: curate, manage
@@ -150,6 +156,7 @@ import Testing
         POST /api/v1/assignments/:assignment/drafts: label, annotate
         POST /api/v1/assignments/:assignment/heartbeat: label, annotate
         POST /api/v1/assignments/:assignment/suggestion: label, annotate
+        POST /api/v1/data-checks/:check/accepted-problems: admin, manage
         POST /api/v1/data-checks/:check/corrections: admin, manage
         POST /api/v1/data-checks/:check/files: admin, manage
         POST /api/v1/data-checks/:check/project: admin, manage
@@ -190,6 +197,7 @@ import Testing
         POST /api/v1/projects/:project/members: people, manage
         POST /api/v1/projects/:project/model/runs: curate, manage
         POST /api/v1/projects/:project/model/trials: curate, manage
+        POST /api/v1/projects/:project/offer-choices: curate, manage
         POST /api/v1/projects/:project/offers/:offer/acceptances: curate, manage
         POST /api/v1/projects/:project/offers: curate, manage
         POST /api/v1/projects/:project/source-language: curate, manage
@@ -199,6 +207,7 @@ import Testing
         POST /api/v1/projects/:project/storage/retention/fields: curate, manage
         POST /api/v1/projects/:project/task-actions: adjudicate, annotate
         POST /api/v1/projects/:project/uploads: curate, manage
+        POST /api/v1/projects/:project/versions/:version/accepted-problems: curate, manage
         POST /api/v1/projects/:project/versions/:version/evaluation: results, read
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage
         POST /api/v1/projects/:project/versions/:version/report: curate, manage

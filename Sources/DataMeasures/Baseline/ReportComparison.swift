@@ -49,7 +49,7 @@ public struct ReportComparison: Equatable, Sendable {
         }.filter { $0.before != $0.after }
         earlierChecks = Set(earlier.checks.filter { $0.verdict > .skipped }.map(\.id))
         let data = DataComparison(report, since: earlier)
-        changes = data.results.accepting(report.declared?.acceptances ?? [])
+        changes = data.results.accepting(report.acceptances)
         regressions = report.checks.compactMap { Regression($0, since: earlier[check: $0.id], data) }
 
         var figures: [Figure] = []

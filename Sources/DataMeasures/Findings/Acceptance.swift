@@ -36,7 +36,8 @@ struct Acceptance: Codable, Equatable, Sendable {
     let reason: String
     /// The last day on which it holds, in UTC, as `2027-06-30`.
     let until: String?
-    let line: Int
+    /// Its line in the settings file. Those from elsewhere have distinct negative numbers.
+    var line: Int
 
     static var today: String { Date.now.formatted(.iso8601.year().month().day()) }
 
@@ -83,7 +84,8 @@ struct Acceptance: Codable, Equatable, Sendable {
 }
 
 extension Acceptance {
-    init(_ field: YAMLField) throws {
+    /// - Parameter given: A reason to use instead of the entry's own.
+    init(_ field: YAMLField, reason given: String? = nil) throws {
         let mapping = try YAMLMapping(field)
         let (check, reason, size) = (mapping["check"] ?? mapping["problem"], mapping["reason"], mapping["size"])
         (column, kind) = (try mapping["column"]?.text(), try mapping["kind"]?.text())
@@ -93,7 +95,7 @@ extension Acceptance {
         try mapping.rejectUnknownKeys()
         self.check = try Self.check(check ?? mapping.require("check", example: "drift.columns"))
         self.size = try size.map(Self.limit)
-        self.reason = reason?.node.text?.trimmingCharacters(in: .whitespacesAndNewlines) ?? ""
+        self.reason = given ?? reason?.node.text?.trimmingCharacters(in: .whitespacesAndNewlines) ?? ""
         guard !self.reason.isEmpty else {
             throw field.error("say why this finding is fine, as in reason: \"Prices rose in March.\"")
         }

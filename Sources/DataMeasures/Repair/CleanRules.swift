@@ -81,7 +81,7 @@ struct CleanRules {
     /// A cleaned copy would lack the files that were not read, unless the settings accept that.
     private static func requireAllData(_ data: PartitionedData) throws(DatasetError) {
         let check = ReadingCheck.files
-        let result = [check.result(of: check.outcome(data))].accepting(data.settings.declared?.acceptances ?? [])[0]
+        let result = [check.result(of: check.outcome(data))].accepting(data.settings.acceptances)[0]
         guard result.verdict == .fail else { return }
         if let omission = data.outline.account.omissions.first {
             throw DatasetError(

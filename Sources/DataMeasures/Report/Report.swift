@@ -38,6 +38,7 @@ public struct Report: Equatable, Sendable {
     package var unlabeledSplits: [String] = []
     /// What the settings file declared, if one was used.
     var declared: Declarations?
+    var acceptances: [Acceptance] = []
     /// These three are for the comparison with an earlier report.
     var snapshot: DataSnapshot?
     var thresholds: [String: Double] = [:]

@@ -69,7 +69,7 @@ package struct SettingsFile {
         if let rows = field("rows") { try reader.readRows(rows) }
         try readColumns(field("columns"), &reader, locate)
         for rule in try Self.list(field("rules"), of: "rules") { try reader.readRule(rule) }
-        let acceptances = try Self.list(field("accept"), of: "findings").map(Acceptance.init)
+        let acceptances = try Self.list(field("accept"), of: "findings").map { try Acceptance($0) }
         _ = try field("description")?.text()
         try mapping.rejectUnknownKeys()
         reading.declaredColumns = reader.rules.declaredColumns

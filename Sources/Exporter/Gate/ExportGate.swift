@@ -1,4 +1,4 @@
-internal import LabelStore
+package import LabelStore
 internal import QuorumCore
 
 /// Checks the rows of an export before any of them is written.
@@ -30,6 +30,14 @@ package struct ExportedRows: Sendable {
     let splitsByOrdinal: [Split?]
     /// The fields and questions of a form that are exported.
     let form: Form
+
+    package func acceptedProblems() async throws(ExportError) -> [AcceptedProblem] {
+        do {
+            return try await store.versions.acceptedProblems(of: version.id)
+        } catch {
+            throw ExportError(store: error)
+        }
+    }
 
     /// Loads the examples for measuring.
     package func table(withVotes: Bool) async throws(ExportError) -> VersionTable {

@@ -1,3 +1,5 @@
+package import LabelStore
+
 /// What the quality gate found in the rows of an export. The same rows and rules always give the same result.
 package struct GateResult: Sendable, Hashable, Codable {
     package enum Verdict: String, Sendable, Codable, CaseIterable {
@@ -44,6 +46,22 @@ package struct GateResult: Sendable, Hashable, Codable {
         }
     }
 
+    /// A problem of the version's report that a manager has accepted.
+    package struct Accepted: Sendable, Hashable, Codable {
+        /// The problem's id, such as `leakage.copies`.
+        package let problem: String
+        /// Its title, and its size in the whole version.
+        package let summary: String
+        /// Why it is acceptable.
+        package let reason: String
+
+        package init(_ accepted: AcceptedProblem) {
+            problem = accepted.decision.problem
+            summary = accepted.decision.summary
+            reason = accepted.decision.reason
+        }
+    }
+
     /// The rules that apply unless others are given.
     package static let defaultRules = "leakage:fail"
     package static let notChecked = GateResult(
@@ -58,6 +76,8 @@ package struct GateResult: Sendable, Hashable, Codable {
     package let failures: [Failure]
     /// Why the failures were accepted; nil if there are none or they were not accepted.
     package let reason: String?
+    /// The version's accepted problems, if it has any. They do not count for the verdict.
+    package var accepted: [Accepted]?
 
     package var stopsExport: Bool { !failures.isEmpty && reason == nil }
 
@@ -65,7 +85,7 @@ package struct GateResult: Sendable, Hashable, Codable {
     package var summary: String {
         let hasOneSplit = checks.contains(.singleSplit)
         return switch verdict {
-        case .pass: "passed"
+        case .pass: accepted == nil ? "passed" : "passed with accepted problems"
         case .warn: hasOneSplit ? "has warnings, and was not checked for leaks" : "passed with warnings"
         case .fail: stopsExport ? "failed" : "failed, exported anyway"
         case .skipped: hasOneSplit ? "not checked for leaks" : "no check applies"

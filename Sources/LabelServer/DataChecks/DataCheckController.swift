@@ -71,6 +71,25 @@ struct DataCheckController: Controller {
         }
 
         Endpoint(
+            .post, "data-checks/:check/accepted-problems", name: "accept_data_check_problem",
+            summary: "Accept a problem of the report with a reason, and check the tables again",
+            access: .admin(scopes: [.manage]),
+            body: .json(AcceptedProblemDraft.self),
+            response: .json(DataCheckJSON.self, status: .accepted)
+        ) { _, context, draft in
+            json(try await checks.accept(draft, in: context.id("check"), of: context.user))
+        }
+
+        Endpoint(
+            .delete, "data-checks/:check/accepted-problems/:decision", name: "reopen_data_check_problem",
+            summary: "Stop accepting a problem, and check the tables again",
+            access: .admin(scopes: [.manage]),
+            response: .json(DataCheckJSON.self, status: .accepted)
+        ) { _, context in
+            json(try await checks.reopen(context.id("decision"), in: context.id("check"), of: context.user))
+        }
+
+        Endpoint(
             .post, "data-checks/:check/project", name: "create_data_check_project",
             summary: "Create a project from the rows whose labels are likely wrong",
             access: .admin(scopes: [.manage]),

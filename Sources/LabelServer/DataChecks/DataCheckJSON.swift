@@ -20,6 +20,8 @@ struct DataCheckJSON: Codable, Sendable, NamedSchema {
     let unread: [String]
     /// The choices of its last run.
     @Nullable var settings: DataCheck.Settings?
+    /// The problems that its uploader has accepted.
+    let accepted: [AcceptedProblemJSON]
     /// What that run produced, once it is done.
     @Nullable var outcome: DataCheck.Outcome?
     /// The project that decides the doubted rows.
@@ -39,6 +41,7 @@ struct DataCheckJSON: Codable, Sendable, NamedSchema {
         files = check.files
         unread = check.unread ?? []
         settings = check.settings
+        accepted = (check.accepted ?? []).map(AcceptedProblemJSON.init)
         outcome = check.outcome
         project = check.project
         corrected = check.corrected

@@ -103,11 +103,53 @@ struct DataCheckService: Sendable {
             {
                 throw DomainError.invalid("settings_file", "Name an uploaded file that ends in .yaml or .yml.")
             }
-            (check.state, check.failure, check.settings, check.outcome) = (.checking, nil, settings, nil)
-            let results = folders.path(of: check) + "/results"
-            try await blocking { FolderTree.remove(results) }
-            start("measure", on: check, of: owner, writing: results, request: { settings }) { $0.outcome = $1 }
+            try await measure(&check, of: owner, with: settings)
         }
+    }
+
+    func accept(_ draft: AcceptedProblemDraft, in id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        try await change(id, of: owner) { check in
+            let settings = try settingsToRepeat(of: check)
+            let report = URL(filePath: folders.path(of: check) + "/results/report.json")
+            let decision = try await blocking { try draft.decision(on: try? Data(contentsOf: report)) }
+            let accepted = AcceptedProblem(
+                id: AcceptedProblem.ID(.random(in: 1..<1_000_000_000_000)), decision: decision, author: owner.name,
+                createdAt: .now)
+            try await store.audit.record(
+                "problem.accepted", "data check \(id)", detail: "decision \(accepted.id): \(decision.problem)",
+                by: owner.id, at: .now)
+            check.accepted = (check.accepted ?? []) + [accepted]
+            try await measure(&check, of: owner, with: settings)
+        }
+    }
+
+    func reopen(_ decision: AcceptedProblem.ID, in id: DataCheck.ID, of owner: User) async throws -> DataCheck {
+        try await change(id, of: owner) { check in
+            guard let index = check.accepted?.firstIndex(where: { $0.id == decision }) else {
+                throw DomainError.notFound("There is no such accepted problem.")
+            }
+            let settings = try settingsToRepeat(of: check)
+            try await store.audit.record(
+                "problem.reopened", "data check \(id)", detail: "decision \(decision)", by: owner.id, at: .now)
+            check.accepted?.remove(at: index)
+            try await measure(&check, of: owner, with: settings)
+        }
+    }
+
+    private func settingsToRepeat(of check: DataCheck) throws -> DataCheck.Settings {
+        try requireNoProject(check)
+        guard let settings = check.settings else {
+            throw DomainError.conflict("There is no report with a list of problems; check the data first.")
+        }
+        return settings
+    }
+
+    private func measure(_ check: inout DataCheck, of owner: User, with settings: DataCheck.Settings) async throws {
+        (check.state, check.failure, check.settings, check.outcome) = (.checking, nil, settings, nil)
+        let results = folders.path(of: check) + "/results"
+        let run = DataCheck.Run(settings: settings, accepted: check.accepted ?? [])
+        try await blocking { FolderTree.remove(results) }
+        start("measure", on: check, of: owner, writing: results, request: { run }, record: { $0.outcome = $1 })
     }
 
     /// Creates a classification project with a task for each doubted input. The tasks do not show the old labels.

@@ -69,12 +69,12 @@ struct DataCheckCommand: ParsableCommand {
         @OptionGroup var step: Step
 
         func run() async throws {
-            try await step.run { (settings: DataCheck.Settings, _, output) in try measure(settings, into: output) }
+            try await step.run { (run: DataCheck.Run, _, output) in try measure(run, into: output) }
         }
 
-        private func measure(_ chosen: DataCheck.Settings, into output: String) throws -> DataCheck.Outcome {
+        private func measure(_ run: DataCheck.Run, into output: String) throws -> DataCheck.Outcome {
             let status = StatusLine(isShown: false, printsLines: true)
-            let data = try UploadedDataset(chosen, cleaningInto: output + "/clean")
+            let data = try UploadedDataset(run.settings, accepting: run.accepted, cleaningInto: output + "/clean")
             let (input, settings) = (data.input, data.settings)
             let rows = try FlaggedRowFolder(output + "/rows")
             var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
@@ -92,6 +92,10 @@ struct DataCheckCommand: ParsableCommand {
                 (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
             }
             (outcome.cleaned, outcome.notCleaned) = try data.clean(rowsIn: output + "/rows", listedAs: "clean")
+            if run.settings.checkCleaned == true, let cleaned = outcome.cleaned {
+                // The report and the cleaned files are of use even if the settings do not fit those files.
+                outcome.remaining = try? data.problems(remainingIn: cleaned)
+            }
             return outcome
         }
     }

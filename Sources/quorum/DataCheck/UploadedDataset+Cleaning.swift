@@ -49,12 +49,27 @@ extension UploadedDataset {
         }
     }
 
+    /// Checks the cleaned files as the uploaded ones were checked.
+    func problems(remainingIn cleaned: DataCheck.Outcome.Cleaned) throws -> [DataCheck.RemainingProblem] {
+        struct Summary: Decodable { let problems: [DataCheck.RemainingProblem] }
+        let files = try FileManager.default.contentsOfDirectory(atPath: cleanFolder).sorted()
+        let names: [String] = input.splits.map(\.name) + Split.allCases.map(\.rawValue)
+        let splits = names.distinct.filter { cleaned.rows[$0, default: 0] > 0 }.map { name in
+            (name, files.filter { $0.hasPrefix(name + ".") }.map { "\(cleanFolder)/\($0)" })
+        }
+        let data = try Self.load(splits, or: nil, chosen, file, cleaningInto: cleanFolder)
+        return try JSONDecoder().decode(Summary.self, from: Data(Measures.run(data, settings: settings).json()))
+            .problems
+    }
+
     private func cleanOptions(rowsIn flagged: String) throws -> CleanOptions {
         let names = input.splits.map(\.name)
         var options = CleanOptions(
             keptSplits: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [],
             divides: chosen.divide == true)
         if chosen.dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
+        options.dropped += chosen.drop ?? []
+        try options.validate(for: settings)
         if chosen.acceptLoss == true { options.maxLoss = 1 }
         if chosen.dropEmpty == true, input.roles.audio == nil, input.roles.schema.shape != .picture {
             // Where a model also gets other columns, a row without a text is still an example.

@@ -2,6 +2,7 @@ import ArgumentParser
 import DataMeasures
 import DatasetReader
 import Foundation
+import LabelStore
 import LabelWorker
 import QuorumCore
 import TableIO
@@ -15,7 +16,7 @@ struct UploadedDataset {
     /// Where the cleaned splits go.
     let cleanFolder: String
 
-    init(_ chosen: DataCheck.Settings, cleaningInto folder: String) throws {
+    init(_ chosen: DataCheck.Settings, accepting accepted: [AcceptedProblem] = [], cleaningInto folder: String) throws {
         let file = try chosen.settingsFile.map { try SettingsFile(uploaded: $0) }
         do {
             input = try Self.load(chosen, file, cleaningInto: folder, renamed: [:])
@@ -23,6 +24,7 @@ struct UploadedDataset {
             throw file?.locating(error) ?? error
         }
         var settings = try CheckOptions.parse([]).settings(memory: nil, file: file)
+        settings.accept(accepted)
         // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
         if input.hasRecordingPaths { settings.audio = nil }
         (self.chosen, self.file, self.settings, cleanFolder) = (chosen, file, settings, folder)
@@ -32,7 +34,6 @@ struct UploadedDataset {
     static func load(
         _ chosen: DataCheck.Settings, _ file: SettingsFile?, cleaningInto folder: String, renamed: [String: String]
     ) throws -> Dataset {
-        let threads = ProcessInfo.processInfo.activeProcessorCount
         let tables = chosen.files.filter { file?.auxiliaryFiles.contains($0.name) != true }
         var splits = file?.splits ?? []
         if splits.isEmpty, tables.count > 1 {
@@ -41,10 +42,21 @@ struct UploadedDataset {
             .filter { !$0.1.isEmpty }
         }
         splits = splits.map { ($0.0, $0.1.map { renamed[$0] ?? $0 }) }
+        let table = tables.first.map { renamed[$0.name] ?? $0.name }
+        return try load(splits, or: table, chosen, file, cleaningInto: folder)
+    }
+
+    /// - Parameter table: The only table, which is read if there are no splits.
+    static func load(
+        _ splits: [(String, [String])], or table: String?, _ chosen: DataCheck.Settings, _ file: SettingsFile?,
+        cleaningInto folder: String
+    ) throws -> Dataset {
+        let threads = ProcessInfo.processInfo.activeProcessorCount
         func role(_ column: String?) -> ColumnRoles.Role? { column.map { ColumnRoles.Role($0) } }
-        let named = ColumnRoles(
+        var named = ColumnRoles(
             label: role(chosen.label), text: role(chosen.text), id: role(chosen.id),
             groups: [role(chosen.group)].compactMap { $0 })
+        named.ignored = chosen.ignore ?? []
         let roles = file?.roles.overridden(by: named, hasSplits: !splits.isEmpty) ?? named
         var options = file?.reading ?? ReadingOptions()
         // Cleaning makes the paths of media relative to its folder. From there, they stay as they are.
@@ -55,10 +67,10 @@ struct UploadedDataset {
             return try DatasetFiles.load(
                 splits, roles: roles, references: references, options: options, threads: threads)
         }
-        guard let table = tables.first else {
+        guard let table else {
             throw CommandFailure("empty", explanation: "there is no table to check; upload the data too")
         }
         return try DatasetFiles.load(
-            renamed[table.name] ?? table.name, roles: roles, references: references, options: options, threads: threads)
+            table, roles: roles, references: references, options: options, threads: threads)
     }
 }

@@ -26,16 +26,20 @@ struct MeasuringGate: ExportGate {
 
     func check(_ rows: ExportedRows) async throws(ExportError) -> GateResult {
         let start = ContinuousClock.now
+        let accepted = try await rows.acceptedProblems()
         var result = GateResult.notChecked
         if !rules.coveredChecks.isEmpty {
             let needsVotes = !rules.coveredChecks.isDisjoint(with: Measures.checkIDs(matching: "labels"))
-            result = try await measure(rows.table(withVotes: needsVotes))
+            result = try await measure(rows.table(withVotes: needsVotes), accepting: accepted)
         }
+        if !accepted.isEmpty { result.accepted = accepted.map { GateResult.Accepted($0) } }
         if !isQuiet { show(result, seconds: (ContinuousClock.now - start) / .seconds(1)) }
         return result
     }
 
-    private func measure(_ table: VersionTable) async throws(ExportError) -> GateResult {
+    private func measure(_ table: VersionTable, accepting accepted: [AcceptedProblem]) async throws(ExportError)
+        -> GateResult
+    {
         let recordings = StoredRecordings(of: table, in: media)
         let profiles = KeptProfiles(of: table, reading: recordings, in: store, threads: threads)
         let result: GateResult
@@ -45,7 +49,7 @@ struct MeasuringGate: ExportGate {
             let input = MeasureInput(table, media: recordings.folder, copies: copies?.path)
             result = try await withTaskCancellationHandler {
                 try await withTaskExecutorPreference(BlockingIOExecutor()) {
-                    try runChecks(on: input, recordings: recordings, profiles: profiles)
+                    try runChecks(on: input, recordings: recordings, profiles: profiles, accepting: accepted)
                 }
             } onCancel: {
                 recordings.cancel()
@@ -65,7 +69,10 @@ struct MeasuringGate: ExportGate {
         return result
     }
 
-    private func runChecks(on input: MeasureInput, recordings: StoredRecordings, profiles: KeptProfiles) throws
+    private func runChecks(
+        on input: MeasureInput, recordings: StoredRecordings, profiles: KeptProfiles,
+        accepting accepted: [AcceptedProblem]
+    ) throws
         -> GateResult
     {
         // Different recordings of the same words are not a leak, so transcripts are compared only on request.
@@ -73,6 +80,7 @@ struct MeasuringGate: ExportGate {
         var settings = MeasureSettings(
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
         (settings.pictures, settings.takesSnapshot) = (FFmpegPictureReader(), false)
+        settings.accept(accepted)
         let status = StatusLine(isShown: !isQuiet, printsLines: false)
         defer { status.clear() }
         let (report, ids) = try Measures.run(input, settings: settings, listingIDs: Self.maxExampleIDs) {

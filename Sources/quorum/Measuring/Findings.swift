@@ -11,10 +11,19 @@ struct Findings: Encodable {
         let splits: [String: Int]
         let kinds: [String: Int]
         let columns: [String: Int]
+        /// The number of rows that cleaning would drop for this check.
+        let surplus: Int
         /// The first rows. Those of one list belong together.
         let examples: [[Example]]
         /// Only for a version.
         let tasks: Tasks?
+    }
+
+    /// The rows of a problem about copies, which several checks may have found.
+    struct Copies: Encodable {
+        let problem: String
+        let splits: [String]
+        let rows: Finding
     }
 
     struct Example: Encodable {
@@ -45,28 +54,32 @@ struct Findings: Encodable {
     private static let recordingChecks = Measures.checkIDs(with: .readsRecordings)
     private static let maxExampleRows = 24
     private static let maxRowsPerExample = 4
+    private static let maxFirstValues = 3
     private static let maxTextLength = 300
 
     /// By check.
     private var checks: [String: Finding] = [:]
+    private var copies: [Copies] = []
+    /// By column. Only for files.
+    private var firstValues: [String: [String]]?
 
     /// - Parameters:
     ///   - folder: The folder with the flagged rows.
     ///   - tasks: For a version, the task of each row of each split.
     init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
+        if tasks == nil { firstValues = Self.firstValues(of: report, input) }
         for check in report.checks where check.verdict != .skipped {
             let flagged = try FlaggedRows(of: check.id, in: folder, about: input)
             guard !flagged.lines.isEmpty else { continue }
-            func count(by key: (FlaggedRows.Line) -> String?) -> [String: Int] {
-                var rows: [String: Set<FlaggedRows.Address>] = [:]
-                for line in flagged.lines { if let key = key(line) { rows[key, default: []].insert(line.address) } }
-                return rows.mapValues(\.count)
-            }
-            checks[check.id] = Finding(
-                rows: flagged.rows().count, splits: count { input.splits[$0.address.split].name },
-                kinds: count(by: \.kind), columns: count(by: \.column),
-                examples: Self.examples(of: flagged, input, tasks),
-                tasks: tasks.map { Self.tasks(of: flagged, by: check.id, input, $0) })
+            checks[check.id] = Self.finding(of: flagged, by: check.id, input, tasks)
+        }
+        for problem in report.copyProblems {
+            let flagged = FlaggedRows(
+                joining: try problem.checks.map { try FlaggedRows(of: $0, in: folder, about: input) },
+                in: problem.splits.compactMap { name in input.splits.firstIndex { $0.name == name } })
+            guard !flagged.lines.isEmpty else { continue }
+            let rows = Self.finding(of: flagged, by: problem.checks[0], input, tasks)
+            copies.append(Copies(problem: problem.id, splits: problem.splits, rows: rows))
         }
     }
 
@@ -75,6 +88,21 @@ struct Findings: Encodable {
         encoder.keyEncodingStrategy = .convertToSnakeCase
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         try AtomicFile.write(Array(encoder.encode(self)), to: path)
+    }
+
+    private static func finding(of flagged: FlaggedRows, by check: String, _ input: Dataset, _ tasks: [[TaskID]]?)
+        -> Finding
+    {
+        func count(by key: (FlaggedRows.Line) -> String?) -> [String: Int] {
+            var rows: [String: Set<FlaggedRows.Address>] = [:]
+            for line in flagged.lines { if let key = key(line) { rows[key, default: []].insert(line.address) } }
+            return rows.mapValues(\.count)
+        }
+        return Finding(
+            rows: flagged.rows().count, splits: count { input.splits[$0.address.split].name },
+            kinds: count(by: \.kind), columns: count(by: \.column), surplus: flagged.rows(where: \.isSurplus).count,
+            examples: examples(of: flagged, input, tasks),
+            tasks: tasks.map { Self.tasks(of: flagged, by: check, input, $0) })
     }
 
     private static func tasks(of flagged: FlaggedRows, by check: String, _ input: Dataset, _ tasks: [[TaskID]]) -> Tasks
@@ -115,6 +143,17 @@ struct Findings: Encodable {
                     suggestedLabel: line?.suggestedLabel)
             }
         }
+    }
+
+    private static func firstValues(of report: Report, _ input: Dataset) -> [String: [String]] {
+        guard let split = input.splits.first else { return [:] }
+        var values: [String: [String]] = [:]
+        for name in report.inputs.first?.columns ?? [] {
+            guard let column = split.original(name) else { continue }
+            let texts: [String] = (0..<min(split.rowCount, maxExampleRows)).compactMap { column.text($0) }
+            values[name] = texts.filter { !$0.isEmpty }.distinct.prefix(maxFirstValues).map(shortened)
+        }
+        return values
     }
 
     private static func shortened(_ text: String) -> String {

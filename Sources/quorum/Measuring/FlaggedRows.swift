@@ -12,8 +12,8 @@ struct FlaggedRows {
 
     struct Line {
         let address: Address
-        let group: String?
-        let isSurplus: Bool
+        var group: String?
+        var isSurplus: Bool
         let kind: String?
         let column: String?
         let suggestedLabel: String?
@@ -46,6 +46,19 @@ struct FlaggedRows {
         }
     }
 
+    /// Joins what several checks flag within one split or between two. Only the first split's rows are surplus.
+    init(joining checks: [FlaggedRows], in splits: [Int]) {
+        for (index, check) in checks.enumerated() {
+            let own = check.lines.filter { splits.contains($0.address.split) }
+            let splitCounts = Dictionary(grouping: own, by: \.group).mapValues { Set($0.map(\.address.split)).count }
+            for var line in own where line.group == nil || splitCounts[line.group] == splits.count {
+                line.group = line.group.map { "\(index) \($0)" }
+                line.isSurplus = line.isSurplus && line.address.split == splits.first
+                lines.append(line)
+            }
+        }
+    }
+
     /// The distinct rows of the lines that match, in order.
     func rows(where matches: (Line) -> Bool = { _ in true }) -> [Address] {
         lines.filter(matches).map(\.address).distinct
@@ -54,7 +67,7 @@ struct FlaggedRows {
     /// The rows that belong together, in the order of each group's first row.
     var groups: [[Address]] {
         let members = Dictionary(grouping: lines, by: \.group)
-        return lines.compactMap(\.group).distinct.map { members[$0, default: []].map(\.address).distinct }
+        return lines.compactMap(\.group).distinct.map { members[$0, default: []].map(\.address).distinct }.distinct
     }
 }
 

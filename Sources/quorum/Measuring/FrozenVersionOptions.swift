@@ -53,6 +53,15 @@ struct FrozenVersionOptions: ParsableArguments {
         return MeasureInput(table, media: localMedia)
     }
 
+    /// Empty if no version is selected.
+    func acceptedProblems() async throws -> [AcceptedProblem] {
+        guard isSpecified else { return [] }
+        let (folder, project, version) = try location()
+        return try await folder.withStore { store in
+            try await store.versions.acceptedProblems(of: store.version(version, ofProject: project).id)
+        }
+    }
+
     func location() throws -> (folder: DataFolder, project: String, version: String) {
         guard let data, let project, let version else {
             throw CommandFailure("usage", "a version of a project requires --data, --project and --version together")

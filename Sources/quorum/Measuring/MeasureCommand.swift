@@ -160,6 +160,7 @@ struct MeasureCommand: AsyncParsableCommand {
             input.account.markAsUsed(embedding.vectors + otherFiles.compactMap(\.self))
             var settings = settings
             if let recordings { settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings) }
+            settings.accept(try await data.frozen.acceptedProblems())
             // A model takes far longer than the checks.
             let (first, status) = status.divided(
                 at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)

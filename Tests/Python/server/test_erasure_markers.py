@@ -31,6 +31,7 @@ UNREADABLE = {
     "project.deleted_name",  # has the name only while the project is deleted
     # Only until the job of a copied recording has run; see test_cut_sources.py.
     "source_segment.item", "source_segment.speaker", "source_segment.group_name", "source_segment.metadata",
+    "accepted_problem.entries",  # the names of checks, splits and questions
     "operation.speaker",  # only until the erasure ends; see test_operations.py
     "task_action.label", "task_action.note",  # emptied when the action has reached its last task
 }
@@ -143,6 +144,10 @@ def classify(service: Deployment, webhook_url: str) -> str:
     assert service.export(version, reason=f"{SPEAKER} repeats", **strict)["gate"]["reason"]
     service.quorum("export", "--project", root.rpartition("/")[2], "--version", "v1", "--format", "jsonl",
                    "--fail-on", "none", "--out", service.folder / PROJECT)
+    service.finish(root, service.call("POST", f"{version}/report"))
+    problem = service.call("GET", f"{version}/report.json")["problems"][0]
+    decision = {"problem": problem["id"], "splits": problem["splits"], "reason": f"{SPEAKER} repeats"}
+    service.call("POST", f"{version}/accepted-problems", decision)
     service.finish(root, service.call("POST", f"{version}/report"))
     for label in (cat, dog):
         change = {"action": "rename", "labels": [label], "to": f"{label} too", "confirm": True}

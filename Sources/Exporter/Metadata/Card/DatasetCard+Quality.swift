@@ -10,6 +10,12 @@ extension DatasetCard {
             paragraphs += ["**This dataset failed the quality gate.**", Markdown.bullets(findings)]
         }
         if let reason = gate.reason { paragraphs.append("Reason for exporting it anyway: \(Markdown.escaped(reason))") }
+        if let accepted = gate.accepted {
+            let lines = accepted.map {
+                "\(Markdown.escaped($0.summary)) (\(Markdown.code($0.problem))). Reason: \(Markdown.escaped($0.reason))"
+            }
+            paragraphs += ["**A manager accepted these problems of the version:**", Markdown.bullets(lines)]
+        }
         guard !gate.checks.isEmpty else { return paragraphs }
         let rows = gate.checks.map { [Markdown.code($0.id), $0.verdict.rawValue, Markdown.escaped($0.summary)] }
         return paragraphs + [

@@ -1,3 +1,4 @@
+package import LabelStore
 package import QuorumCore
 
 /// A dataset from elsewhere that a user checks in the browser. `DataCheckFolders` keeps it.
@@ -32,6 +33,8 @@ package struct DataCheck: Codable, Sendable {
         package let id: String?
         /// A column whose values must not cross splits. It is detected if not given.
         package let group: String?
+        /// The columns that a model does not get.
+        package let ignore: [String]?
         /// The name of an uploaded YAML file with rules and accepted findings. If it names splits, they replace `files`.
         package let settingsFile: String?
         /// Whether cleaning drops the rows that violate its rules.
@@ -48,6 +51,35 @@ package struct DataCheck: Codable, Sendable {
         package let dropEmpty: Bool?
         /// Whether cleaning gives each label its most common spelling, such as `billing` for `Billing`.
         package let unifyLabels: Bool?
+        /// The checks whose flagged rows cleaning drops.
+        package let drop: [String]?
+        /// Whether to check the cleaned files too.
+        package let checkCleaned: Bool?
+    }
+
+    /// What the step that checks the files reads.
+    package struct Run: Codable, Sendable {
+        package let settings: Settings
+        package let accepted: [AcceptedProblem]
+
+        package init(settings: Settings, accepted: [AcceptedProblem]) {
+            self.settings = settings
+            self.accepted = accepted
+        }
+    }
+
+    /// A problem that the cleaned files have.
+    package struct RemainingProblem: Codable, Sendable {
+        /// Its id, as in a report.
+        package let id: String
+        /// `fail`, `warn` or `minor`.
+        package let severity: String
+        /// The checks that found it.
+        package let checks: [String]
+        /// The splits that it is about.
+        package let splits: [String]
+        /// The number of rows that it harms, if it is about rows.
+        package let rows: Int?
     }
 
     /// What the step that corrects the files reads.
@@ -84,6 +116,8 @@ package struct DataCheck: Codable, Sendable {
         package var cleaned: Cleaned?
         /// Why there is no cleaned copy: `nothing_left`, `not_comparable`, `recordings` or `untested_rule`.
         package var notCleaned: String?
+        /// The problems of the cleaned files, if `check_cleaned` was set and they could be read.
+        package var remaining: [RemainingProblem]?
         /// The number of rows whose labels people can be asked about.
         package var doubtedRows = 0
         /// The number of tasks that they would become. Rows with the same input share one.
@@ -127,6 +161,7 @@ package struct DataCheck: Codable, Sendable {
     /// The members of uploaded archives that are neither tables nor settings.
     package var unread: [String]?
     package var settings: Settings?
+    package var accepted: [AcceptedProblem]?
     package var outcome: Outcome?
     /// The project that decides the doubted rows.
     package var project: ProjectID?

@@ -104,7 +104,7 @@ extension VersionJobHandler {
     }
 
     /// The gate result of a stored export; nil if there is no such export, it has no result, it predates an erasure,
-    /// or a new one would remove other tags or have other word times.
+    /// or a new one would remove other tags, or have other word times or accepted problems.
     private func storedGate(at prefix: String, of version: DatasetVersion) async throws -> GateResult? {
         guard let json = try await media.bytes(of: "\(prefix)/\(Manifest.fileName)") else { return nil }
         guard let manifest = try? Manifest(json: json), (manifest.version.erased ?? 0) == version.erasedCount else {
@@ -123,7 +123,8 @@ extension VersionJobHandler {
         if manifest.format.usesWordTimes(with: manifest.options ?? ExportOptions()) {
             guard try await manifest.timingRevision == store.sources.timingRevision(of: version.id) else { return nil }
         }
-        return manifest.gate
+        let accepted = try await store.versions.acceptedProblems(of: version.id).map { GateResult.Accepted($0) }
+        return accepted == (manifest.gate?.accepted ?? []) ? manifest.gate : nil
     }
 
     private func record(_ gate: GateResult, of claim: JobClaim) async throws {

@@ -142,6 +142,15 @@ extension DeclaredTable {
                     AND NOT EXISTS (SELECT 1 FROM version_example x WHERE x.version = version_group.version
                                     AND x.group_name = version_group.group_name)
                     """)),
+        // A version that has lost data has to be judged again.
+        DeclaredTable(
+            "accepted_problem", [.versionDetail: "reason entries", .nothingPersonal: "problem summary"],
+            .delete(with: .version, where: "version = $1"),
+            mentions: [
+                Mention(in: "reason", effect: .clearVersion("version")) { _ in
+                    inProjects { "version IN (SELECT v.id FROM version v WHERE v.project IN \($0))" }
+                }
+            ]),
         DeclaredTable("split_tie_task", [:], deleteWithTasks),
         DeclaredTable("split_tie", [.nothingPersonal: "finding"]),
         DeclaredTable("version_sample_gap", [.nothingPersonal: "reason first_tasks"]),

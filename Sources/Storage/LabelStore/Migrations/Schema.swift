@@ -37,6 +37,9 @@ enum Schema {
         sql(v78FormerLanguages), sql(v79Timings), sql(v80AudioStream), sql(v81AllocationTallyPlan),
         sql(v82StoredDraw),
         Migration { (db) throws(StoreError) in try v83Rounds(db) },
+        sql(v84AcceptedProblems),
+        sql(v85OfferChoices),
+        sql(v86TaskNumbers),
     ]
 
     /// A migration that only runs statements.

@@ -72,11 +72,16 @@ def tag_version(history: History):
     history.call(manager, "delete_tag", tag=history.pick(TAGS))
 
 
-@step(0.3, "measure_version", "get_report")
+@step(0.3, "measure_version", "get_report", "accept_problem", "reopen_problem")
 def measure_version(history: History):
     version = history.pick(history.model.versions)
     history.call(history.member(*MANAGERS), "measure_version", version=version)
-    history.call(history.member(*EXPERTS), "get_report", version=version)
+    report = history.get(history.member(*EXPERTS), "get_report", version=version)
+    for problem in report["problems"][:1]:
+        decision = {"problem": problem["id"], "splits": problem["splits"], "reason": "A history's data."}
+        accepted = history.get(history.admin, "accept_problem", decision, version=version)
+        # The version's exports are then as they were.
+        history.must(history.admin, "reopen_problem", version=version, decision=accepted["id"])
 
 
 @step(0.3, "export_version", "get_export_archive")
