@@ -42,6 +42,19 @@ struct OfferController: Controller {
         }
 
         Endpoint(
+            .post, "projects/:project/offer-choices", name: "create_offer_choices",
+            summary: "Make offers for budgets of 2, 5 and 10% in one look at the sample",
+            access: .member(.curate, scopes: [.manage]),
+            body: .json(OfferChoicesDraft.self),
+            response: .json([OfferJSON].self, under: "offers")
+        ) { _, context, draft in
+            try await OfferService(store: store).choices(
+                for: FieldRules.name(draft.model, field: "model", maxLength: AcceptanceDraft.maxNameLength),
+                isDeclaredIndependent: draft.independent ?? false, in: context.project, by: context.user.id
+            ).map(OfferJSON.init)
+        }
+
+        Endpoint(
             .post, "projects/:project/offers/:offer/acceptances", name: "accept_offer",
             summary: "Accept an offer's predictions as labels",
             access: .member(.curate, scopes: [.manage]),
@@ -61,6 +74,15 @@ private struct OfferDraft: Decodable, Sendable, ConstrainedSchema {
 
     let model: String
     let budget: Double
+    /// Confirms that a model which is newer than labels of the sample was neither trained nor prompted on them.
+    let independent: Bool?
+}
+
+private struct OfferChoicesDraft: Decodable, Sendable, ConstrainedSchema {
+    static let constraints: [String: JSONSchema] = ["model": .nonEmptyString]
+
+    /// The name of the predictions, with their version.
+    let model: String
     /// Confirms that a model which is newer than labels of the sample was neither trained nor prompted on them.
     let independent: Bool?
 }
@@ -102,7 +124,9 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
     let sampleSize: Int
     /// Which look at the sample it rests on, from 1.
     let look: Int
-    /// That look's part of the 5% risk.
+    /// The number of budgets that share that look's risk.
+    let choices: Int
+    /// Its part of the 5% risk.
     let risk: Double
     /// Whether it rests on a manager's word that the model has not learned from the sample.
     let isDeclared: Bool
@@ -140,8 +164,9 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
         id = offer.id
         model = offer.selection.model
         (budget, projectTasks, sampleSize) = (terms.budget, terms.projectTasks, terms.sampleSize)
-        (look, risk, isDeclared) = (terms.look, OfferService.risk(ofLook: terms.look), terms.isDeclared)
+        (look, risk, isDeclared) = (terms.look, OfferService.risk(of: terms), terms.isDeclared)
         tasks = offer.labels.values.map(\.tasks).reduce(0, +)
+        choices = terms.choices
         maxErrors = terms.maxErrors
         accuracy = share(offer.labels.values)
         labels = offer.labels.sorted { ($1.value.tasks, $0.key) < ($0.value.tasks, $1.key) }.map {

@@ -11,7 +11,7 @@ extension Endpoint {
         "undo_group_action", "record_spot_check", "undo_spot_check", "return_answer", "accept_predictions",
         "undo_acceptance", "change_labels", "update_project", "resolve_flag", "reopen_flag", "import_file",
         "import_previewed_file", "delete_source", "set_archived", "download_tasks", "draw_sample", "remove_sample",
-        "start_classifier", "create_offer", "accept_offer", "set_source_language",
+        "start_classifier", "create_offer", "create_offer_choices", "accept_offer", "set_source_language",
     ]
 
     /// Finishes the operations that were acknowledged before this call, as far as it depends on them.

@@ -20,32 +20,39 @@ def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and
     desk = Desk(sqlite_team, tickets(800), model=None)
     page = open_model_page(new_page, desk, viewport=WIDE)
     page.get_by_role("button", name="Learn from the labels").press("Enter")
-    expect(page.locator("h1")).to_contain_text("more of the sample")
+    expect(page.locator("h1")).to_contain_text("to test the model")
     expect(page.locator("h1")).to_contain_text(f"Label {desk.sample['tasks']} more")
-    page.get_by_role("button", name="Serve them first").press("Enter")
+    page.get_by_role("button", name="Label these first").press("Enter")
     expect(page.locator("#sample")).to_contain_text("They come before all others")
-    expect(page.get_by_role("button", name="Ask for an offer")).to_have_count(0)
+    expect(page.get_by_role("button", name="Let the model label")).to_have_count(0)
     assert faults_of(page) == []
 
+    page.goto("/")
     desk.call("PUT", "classifier", {"features": "words"})
     drawn = desk.complete_sample()
     desk.label([task for task in desk.tickets if task not in drawn][::2])
     desk.trained()
-    page.reload()
+    page.goto(f"/projects/{desk.id}/model")
+    expect(page.locator("h1")).to_contain_text("The model can label")
+    page.get_by_text("Would more labels help?").click()
     expect(page.get_by_role("img", name="Accuracy on the sample")).to_be_visible()
-    page.get_by_role("radio", name="10%").check()
-    page.get_by_role("button", name="Ask for an offer").press("Enter")
-    expect(page.locator("h1")).to_contain_text("The model may label")
-    [offer] = desk.call("GET", "offers")["offers"]
-    assert offer["budget"] == 0.1 and faults_of(page) == []
+    history = desk.call("GET", "offers")
+    offer = max(reversed(history["offers"]), key=lambda each: each["tasks"])
+    assert faults_of(page) == []
+    with page.expect_response("**/offer-choices"):
+        page.reload()
+    page.locator("#offer").get_by_role("radio").last.check()
+    expect(page.locator("h1")).to_contain_text(f"no more than {offer['max_errors']}.")
+    assert desk.call("GET", "offers") == history and history["looks"] == 1
 
     page.get_by_role("checkbox", name="billing").uncheck()
     wanted = sum(entry["tasks"] for entry in offer["labels"] if entry["label"] != "billing")
-    page.get_by_role("button", name=f"Accept the suggestions ({wanted})").press("Enter")
-    expect(page.locator("h1")).to_contain_text("are accepted")
+    expect(page.locator("h1")).to_contain_text(f"no more than {min(wanted, offer['max_errors'])}.")
+    page.get_by_role("button", name=f"Let the model label {wanted} tasks").press("Enter")
+    expect(page.locator("h1")).to_contain_text("has labeled its share")
     assert desk.call("GET", "acceptances")["acceptances"][0]["accepted"] == wanted
     page.get_by_role("button", name="Undo").click()
-    expect(page.locator("h1")).to_contain_text("The model may label")
+    expect(page.locator("h1")).to_contain_text("The model can label")
 
 
 @pytest.mark.slow
@@ -57,9 +64,9 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     desk.send(rows, "late", {"as": "predictions", "model": "<b>late</b>"})
     page = open_model_page(new_page, desk, viewport=NARROW, locale="ar", color_scheme="dark")
     page.expected.append("409")
-    ask = page.locator("#budget-form button")
+    ask = page.locator("#model-test button")
     ask.click()
-    expect(page.locator("#budget-form [role=alert]")).to_contain_text("<b>late</b>")
+    expect(page.locator("#model-test [role=alert]")).to_contain_text("<b>late</b>")
 
     page.locator("[name=independent]").check()
     ask.click()
@@ -92,7 +99,7 @@ def test_the_pages_list_the_tasks_that_cost_the_bound_and_the_test_split(sqlite_
     desk.call("POST", "versions", {})
 
     page = open_model_page(new_page, desk, viewport=WIDE)
-    expect(page.locator("h1")).to_contain_text("lost their error bound")
+    expect(page.locator("h1")).to_contain_text("no longer holds")
     expect(page.locator("#sample")).to_contain_text("Flagged as private: 1")
     assert faults_of(page) == []
     page.goto(f"{sqlite_team.base}/projects/{desk.id}/versions#v1")

@@ -29,12 +29,13 @@ export const PAGES = {
   annotate: { path: "/annotate/:id", permission: "label", topic: "reference/labeling/annotator" },
 };
 
-/** The five places, and Settings. Each opens its first page, and lists all its pages above the content. */
+/** The six places, and Settings. Each opens its first page, and lists all its pages above the content. */
 const PLACES = [
   { name: "overview", pages: ["progress"] },
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
   { name: "review", pages: ["contested", "flags", "groups", "spot-checks"], count: toReview },
-  { name: "quality", pages: ["quality", "model", "report", "evaluation"] },
+  { name: "quality", pages: ["quality", "report"] },
+  { name: "model", pages: ["model", "evaluation"] },
   { name: "export", pages: ["download", "versions"] },
   { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
 ];

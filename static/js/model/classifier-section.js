@@ -1,8 +1,7 @@
-// The built-in model: the offer to use it, and then its learning curve.
+// The built-in model: the invitation to use it, and then how it learns.
 
 import { learningCurve } from "../charts/learning-curve.js";
 import { element, flexRow } from "../dom.js";
-import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
 
@@ -14,31 +13,43 @@ const MIN_GAIN = 0.02;
  * @param {any} sampleStatus that of `GET …/sample`
  * @param {import("./learning-view.js").Change | null} change null if the user may only look
  */
-export function classifierSection({ classifier, questions }, { sample, proposal }, change) {
+export function classifierSection({ classifier, questions }, { proposal }, change) {
   if (classifier === null) return change && questions.length > 0 ? invitation(proposal, change) : [];
-  const { curve, failure, features, labels, missing_labels: missing, is_training: isTraining } = classifier;
-  const start = (/** @type {string} */ key, /** @type {object} */ body) =>
-    change && busyButton("button", t(key), () => change("put", "classifier", body));
-  return [
-    element("h2", { id: "classifier-title" }, t("learning.curve.title")),
-    element("p", { class: "note muted" }, t("learning.curve.hint")),
-    curve.length > 0 ? learningCurve(curve) : element("p", {}, t("learning.curve.empty")),
-    curve.length > 0 && !sample.is_representative && element("p", { class: "notice warn" }, t("savings.not-representative")),
-    trend(curve),
-    failure && element("p", { class: "notice bad" }, t(`learning.failure.${failure}`)),
-    element(
-      "p",
-      { class: "muted" },
-      t(`learning.features.${features}`),
-      " ",
-      isTraining ? t("learning.training") : t("learning.next-training", { labels, missing }),
-    ),
-    flexRow(
-      failure === "embeddings" && start("learning.use-words", { features: "words" }),
-      (classifier.model !== null || failure !== null) && start("learning.train-now", {}),
-      change && busyButton("button", t("learning.stop"), () => change("delete", "classifier")),
-    ),
+  const { failure } = classifier;
+  const useWords = change && busyButton("button", t("learning.use-words"), () => change("put", "classifier", { features: "words" }));
+  return failure ? [element("p", { class: "notice bad" }, t(`learning.failure.${failure}`)), failure === "embeddings" && flexRow(useWords)] : [];
+}
+
+/**
+ * @param {any} classifier
+ * @param {any} sample
+ */
+export function curveQuestion({ curve }, sample) {
+  const content = curve.length === 0 ? [element("p", {}, t("learning.curve.empty"))] : [
+    element("p", {}, t("learning.curve.hint")),
+    learningCurve(curve),
+    !sample.is_representative && element("p", { class: "notice warn" }, t("savings.not-representative")),
   ];
+  return { question: t("learning.curve.title"), answer: trend(curve), content };
+}
+
+/**
+ * @param {any} classifier
+ * @param {import("./learning-view.js").Change | null} change
+ */
+export function trainingQuestion(classifier, change) {
+  const mayTrain = classifier.model !== null || classifier.failure !== null;
+  const buttons = change && flexRow(
+    mayTrain && busyButton("button small", t("learning.train-now"), () => change("put", "classifier", {})),
+    busyButton("button small quiet", t("learning.stop"), () => change("delete", "classifier")),
+  );
+  const content = [element("p", {}, t("learning.labels", { count: classifier.labels })), buttons];
+  return { question: t("learning.when"), answer: nextTraining(classifier), content };
+}
+
+/** @param {any} classifier */
+export function nextTraining({ is_training: isTraining, missing_labels: count }) {
+  return isTraining ? t("learning.training") : t("learning.next-training", { count });
 }
 
 /**
@@ -48,7 +59,7 @@ export function classifierSection({ classifier, questions }, { sample, proposal 
 function invitation(proposal, change) {
   const isEmpty = proposal?.tasks === 0;
   return [
-    element("h2", { id: "classifier-title" }, t("learning.title")),
+    element("h2", {}, t("learning.title")),
     element("p", {}, t("learning.text")),
     proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", proposal)),
     !isEmpty && flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
@@ -57,15 +68,9 @@ function invitation(proposal, change) {
 
 /** @param {import("../charts/learning-curve.js").Point[]} curve */
 function trend(curve) {
-  if (curve.length < 3) return null;
+  if (curve.length < 3) return t("learning.curve.early");
   const [earlier, last] = [curve[curve.length - 3], curve[curve.length - 1]];
   const gain = last.accuracy.share.value - earlier.accuracy.share.value;
-  const values = { labels: last.labels - earlier.labels, points: formatCount(Math.round(100 * gain)) };
-  return element(
-    "p",
-    {},
-    element("b", {}, t(gain < MIN_GAIN ? "learning.curve.flat" : "learning.curve.rising")),
-    " ",
-    element("span", { class: "muted" }, t("learning.curve.gain", values)),
-  );
+  const verdict = gain <= 0 ? "flat" : gain < MIN_GAIN ? "slow" : "rising";
+  return t(`learning.curve.${verdict}`, { labels: last.labels - earlier.labels });
 }

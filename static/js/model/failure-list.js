@@ -1,6 +1,6 @@
 import { byId, element, flexRow, renderIfChanged } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 import { explainProblem, problemEvidence } from "./problem.js";
@@ -64,9 +64,8 @@ export class FailureList {
   }
 
   #row({ task, problem }) {
-    const href = pageURL(this.#page.project, "tasks", { task });
     return [
-      element("a", { class: "nowrap", href }, t("model.failures.link", { id: String(task) })),
+      numberedLink(this.#page.project, { id: task }),
       [explainProblem(problem), " ", problemEvidence(problem)],
     ];
   }

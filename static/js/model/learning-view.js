@@ -1,13 +1,16 @@
-// The loop that saves answers: a random sample, a model that learns, and an error budget for its labels.
+// The loop that saves answers: a random sample, a model that learns, and the tasks that it takes over.
 
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { showToast } from "../ui/toast.js";
-import { budgetForm, lostBoundNotice, offerDetails } from "./budget-section.js";
-import { classifierSection } from "./classifier-section.js";
-import { sampleSection } from "./sample-section.js";
+import { distinctAmounts, openOffers } from "./amounts.js";
+import { classifierSection, curveQuestion, nextTraining, trainingQuestion } from "./classifier-section.js";
+import { modelTestForm } from "./model-test.js";
+import { showQuestion } from "./question-fold.js";
+import { taskLink } from "./sample-gaps.js";
+import { sampleQuestion, sampleSection } from "./sample-section.js";
+import { Takeover } from "./takeover.js";
 
 /**
  * Sends a request to a part of the project, and reloads the page's data.
@@ -19,12 +22,20 @@ export class LearningView {
   #onChange;
   /** @type {Change | null} */
   #change = null;
+  #redraw;
+  /** @type {Takeover | null} */
+  #takeover = null;
+  #hasTested = false;
+  /** Why the server refused the test that the page asked for by itself. */
+  #refusal = "";
 
   /**
    * @param {import("../frame/project-page.js").ProjectPage} page
    * @param {() => Promise<void>} onChange reloads the page's data
+   * @param {() => void} redraw calls `show` again with the same data
    */
-  constructor(page, onChange) {
+  constructor(page, onChange, redraw) {
+    this.#redraw = redraw;
     this.#page = page;
     this.#onChange = onChange;
     if (page.may("curate") && !page.project.archived_at) this.#change = (...request) => this.#send(...request);
@@ -36,41 +47,79 @@ export class LearningView {
 
   /**
    * @param {any[]} responses the result of `fetch`
-   * @param {import("./budget-section.js").Candidate[]} others the other models that have written suggestions
+   * @param {import("./model-test.js").Candidate[]} others the other models that have written suggestions
    * @param {boolean} isConnected whether the project has a model of its own
+   * @param {import("./takeover.js").TaskCounts} counts
    * @returns {string[] | null} how things stand and what follows from it, if there is anything to say
    */
-  show([sampleStatus, status, history], others, isConnected) {
+  show([sampleStatus, status, { offers }], others, isConnected, counts) {
     const [{ sample }, { classifier }, { project }] = [sampleStatus, status, this.#page];
     const models = [...(classifier?.model ? [{ model: classifier.model, may_know_sample: false }] : []), ...others];
-    const offer = history.offers[0]?.is_current && !history.offers[0].is_accepted ? history.offers[0] : null;
     const change = this.#change;
-    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, sample?.is_representative], () =>
-      classifierSection(status, sampleStatus, change));
+    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal], () => classifierSection(status, sampleStatus, change));
     const usesModel = sample !== null || isConnected || models.length > 0;
     renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
       usesModel ? sampleSection(project, sampleStatus, classifier !== null, change) : [],
     );
-    const mayAsk = sample?.is_complete && sample.is_draw_known && models.length > 0;
-    const lost = history.offers.find((/** @type {any} */ each) => each.is_bound_lost);
-    byId("budget").hidden = sample === null && !lost;
-    renderIfChanged(byId("budget-hint"), sample?.project_tasks, () => [sample && t("budget.hint", { tasks: sample.project_tasks })]);
-    renderIfChanged(byId("budget-form"), [mayAsk, mayAsk && models, history.looks], () => [
-      mayAsk ? change && budgetForm(models, history, change) : element("p", { class: "muted" }, t("budget.not-yet")),
-    ]);
-    const accept = change && ((/** @type {string[]} */ labels) => this.#accept(offer, labels));
-    const link = element("a", { href: `${pageURL(project, "quality")}#accept-section` }, t("budget.see-accepted"));
-    const isAccepted = history.offers[0]?.is_accepted;
-    const hasEnded = history.offers.length > 0 && !offer && !isAccepted;
-    renderIfChanged(byId("offer"), [offer, isAccepted, hasEnded, lost], () => [
-      ...(lost ? lostBoundNotice(project, lost) : []),
-      (lost || isAccepted) && element("p", {}, link),
-      hasEnded && element("p", { class: "muted" }, t("budget.ended")),
-      ...(offer?.tasks > 0 ? offerDetails(offer, accept) : []),
+    const open = openOffers(offers);
+    const outlook = this.#showAmounts(distinctAmounts(open), counts);
+    const offer = this.#takeover?.offer;
+    showQuestion("how-known", [sample, offer, classifier === null], () => sampleQuestion(sample, offer, classifier !== null, change));
+    showQuestion("more-labels", [classifier?.curve, sample?.is_representative], () => classifier && curveQuestion(classifier, sample));
+    showQuestion("next-training", classifier, () => classifier && trainingQuestion(classifier, change));
+    const accepted = offers.find((/** @type {any} */ each) => each.is_accepted);
+    const lost = offers.find((/** @type {any} */ each) => each.is_bound_lost);
+    renderIfChanged(byId("taken-over"), [accepted?.id, lost], () => accepted && acceptedNotice(project, lost));
+    const mayTest = sample?.is_complete && sample.is_draw_known && sample.tasks > 0 && counts.open > 0;
+    if (mayTest && change && !accepted) this.#testOnce(models, open);
+    const untested = mayTest ? models.filter(({ model }) => model !== open[0]?.model || open[0].choices === 1) : [];
+    const refusal = mayTest && open.length === 0 && this.#refusal;
+    renderIfChanged(byId("model-test"), [untested, refusal], () => [
+      refusal ? element("p", { class: "notice warn" }, refusal) : null,
+      untested.length > 0 && change && modelTestForm(untested, change),
     ]);
     if (sample?.is_draw_known === false) return [t("sample.unknown"), t("sample.unknown-next")];
     if (lost) return [t("budget.standing.lost"), t("budget.standing.lost-next")];
-    return headline(sample, classifier, history.offers[0], offer, models);
+    if (open.length > 0) return outlook ?? [t("budget.standing.nothing"), t("budget.standing.nothing-next")];
+    if (accepted) return [t("budget.standing.accepted"), t("budget.standing.rest", { count: counts.open + counts.contested })];
+    return headline(sample, classifier, models);
+  }
+
+  /** Whether there are tasks to hand to the model. */
+  get hasAmounts() {
+    return this.#takeover !== null;
+  }
+
+  /**
+   * @param {any[]} amounts
+   * @param {import("./takeover.js").TaskCounts} counts
+   */
+  #showAmounts(amounts, counts) {
+    renderIfChanged(byId("offer"), amounts, () => {
+      const accept = this.#change && this.#accept.bind(this);
+      this.#takeover = amounts.length > 0 ? new Takeover(amounts, accept, this.#redraw) : null;
+      return this.#takeover?.element;
+    });
+    return this.#takeover?.show(counts);
+  }
+
+  /**
+   * Testing a new model makes later limits more cautious, so a page that stays open does not follow each retraining.
+   *
+   * @param {import("./model-test.js").Candidate[]} models
+   * @param {any[]} open the offers that can be accepted
+   */
+  async #testOnce(models, open) {
+    if (this.#hasTested || models.length === 0 || models[0].may_know_sample) return;
+    this.#hasTested = true;
+    // Somebody has asked for these offers with a budget or a model of their own choice.
+    if (open.some(({ choices, model }) => choices === 1 || model.split("@")[0] !== models[0].model.split("@")[0])) return;
+    try {
+      await this.#page.api.post(`${this.#page.path}/offer-choices`, { model: models[0].model });
+    } catch (error) {
+      this.#refusal = inPageWords(error).message;
+    }
+    await this.#onChange();
   }
 
   /**
@@ -82,14 +131,18 @@ export class LearningView {
     const accepting = api.post(`${path}/offers/${offer.id}/acceptances`, { without_labels: withoutLabels });
     const { id, accepted } = await accepting.finally(this.#onChange);
     const undo = () => api.delete(`${path}/acceptances/${id}`).then(this.#onChange);
-    showToast(t("budget.accepted", { tasks: accepted }), { undo });
+    showToast(t("budget.accepted", { count: accepted }), { undo });
+    byId("headline").focus();
   }
 
   /** @type {Change} */
   async #send(method, part, body) {
     const { api, path, project } = this.#page;
+    this.#refusal = "";
     try {
       await (method === "patch" ? api.patch(path, body, "*") : api[method](`${path}/${part}`, body));
+    } catch (error) {
+      throw inPageWords(error);
     } finally {
       // The order and the share without suggestions may have changed too.
       Object.assign(project, await api.get(path));
@@ -99,25 +152,35 @@ export class LearningView {
   }
 }
 
+/** @param {any} error the server's, which may advise another budget although the page has none to choose */
+function inPageWords(error) {
+  return error.field === "budget" ? new Error(t("takeover.unproven")) : error;
+}
+
+/**
+ * @param {any} project
+ * @param {{changed_tasks: number[]} | undefined} lost an accepted offer that no longer promises anything
+ */
+function acceptedNotice(project, lost) {
+  const href = `${pageURL(project, "quality")}#accept-section`;
+  const tasks = lost?.changed_tasks ?? [];
+  return [
+    lost && element("p", { class: "notice warn" }, t(tasks.length > 0 ? "budget.lost.changed" : "budget.lost.unverified")),
+    flexRow(taskLink(project, tasks, t("budget.lost.show")), element("a", { href }, t("budget.see-accepted"))),
+  ];
+}
+
 /**
  * @param {any} sample
  * @param {any} classifier
- * @param {any} latest the latest offer
- * @param {any} open the same, if it can still be accepted
  * @param {unknown[]} models
  */
-function headline(sample, classifier, latest, open, models) {
+function headline(sample, classifier, models) {
   if (sample === null) return null;
   if (sample.tasks === 0) return [t("sample.empty"), t("sample.needs-tasks")];
-  if (open?.tasks === 0) return [t("budget.standing.nothing"), t("budget.standing.nothing-next")];
-  if (open || latest?.is_accepted) {
-    const promise = t("budget.standing.promise", { budget: formatPercent(latest.budget) });
-    return [open ? t("budget.standing.offer", { tasks: open.tasks }) : t("budget.standing.accepted"), promise];
-  }
   if (!sample.is_complete) {
-    return [t("budget.standing.missing", { tasks: sample.open + sample.contested }), t("budget.standing.missing-next")];
+    return [t("budget.standing.missing", { count: sample.open + sample.contested }), t("budget.standing.missing-next")];
   }
   if (sample.lost.length > 0 && !sample.is_representative) return [t("sample.incomplete"), t("sample.incomplete-next")];
-  if (models.length > 0) return [t("budget.standing.complete"), t("budget.standing.complete-next")];
-  return [t("budget.standing.complete"), classifier && t("learning.next-training", { labels: classifier.labels, missing: classifier.missing_labels })];
+  return [t("budget.standing.complete"), models.length > 0 ? t("budget.standing.complete-next") : classifier && nextTraining(classifier)];
 }

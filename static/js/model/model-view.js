@@ -25,6 +25,8 @@ export class ModelView {
   #candidates = [];
   /** The number of drafts that the rest of the page knows of. */
   #drafts = null;
+  #counts = null;
+  #showTop = () => {};
   #timer = 0;
   #latestLoad = 0;
   #isUnreachable = false;
@@ -40,7 +42,7 @@ export class ModelView {
     this.#standing = new StandingView(page.project, this.#actions);
     this.#runs = new RunList(page);
     this.#failures = new FailureList(page, this.#actions);
-    this.#learning = new LearningView(page, () => this.#poll());
+    this.#learning = new LearningView(page, () => this.#poll(), () => this.#showTop());
   }
 
   /** @param {{model: string, may_know_sample: boolean}[]} models those that an error budget can be set for */
@@ -63,17 +65,21 @@ export class ModelView {
       this.#failures.fetch(),
       this.#learning.fetch(),
       // Counting reads an index of all tasks, which is too much to do every second.
-      this.#actions && !isBusy ? api.get(`${path}/counts`) : null,
+      isBusy && this.#counts ? this.#counts : api.get(`${path}/counts`),
     ]);
     if (load !== this.#latestLoad) return;
     const { model } = status;
     const [, { classifier }] = learning;
-    const outlook = this.#learning.show(learning, this.#candidates, model !== null);
-    this.#standing.show(status, standingOf(model, runs.runs), counts?.tasks.open ?? 0, outlook);
+    this.#counts = counts;
+    this.#showTop = () => {
+      const outlook = this.#learning.show(learning, this.#candidates, model !== null, counts.tasks);
+      this.#standing.show(status, standingOf(model, runs.runs), counts.tasks.open, outlook);
+    };
+    this.#showTop();
     this.#failures.show(failures, model !== null && !isBusy);
     this.#runs.show(runs, model?.prices.currency ?? null);
     renderIfChanged(byId("local"), model === null, () => (model === null ? this.#localSection() : []));
-    const isFolded = classifier !== null;
+    const isFolded = classifier !== null || this.#learning.hasAmounts;
     renderIfChanged(byId("connect"), [model === null, isFolded], () => (model === null ? this.#connectSection(isFolded) : []));
     renderIfChanged(byId("cost"), status, costSection);
     renderIfChanged(byId("connection"), model, () => connectionSection(model, this.#actions));

@@ -22,20 +22,56 @@ import { gapList } from "./sample-gaps.js";
 export function sampleSection(project, { sample, proposal }, isNeeded, change) {
   const title = element("h2", { id: "sample-title" }, t("sample.title"));
   if (sample === null) return [title, ...proposed(project, proposal, change)];
-  const { settled, contested, open, excluded } = sample;
+  if (!needsAttention(sample)) return [];
+  const { settled, contested, open } = sample;
   const counts = { settled, contested, open, discarded: 0 };
   const legend = /** @type {const} */ (["settled", "contested", "open"]).map((state) =>
     element("li", {}, taskState(state), " ", formatCount(counts[state])),
   );
   return [
     title,
-    element("p", { class: "note muted" }, t(sample.unit === "task" ? "sample.hint-tasks" : "sample.hint", { tasks: sample.tasks })),
+    purpose(sample),
     !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, change)],
     sample.lost.length > 0 && [element("p", { class: "notice warn" }, t("sample.lost")), gapList(project, sample.lost)],
     isNeeded && (sample.lost.length > 0 || !sample.is_draw_known) && element("p", { class: "muted" }, t("sample.stop-first")),
-    excluded > 0 && element("p", { class: "muted" }, t("sample.excluded", { tasks: excluded })),
+    exclusions(sample),
     change && flexRow(changes(sample, isNeeded, change)),
   ].flat();
+}
+
+/**
+ * What the figures rest on, once the sample needs no more work.
+ *
+ * @param {any} sample
+ * @param {any} offer the chosen one, if any
+ * @param {boolean} isNeeded
+ * @param {Change | null} change
+ */
+export function sampleQuestion(sample, offer, isNeeded, change) {
+  if (sample === null || needsAttention(sample)) return null;
+  const { compared, matched } = offer?.accuracy ?? {};
+  const content = [
+    purpose(sample),
+    offer && element("p", {}, t("sample.result", { sure: compared, wrong: compared - matched })),
+    exclusions(sample),
+    change && flexRow(changes(sample, isNeeded, change)),
+  ];
+  return { question: t("sample.question"), answer: t("sample.answer", { count: sample.tasks }), content };
+}
+
+/** @param {any} sample */
+function needsAttention(sample) {
+  return !sample.is_complete || sample.lost.length > 0 || !sample.is_draw_known || sample.tasks === 0;
+}
+
+/** @param {{unit: string}} sample */
+function purpose({ unit }) {
+  return element("p", {}, t(unit === "task" ? "sample.hint-tasks" : "sample.hint"));
+}
+
+/** @param {{excluded: number}} sample */
+function exclusions({ excluded }) {
+  return excluded > 0 && element("p", { class: "muted" }, t("sample.excluded", { count: excluded }));
 }
 
 /**
@@ -72,10 +108,10 @@ function steps(project, { open, contested, undecided, comes_first: comesFirst },
   return element(
     "ul",
     { class: "lines" },
-    open > 0 && line(t("sample.open", { tasks: open }), order, toggle, open + contested <= undecided.length && link("sample.show", "open")),
+    open > 0 && line(t("sample.open", { count: open }), order, toggle, open + contested <= undecided.length && link("sample.show", "open")),
     contested > 0 &&
       line(
-        t("sample.contested", { tasks: contested }),
+        t("sample.contested", { count: contested }),
         t("sample.contested-hint"),
         mayOpen(project, "adjudicate") && element("a", { class: "button small", href: pageURL(project, "adjudicate") }, t("sample.review")),
       ),
@@ -83,17 +119,18 @@ function steps(project, { open, contested, undecided, comes_first: comesFirst },
 }
 
 /**
- * @param {{share: number}} sample
+ * @param {{share: number, tasks: number}} sample
  * @param {boolean} isNeeded
  * @param {Change} change
  */
-function changes({ share }, isNeeded, change) {
+function changes({ share, tasks }, isNeeded, change) {
   const remove = async () => {
     if (await confirmed(t("sample.remove-title"), [t("sample.remove-text")], t("sample.remove"))) await change("delete", "sample");
   };
+  const larger = Math.min(0.5, 1.5 * share);
+  const count = Math.max(1, Math.round(tasks * (larger / share - 1)));
   return [
-    share < 0.5 &&
-      busyButton("button quiet small", t("sample.enlarge"), () => change("put", "sample", { share: Math.min(0.5, 1.5 * share) })),
+    share < 0.5 && busyButton("button small", t("sample.enlarge", { count }), () => change("put", "sample", { share: larger })),
     !isNeeded && busyButton("button quiet small", t("sample.remove"), remove),
   ];
 }

@@ -22,20 +22,20 @@ struct ErrorBound {
     /// The bound on the errors in all units.
     private(set) var maxErrors = 0
 
-    /// The risks of looks 1, 2, 3, … add up to `totalRisk`.
-    static func risk(ofLook look: Int) -> Double { totalRisk / Double(look * (look + 1)) }
+    /// The risks of looks 1, 2, 3, … add up to `totalRisk`. The budgets that one look compares share its risk equally.
+    static func risk(ofLook look: Int, choices: Int) -> Double { totalRisk / Double(look * (look + 1) * choices) }
 
     /// - Parameters:
     ///   - unitsBySize: How many units of each size the sample was drawn from.
     ///   - deleted: The number of further units that it was drawn from, and that no longer exist.
     ///   - sampled: The number of units in the sample.
     ///   - errors: The most errors that all units may have.
-    init(unitsBySize: [Int: Int], deleted: Int = 0, sampled: Int, errors: Double, look: Int) {
+    init(unitsBySize: [Int: Int], deleted: Int = 0, sampled: Int, errors: Double, risk: Double) {
         func tasks(within limit: Int) -> Double { Double(unitsBySize.reduce(0) { $0 + min($1.key, limit) * $1.value }) }
         let wanted = Self.coverage * tasks(within: .max)
         unitLimit = (1...).first { tasks(within: $0) >= wanted } ?? 1
         let capacity = Double(unitsBySize.values.reduce(deleted, +) * unitLimit)
-        let risk = Self.risk(ofLook: look) / (unitLimit > 1 ? M_E : 1)
+        let risk = risk / (unitLimit > 1 ? M_E : 1)
         // The chance of at most `count` errors in the sample, if all units had just as many as they may.
         func chance(ofAtMost count: Int) -> Double {
             1 - IncompleteBeta.value(Double(count + 1), Double(sampled - count), errors / capacity)

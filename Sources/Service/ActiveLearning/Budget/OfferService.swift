@@ -5,58 +5,113 @@ package import QuorumCore
 
 /// Says which tasks a model may label within an error budget, and accepts them.
 package struct OfferService: Sendable {
+    /// An offer that has not been stored.
+    private struct Proposal {
+        let selection: Offer.Selection
+        let terms: Offer.Terms
+        let labels: [String: Offer.LabelCounts]
+        let support: BoundSupport
+
+        func repeats(_ offer: Offer) -> Bool {
+            offer.isCurrent && !offer.isAccepted && offer.terms == terms && offer.labels == labels
+                && offer.selection.firstPrediction == selection.firstPrediction
+        }
+    }
+
+    /// They are fixed, because budgets that were chosen after seeing the sample would need looks of their own.
+    private static let budgetChoices = [0.02, 0.05, 0.1]
+
     private let store: LabelStore
 
     package init(store: LabelStore) { self.store = store }
 
-    /// The chance that the bound of a project's first, second, … look at its sample fails.
-    package static func risk(ofLook look: Int) -> Double { ErrorBound.risk(ofLook: look) }
+    /// The chance that an offer's bound fails.
+    package static func risk(of terms: Offer.Terms) -> Double {
+        ErrorBound.risk(ofLook: terms.look, choices: terms.choices)
+    }
 
-    /// Looks at the sample. A refusal does not depend on which predictions are right, and so is no look.
-    ///
     /// - Parameters:
     ///   - budget: The share of all tasks that may get a wrong label from any model.
     ///   - isDeclaredIndependent: Whether the manager vouches that the model has not learned from the sample.
     package func offer(
         for model: String, budget: Double, isDeclaredIndependent: Bool, in project: ProjectID, by manager: UserID
     ) async throws -> Offer {
+        let (evidence, proposals) = try await look(
+            at: model, budgets: [budget], isDeclaredIndependent: isDeclaredIndependent, in: project)
+        return try await add(proposals[0], from: evidence, by: manager)
+    }
+
+    /// Makes an offer for each of three budgets in one look, so that all their bounds hold at once. It leaves out the
+    /// budgets that the sample is too small for, and returns the latest offers if nothing has changed.
+    package func choices(
+        for model: String, isDeclaredIndependent: Bool, in project: ProjectID, by manager: UserID
+    ) async throws -> [Offer] {
+        let (evidence, proposals) = try await look(
+            at: model, budgets: Self.budgetChoices, isDeclaredIndependent: isDeclaredIndependent, in: project)
+        let latest = try await Array(store.models.offers(in: project, limit: proposals.count).offers.reversed())
+        if proposals.elementsEqual(latest, by: { $0.repeats($1) }) { return latest }
+        var offers: [Offer] = []
+        for proposal in proposals { offers.append(try await add(proposal, from: evidence, by: manager)) }
+        return offers
+    }
+
+    private func add(_ proposal: Proposal, from evidence: OfferEvidence, by manager: UserID) async throws -> Offer {
+        try await store.models.addOffer(
+            proposal.selection, on: proposal.terms, labels: proposal.labels, support: proposal.support, from: evidence,
+            by: manager, at: .now)
+    }
+
+    /// Looks at the sample. A refusal does not depend on which predictions are right, and so is no look.
+    ///
+    /// - Parameter budgets: In ascending order. The last one always gets a proposal.
+    private func look(
+        at model: String, budgets: [Double], isDeclaredIndependent: Bool, in project: ProjectID
+    ) async throws -> (OfferEvidence, [Proposal]) {
         guard let evidence = try await store.models.offerEvidence(for: model, in: project) else {
             throw DomainError.conflict("The project has no random sample to measure the model on; draw one first.")
         }
         let (sample, predictions) = (evidence.sample, evidence.predictions)
         let outcomes = try await blocking { sample.outcomes(of: predictions, in: evidence.project) }
         try Self.check(evidence, outcomes, of: model, isDeclaredIndependent: isDeclaredIndependent)
-        let errors = budget * Double(sample.projectTasks) - Double(evidence.spentErrors)
         let wrong = outcomes.filter(\.isWrong).map { (score: $0.score, unit: $0.unit) }
-        func bound(ofLook look: Int) -> ErrorBound {
+        func errors(within budget: Double) -> Double {
+            budget * Double(sample.projectTasks) - Double(evidence.spentErrors)
+        }
+        func bound(for budget: Double, look: Int) -> ErrorBound {
             ErrorBound(
                 unitsBySize: evidence.unitsBySize, deleted: sample.settings.deleted.units, sampled: sample.unitCount,
-                errors: errors, look: look)
+                errors: errors(within: budget), risk: ErrorBound.risk(ofLook: look, choices: budgets.count))
         }
+        let limits = budgets.map { "\(errors(within: $0))" }.joined(separator: " ")
         let facts =
-            [model, "\(errors)", "\(sample.unitCount)", "\(evidence.unitsBySize.sorted(by: <))"]
+            [model, limits, "\(sample.unitCount)", "\(evidence.unitsBySize.sorted(by: <))"]
             + wrong.flatMap { ["\($0.score)", $0.unit] }
+        let largest = budgets[budgets.count - 1]
         try await Self.check(
-            bound(ofLook: store.models.look(at: facts, in: project, records: false)), evidence, outcomes)
+            bound(for: largest, look: store.models.look(at: facts, in: project, records: false)), evidence, outcomes)
 
         let look = try await store.models.look(at: facts, in: project, records: true)
-        let chosen = bound(ofLook: look)
-        let selection = Offer.Selection(
-            model: model, threshold: chosen.threshold(above: wrong),
-            groupLimit: evidence.unitsBySize.keys.contains { $0 > chosen.unitLimit } ? chosen.unitLimit : nil,
-            firstPrediction: predictions.firstCurrent, lastPrediction: evidence.lastPrediction)
-        let waiting = try await store.models.waitingPredictions(selection, in: evidence.project)
-        let labels = Self.counts(of: waiting, and: outcomes, from: selection.threshold, form: evidence.project.form)
-        let terms = Offer.Terms(
-            budget: budget, look: look, projectTasks: sample.projectTasks, sampleSize: sample.size,
-            isDeclared: predictions.mayKnowLabels,
-            maxErrors: min(chosen.maxErrors, labels.values.reduce(0) { $0 + $1.tasks }))
-        let threshold = selection.threshold ?? .infinity
-        let support = BoundSupport(
-            predictions: outcomes.filter { !$0.isWrong && $0.score >= threshold }.compactMap { $0.prediction?.id },
-            spareErrors: chosen.spareErrors(from: threshold, beside: wrong))
-        return try await store.models.addOffer(
-            selection, on: terms, labels: labels, support: support, from: evidence, by: manager, at: .now)
+        var proposals: [Proposal] = []
+        for budget in budgets {
+            let chosen = bound(for: budget, look: look)
+            guard chosen.allowedErrors != nil || budget == largest else { continue }
+            let selection = Offer.Selection(
+                model: model, threshold: chosen.threshold(above: wrong),
+                groupLimit: evidence.unitsBySize.keys.contains { $0 > chosen.unitLimit } ? chosen.unitLimit : nil,
+                firstPrediction: predictions.firstCurrent, lastPrediction: evidence.lastPrediction)
+            let waiting = try await store.models.waitingPredictions(selection, in: evidence.project)
+            let labels = Self.counts(of: waiting, and: outcomes, from: selection.threshold, form: evidence.project.form)
+            let terms = Offer.Terms(
+                budget: budget, look: look, choices: budgets.count, projectTasks: sample.projectTasks,
+                sampleSize: sample.size, isDeclared: predictions.mayKnowLabels,
+                maxErrors: min(chosen.maxErrors, labels.values.reduce(0) { $0 + $1.tasks }))
+            let threshold = selection.threshold ?? .infinity
+            let support = BoundSupport(
+                predictions: outcomes.filter { !$0.isWrong && $0.score >= threshold }.compactMap { $0.prediction?.id },
+                spareErrors: chosen.spareErrors(from: threshold, beside: wrong))
+            proposals.append(Proposal(selection: selection, terms: terms, labels: labels, support: support))
+        }
+        return (evidence, proposals)
     }
 
     /// Accepts an offer's predictions. Leaving out labels only removes errors, so the bound still holds.

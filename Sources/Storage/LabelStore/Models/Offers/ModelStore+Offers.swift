@@ -125,12 +125,12 @@ extension ModelStore {
             let id: OfferID = try db.fetchOne(
                 """
                 INSERT INTO offer (project, model, threshold, group_limit, first_prediction, last_prediction, budget, look,
-                    project_tasks, sample_size, is_declared, max_errors, stamp, last_task, spare_errors, created_at)
-                VALUES (\(placeholders(16))) RETURNING id
+                    project_tasks, sample_size, is_declared, max_errors, stamp, last_task, spare_errors, choices, created_at)
+                VALUES (\(placeholders(17))) RETURNING id
                 """, project, selection.model, selection.threshold, selection.groupLimit, selection.firstPrediction,
                 selection.lastPrediction,
                 terms.budget, terms.look, terms.projectTasks, terms.sampleSize, terms.isDeclared, terms.maxErrors,
-                evidence.stamp, evidence.lastTask, support.spareErrors, at)
+                evidence.stamp, evidence.lastTask, support.spareErrors, terms.choices, at)
             _ = try db.query(support.predictions, after: [id]) {
                 """
                 INSERT INTO offer_prediction (offer, prediction)

@@ -33,6 +33,8 @@ package struct Offer: Sendable, Hashable {
         package let budget: Double
         /// The number of the look at the sample, from 1.
         package let look: Int
+        /// The number of budgets that share the risk of that look.
+        package let choices: Int
         package let projectTasks: Int
         package let sampleSize: Int
         /// Whether it rests on a manager's word that the model has not learned from the sample.
@@ -40,9 +42,13 @@ package struct Offer: Sendable, Hashable {
         /// The bound on the wrong labels among the offered ones.
         package let maxErrors: Int
 
-        package init(budget: Double, look: Int, projectTasks: Int, sampleSize: Int, isDeclared: Bool, maxErrors: Int) {
+        package init(
+            budget: Double, look: Int, choices: Int = 1, projectTasks: Int, sampleSize: Int, isDeclared: Bool,
+            maxErrors: Int
+        ) {
             self.budget = budget
             self.look = look
+            self.choices = choices
             self.projectTasks = projectTasks
             self.sampleSize = sampleSize
             self.isDeclared = isDeclared
@@ -81,11 +87,12 @@ package struct Offer: Sendable, Hashable {
 
 extension Offer.Terms: RowRecord {
     /// Columns of `offer f`.
-    static let columns: ColumnList = "f.budget, f.look, f.project_tasks, f.sample_size, f.is_declared, f.max_errors"
+    static let columns: ColumnList =
+        "f.budget, f.look, f.choices, f.project_tasks, f.sample_size, f.is_declared, f.max_errors"
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
-            budget: row.next(), look: row.next(), projectTasks: row.next(), sampleSize: row.next(),
+            budget: row.next(), look: row.next(), choices: row.next(), projectTasks: row.next(), sampleSize: row.next(),
             isDeclared: row.next(), maxErrors: row.next())
     }
 }

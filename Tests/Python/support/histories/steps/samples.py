@@ -51,7 +51,7 @@ def ask_for_offer(history: History, budget: float) -> dict:
     return history.get(history.admin, "create_offer", {"model": model, "budget": budget, "independent": True})
 
 
-@step(1, "create_offer", "accept_offer")
+@step(1, "create_offer", "create_offer_choices", "accept_offer")
 def accept_within_budget(history: History):
     manager = history.member(*MANAGERS)
     if not history.model.draw.tasks:
@@ -60,6 +60,7 @@ def accept_within_budget(history: History):
     if history.chance(0.4):
         disturb_sample(history)
     offer = ask_for_offer(history, history.pick([0.7, 0.9, 0.99]))
+    history.call(manager, "create_offer_choices", {"model": offer["model"], "independent": True})
     if history.chance(0.3):
         disturb_sample(history)
     history.call(manager, "accept_offer", {}, offer=offer["id"])
