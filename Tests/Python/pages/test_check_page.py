@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in, open_finding
+from support.browser import faults_of, log_in, open_finding
 from support.data_checks import TEST, TRAIN, as_csv
 from support.gate import sentence
 from support.topics import mislabeled, tickets
@@ -27,10 +27,10 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.get_by_role("link", name="Check a dataset").click()
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
-    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of 12, 17%")
+    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of the 12 rows in test")
     assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
-    expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 31")
+    expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 32")
     page.get_by_role("button", name="Send these rows to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
@@ -39,8 +39,8 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Export").click()
     page.get_by_role("link", name="Get the corrected dataset").click()
-    expect(page.locator("main .button").first).to_have_text("Get the corrected files")
-    expect(page.get_by_role("link", name="Send to people")).to_have_count(0)
+    expect(page.locator("main .button.primary").first).to_have_text("Get the corrected files")
+    expect(page.get_by_role("button", name="Send them to people")).to_have_count(0)
     page.get_by_role("button", name="Get the corrected files").click()
     corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
     page.get_by_text("Corrected files without cleaning").click()
@@ -53,6 +53,46 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train")
 
 
+def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
+    personal = [[str(50 + row), f"<i>{sentence(50 + row)} kim{row}@posteo.de", "no", ""] for row in range(4)]
+    more = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(60, 80)]
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(TRAIN[:30] + more + personal), "test.csv": as_csv(TEST)})
+    headline, copies = page.get_by_role("heading", level=1), page.get_by_role("article", name="Copies across splits")
+    expect(copies.get_by_role("listitem").first).to_contain_text("test.csv, row 1")
+    report = site.lead.call("GET", f"/api/v1/data-checks/{page.url.split('=')[1]}/results/report.json")
+    expect(page.locator(".finding:not(.minor) > div > h3")).to_contain_text(
+        [problem["title"] if problem["rows"] is None else f"{problem['rows']} of the {problem['of_rows']} rows"
+         for problem in report["problems"] if problem["severity"] != "minor"])
+
+    copies.get_by_role("button", name="Accept with a reason").press("Enter")
+    assert faults_of(page) == []
+    page.keyboard.type("<b>Our samples.\n")
+    expect(page.get_by_role("listitem").filter(has_text="lead accepted")).to_contain_text("<b>Our samples.")
+    expect(copies).to_have_count(0)
+    page.get_by_role("button", name="Reopen").click()
+
+    copies.get_by_role("button", name="Remove them from test").click()
+    expect(page.get_by_text("No longer found: 2 of the 12 rows in test")).to_be_visible()
+    expect(page.get_by_role("article", name="Personal data")).to_contain_text("<i>")
+    page.get_by_role("article", name="Personal data").get_by_role("button", name="Remove 4 rows").click()
+    expect(page.get_by_text("No longer found: Personal data")).to_be_visible()
+    expect(headline).to_contain_text("Read the warnings")
+    page.get_by_role("article", name="Column statistics").get_by_role("button", name="Accept with").click()
+    page.keyboard.type("Notes are rare.\n")
+    expect(headline).to_contain_text("You can train on the cleaned files.")
+    assert b"posteo" not in download(page, "train-cleaned.csv") and faults_of(page) == []
+    page.reload()
+    page.get_by_role("button", name="Undo").first.click()
+    expect(headline).to_contain_text("Do not train on this yet.")
+
+    with page.expect_download(lambda file: file.suggested_filename == "train-cleaned.csv") as train, \
+            page.expect_download(lambda file: file.suggested_filename == "test-cleaned.csv"):
+        page.get_by_role("button", name="Clean and download").click()
+    assert b"posteo" in train.value.path().read_bytes()
+
+
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
     rows = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(30)]
     faulty = [["0", sentence(0), "No", ""], *rows[1:], ["30", "", "yes", ""]]
@@ -60,7 +100,7 @@ def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(faulty), "test.csv": as_csv([[*row[:3], ""] for row in TEST[2:]])})
     assert download(page, "train-cleaned.csv").replace(b'"', b"") == as_csv(rows)
-    page.get_by_text("Splits and columns").click()
+    page.get_by_text("Cleaning options").click()
     page.get_by_label("Remove the rows whose text is empty").uncheck()
     page.get_by_label("Give each label its most common spelling").uncheck()
     page.get_by_role("button", name="Check with these choices").click()
@@ -77,15 +117,15 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST), "quorum.yaml": settings})
     finding = open_finding(page, "Ranges")
     expect(finding).to_contain_text("'id' is not at most 110 in 1 row of test")
-    finding.get_by_text("Accept this finding").click()
+    finding.get_by_text("Accept it in the settings file").click()
     expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
     expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()
     expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
 
-    page.get_by_text("Splits and columns").click()
+    page.get_by_text("Cleaning options").click()
     page.get_by_label("Also remove the rows that break a rule").check()
     page.get_by_role("button", name="Check with these choices").click()
-    expect(page.get_by_text("Rows removed: 4.")).to_be_visible()
+    expect(page.get_by_text("Cleaning removed 4 rows.")).to_be_visible()
 
 
 def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
@@ -94,8 +134,8 @@ def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     log_in(page, "lead", "/check")
     drop(page, **{"tickets.csv": mislabeled(right).to_csv(index=False).encode()})
     finding = open_finding(page, "Likely wrong labels")
-    expect(finding.get_by_role("listitem").filter(has_text=right.text[0])).to_contain_text(right.label[0])
-    expect(page.get_by_role("region", name="Likely wrong labels")).not_to_contain_text(
+    expect(finding.get_by_role("listitem").filter(has_text=right.text[0]).last).to_contain_text(right.label[0])
+    expect(page.get_by_role("region", name="Labels for people")).not_to_contain_text(
         "Other wrong labels are not found")
     page.get_by_role("button", name="Send these rows to people").click()
     page.get_by_role("button", name="Create the project").click()
@@ -110,10 +150,9 @@ def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site,
     log_in(page, "lead", "/check")
     drop(page, **{"few.csv": rows.to_csv(index=False).encode()})
     finding = page.get_by_role("article", name="Likely wrong labels")
-    expect(finding).to_contain_text("Minor")
+    expect(page.get_by_role("region", name="Minor notes")).to_contain_text("wrong label")
     expect(finding).to_be_in_viewport()
-    finding.get_by_role("link", name="Send to people").click()
-    page.get_by_role("button", name="Send these rows to people").click()
+    finding.get_by_role("button", name="Send them to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
     expect(page.locator("#answer")).to_contain_text(rows.text[0])
@@ -124,10 +163,10 @@ def test_a_check_that_passes_says_what_it_found(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(rows), "test.csv": as_csv([[f"9{row[0]}", *row[1:]] for row in TEST[2:]])})
-    expect(page.get_by_text("Rows removed: 1.")).to_be_visible()
+    expect(page.get_by_text("Cleaning removed 1 row.")).to_be_visible()
     page.get_by_text("checks passed").click()
     expect(open_finding(page, "Exact duplicates").get_by_text(sentence(-1))).to_have_count(2)
-    expect(page.get_by_role("region", name="Likely wrong labels")).to_contain_text("Other wrong labels are not found")
+    expect(page.get_by_role("region", name="Labels for people")).to_contain_text("Other wrong labels are not found")
 
 
 @pytest.mark.slow
@@ -138,11 +177,14 @@ def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     drop(page, **{"one.csv": as_csv(TRAIN), "two.csv": as_csv(TEST), "cat.png": b"picture"})
     expect(page.get_by_role("alert")).to_contain_text("cat.png was not added")
     expect(page.get_by_text("There is only one split")).to_be_visible()
-    expect(page.get_by_label("Label", exact=True).locator("option:checked")).to_have_text("Found: label")
-    page.get_by_label("two.csv", exact=True).select_option("test")
-    page.get_by_label("Label", exact=True).select_option("none")
-    page.get_by_role("button", name="Check with these choices").click()
+    expect(page.get_by_label("Use of label")).to_have_value("label")
+    page.get_by_label("Use of two.csv").select_option("test")
     expect(page.get_by_role("article", name="Copies across splits")).to_be_visible()
+    page.get_by_label("Use of label").focus()
+    page.get_by_label("Use of label").select_option("unused")
+    expect(page.get_by_role("button", name="Guess the columns again")).to_be_visible()
+    expect(page.get_by_label("Use of label")).to_have_value("unused")
+    expect(page.get_by_label("Use of label")).to_be_focused()
     expect(page.get_by_role("article", name="Conflicting labels")).to_have_count(0)
 
     page.get_by_role("button", name="Delete the files").click()

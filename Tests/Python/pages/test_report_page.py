@@ -6,7 +6,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in, open_finding
+from support.browser import faults_of, log_in, open_finding
 from support.forms import FormTeam
 from support.gate import Project, items, sentence
 from support.measure import measure
@@ -55,10 +55,25 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
 
 
+def test_a_manager_accepts_a_problem_and_reopens_it(site, new_page):
+    project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
+    page = open_report(site, new_page, project)
+    page.get_by_role("article", name=COPIES).get_by_role("button", name="Accept with a reason").click()
+    assert faults_of(page) == []
+    page.keyboard.type("They are greetings.\n")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Every problem is accepted.")
+    expect(page.get_by_role("listitem").filter(has_text="lead accepted")).to_contain_text("They are greetings.")
+    page.get_by_role("button", name="Reopen").click()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("2 of the 26 rows in test have a copy in train.")
+
+
 @pytest.mark.slow
 def test_copies_that_are_kept_together_move_to_training(site, new_page):
     others = [{"text": sentence(row), "group": f"cy-{row}", "label": ["no", "yes"][row % 2]} for row in range(10, 18)]
-    project = Project(site.lead, site.data).add_items(items(leaks=True) + others).freeze()
+    # Without imported splits, freezing would keep the copies together by itself.
+    rows = [row | {"split": "train" if row["group"] == "ada" else "test"} for row in items(leaks=True) + others]
+    project = Project(site.lead, site.data).add_items(rows)
+    project.call("POST", "versions", {"keep_splits": True})
     page = open_report(site, new_page, project)
     open_finding(page, COPIES).get_by_role("button", name="Keep them in one split").click()
     check_next_version(page, COPIES)
@@ -76,7 +91,7 @@ def test_doubted_labels_are_asked_again(site, new_page):
     finding = open_finding(page, "Conflicting labels")
     finding.get_by_role("button", name="Send 2 tasks to people").click()
     expect(finding).to_contain_text("2 tasks are waiting for a new decision.")
-    expect(page.get_by_role("article", name="Exact duplicates", exact=True)).to_contain_text("have different labels")
+    expect(page.get_by_role("article", name="Duplicates", exact=True)).to_contain_text("have different labels")
     # Nobody else is in the project, so the tasks come back to the lead.
     for _ in range(2):
         served = project.call("POST", "assignments")
@@ -145,7 +160,7 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     page = new_page(site.base, locale="de-DE")
     log_in(page, "lead", f"/projects/{project.id}/versions")
     page.get_by_role("link", name="Aufgaben im Bericht ansehen und beheben").click()
-    finding = open_finding(page, "Gleiche Aufnahmen in mehreren Splits")
+    finding = open_finding(page, "Kopien in mehreren Splits")
     expect(page.locator("#status")).to_contain_text("nicht mit ihrem Ton verglichen")
     with page.expect_response(re.compile("/audio$")) as played:
         finding.get_by_role("button", name=re.compile("abspielen")).first.click()

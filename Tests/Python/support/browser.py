@@ -82,8 +82,21 @@ def go_to(page, place: str, tab: str = "") -> None:
 
 def open_finding(page, name: str):
     finding = page.get_by_role("article", name=name, exact=True)
-    finding.get_by_role("heading", level=2).click()
+    finding.locator("summary").first.click()
     return finding
+
+
+def more_actions(page, name: str) -> None:
+    """Chooses from the menu of the Tasks page."""
+    page.locator("#table tbody tr").first.wait_for()
+    page.get_by_role("button", name="More actions").click()
+    page.locator("#tools .menu").get_by_role("button", name=name).click()
+
+
+def filter_by_label(page, label: str) -> None:
+    page.get_by_role("button", name="Filter", exact=True).click()
+    page.get_by_role("dialog").get_by_label("Label", exact=True).select_option(label)
+    page.get_by_role("button", name="Apply").click()
 
 
 def faults_of(page) -> list[str]:

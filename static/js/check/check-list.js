@@ -26,6 +26,6 @@ export async function loadReport(api, id) {
 }
 
 /** @param {{name: string}[]} files */
-export function fileNames(files) {
+function fileNames(files) {
   return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
 }

@@ -1,16 +1,19 @@
 import { nullOn } from "../api.js";
 import { byId, element, renderIfChanged } from "../dom.js";
-import { formatDate, formatList } from "../i18n/format.js";
+import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { COPY_CHECKS, isAlarm, LABEL_CHECKS, verdictsOf } from "../report/checks.js";
-import { progressOf, reportBody, reportSummary, showVerdict } from "../report/report-view.js";
+import { verdictsOf } from "../report/checks.js";
+import { progressOf, reportSummary } from "../report/report-view.js";
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
-import { fileNames, loadReport, showChecks } from "./check-list.js";
-import { cleanedSection, doubtedSection } from "./outcomes.js";
-import { guessSplit, isSettingsFile, isTable, setupForm } from "./setup.js";
+import { loadReport, showChecks } from "./check-list.js";
+import { cleaningOptions } from "./cleaning-options.js";
+import { guessSplit, isSettingsFile, isTable } from "./file-names.js";
+import { FileReport } from "./file-report.js";
+import { guessesSection } from "./guesses.js";
+import { cleanedSection, doubtedSection, hasChanges, resultURL, saveCleanedFiles } from "./outcomes.js";
 
 const BUSY_INTERVAL_MS = 500;
 
@@ -21,6 +24,10 @@ export class CheckView {
   #id = new URLSearchParams(location.search).get("id");
   /** @type {import("../report/checks.js").Report | null} */
   #report = null;
+  /** @type {import("../report/checks.js").Findings} */
+  #findings = { checks: {} };
+  /** Whether to download the cleaned files when the run has ended. */
+  #savesCleaned = false;
   #timer = 0;
   /** Files that are dropped during an upload wait for it. */
   #uploads = Promise.resolve();
@@ -41,6 +48,17 @@ export class CheckView {
     return `/data-checks/${encodeURIComponent(this.#id ?? "")}`;
   }
 
+  /** @returns {import("./file-report.js").Context} */
+  get #context() {
+    return {
+      api: this.#api,
+      path: this.#path,
+      onChange: () => this.load(),
+      run: (settings) => this.#run(settings),
+      follow: (check) => this.#follow(check),
+    };
+  }
+
   async load() {
     clearTimeout(this.#timer);
     try {
@@ -55,7 +73,7 @@ export class CheckView {
   }
 
   async #showStart() {
-    for (const id of ["subject", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
+    for (const id of ["reading", "steps", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
     this.#showDropZone("start");
@@ -128,8 +146,12 @@ export class CheckView {
 
   /** @param {object} settings */
   async #run(settings) {
-    const check = await this.#api.post(`${this.#path}/runs`, settings);
-    scrollTo(0, 0);
+    await this.#follow(await this.#api.post(`${this.#path}/runs`, settings));
+  }
+
+  /** @param {any} check one that has started to run */
+  async #follow(check) {
+    if (!document.activeElement?.matches("#reading select")) byId("headline").focus();
     await this.#show(check);
   }
 
@@ -138,25 +160,27 @@ export class CheckView {
     clearTimeout(this.#timer);
     const { state, outcome, project } = check;
     byId("earlier").hidden = true;
-    byId("subject").hidden = false;
-    const unread = check.unread.length > 0 ? ` · ${t("check.unread", { names: formatList(check.unread) })}` : "";
-    byId("subject").textContent = fileNames(check.files) + unread;
-    if (!outcome) this.#report = null;
-    else this.#report ??= await this.#showReport(check);
-    const report = this.#report;
-    if (report) {
-      showVerdict(byId("headline"), report);
-      renderIfChanged(byId("status"), ["report", check.settings], () => reportSummary(report, "files"));
-      await this.#showOutcomes(check);
-    } else {
-      this.#showState(check);
+    if (!outcome) {
+      this.#report = null;
+    } else if (!this.#report) {
+      const findings = this.#api.get(`${this.#path}/results/findings.json`);
+      [this.#report, this.#findings] = await Promise.all([loadReport(this.#api, check.id), findings]);
     }
-    byId("report").hidden = byId("outcomes").hidden = !report;
-    const hasTable = check.files.some((/** @type {File} */ { name }) => isTable(name));
-    byId("setup").hidden = state === "checking" || project !== null || !hasTable;
-    renderIfChanged(byId("setup"), [check.files, check.settings, state], () =>
-      setupForm(check, report, (settings) => this.#run(settings)),
-    );
+    const report = this.#report;
+    if (report) await this.#showReport(check, report);
+    else this.#showState(check);
+    // The old report stays during a run, so that the page does not jump.
+    byId("report").inert = !report;
+    byId("steps").hidden = byId("outcomes").hidden = !report;
+    byId("setup").hidden = !report || project !== null;
+    if (state !== "checking") {
+      byId("report").hidden = !report;
+      byId("reading").hidden = !check.files.some((/** @type {File} */ { name }) => isTable(name));
+      renderIfChanged(byId("reading"), check, () =>
+        guessesSection(check, report, this.#findings.first_values ?? {}, this.#context.run));
+      if (this.#savesCleaned && outcome?.cleaned) saveCleanedFiles(this.#context, outcome.cleaned);
+      this.#savesCleaned = false;
+    }
     this.#showDropZone(project === null ? "more" : null);
     this.#showKeeping(check);
     if (state === "checking" || state === "correcting") this.#timer = setTimeout(() => this.load(), BUSY_INTERVAL_MS);
@@ -171,48 +195,49 @@ export class CheckView {
     });
   }
 
+  /**
+   * @param {any} check
+   * @param {import("../report/checks.js").Report} report
+   */
+  async #showReport(check, report) {
+    const view = new FileReport(this.#context, check, report, this.#findings);
+    view.showVerdict(byId("headline"));
+    renderIfChanged(byId("status"), ["report", check.settings], () => reportSummary(report, "files"));
+    renderIfChanged(byId("steps"), check, () => this.#steps(check));
+    renderIfChanged(byId("report"), check, () => view.body());
+    renderIfChanged(byId("setup"), check, () => cleaningOptions(check, report, this.#context.run));
+    await this.#showOutcomes(check);
+  }
+
   /** @param {any} check */
-  async #showReport({ id: check, outcome, settings }) {
-    const results = `${this.#path}/results`;
-    const [report, findings] = await Promise.all([loadReport(this.#api, check), this.#api.get(`${results}/findings.json`)]);
-    /** @type {(name: string, text: string) => HTMLElement} */
-    const link = (name, text) => element("a", { href: this.#api.url(`${results}/${name}`), download: true }, text);
-    const files = new Set(report.inputs.flatMap((/** @type {any} */ input) => input.files));
-    const body = reportBody(report, findings, {
-      locate: ({ file, row }) =>
-        files.size > 0 ? t("check.file-row", { file: String(file), row }) : t("check.row", { row }),
-      numbering: t("check.numbering"),
-      actions: ({ id, verdict }, rows) => {
-        const list = rows && link(`rows/${id}.csv`, t("check.flagged-rows", { count: rows.rows }));
-        const isMended = (id === "stats.text" && settings.drop_empty && rows && outcome.cleaned?.dropped > 0) ||
-          (id === "integrity.values" && outcome.cleaned?.relabeled > 0);
-        const step = LABEL_CHECKS.includes(id) ? outcome.doubted_tasks > 0 && "doubted"
-          : (isMended || COPY_CHECKS.test(id)) && isAlarm(verdict) && outcome.cleaned && "cleaned";
-        if (!step) return { main: list };
-        return { main: element("a", { class: "button", href: `#${step}` }, t(`check.step.${step}`)), more: list };
-      },
-    });
-    const copies = [link("report.html", t("report.save-page")), link("report.json", t("report.save-json"))];
-    byId("report").replaceChildren(...body, element("p", { class: "row" }, copies));
-    return report;
+  #steps({ settings, outcome, project }) {
+    const clean = async () => {
+      await this.#run({ ...settings, check_cleaned: true });
+      this.#savesCleaned = true;
+    };
+    const main = settings.check_cleaned
+      ? busyButton("button primary", t("check.cleaned.download"), () => saveCleanedFiles(this.#context, outcome.cleaned))
+      : busyButton("button primary", t("check.clean"), clean);
+    return [
+      project === null && hasChanges(outcome.cleaned) && main,
+      element("a", { class: "button", href: resultURL(this.#context, "report.html"), download: true }, t("report.save-page")),
+    ];
   }
 
   /** @param {any} check */
   async #showOutcomes(check) {
     const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(nullOn(404)));
-    const onChange = () => this.load();
-    const context = { api: this.#api, path: this.#path, onChange };
+    const context = this.#context;
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => {
       const cleaned = element("div", { id: "cleaned" }, cleanedSection(context, check));
       const doubted = element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel));
       return counts && check.corrected?.settled !== counts.tasks.settled ? [doubted, cleaned] : [cleaned, doubted];
     });
-    if (!counts || byId("outcomes").nextElementSibling === byId("report")) return;
+    if (!counts || byId("outcomes").nextElementSibling === byId("reading")) return;
     // Once people have the rows, their corrections come before the report.
-    byId("report").before(byId("outcomes"));
+    byId("reading").before(byId("outcomes"));
     byId("status").append(element("p", { class: "muted" }, t("check.before-corrections")));
-    for (const link of document.querySelectorAll("[href='#doubted']")) link.textContent = t("check.step.sent");
     scrollTo(0, 0);
   }
 

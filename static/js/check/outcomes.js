@@ -1,13 +1,13 @@
 // What one can do with a checked data set: download it cleaned, or have people correct its doubted labels.
 
-import { element, flexRow, folded, tightStack } from "../dom.js";
+import { element, flexRow, folded, saveFile, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { progressOf } from "../report/report-view.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { busyButton } from "../ui/row-action.js";
-import { guessSplit } from "./setup.js";
+import { guessSplit } from "./file-names.js";
 
 /**
  * @typedef {object} Context
@@ -18,6 +18,8 @@ import { guessSplit } from "./setup.js";
 
 /** The lists of what cleaning did, with the message for each. */
 const LOGS = new Map([["changes.csv", "check.cleaned.log"], ["changed-labels.csv", "check.cleaned.label-log"]]);
+const CHANGES = ["dropped", "moved", "relabeled"];
+const DOWNLOAD_GAP_MS = 500;
 const EXTENSION = /(\.[^.]+(\.(gz|zst|bz2|xz))?)?$/i;
 
 /**
@@ -33,24 +35,47 @@ export function cleanedSection(context, { outcome, corrected, project }) {
   if (!cleaned) {
     return section(title, note(t(`check.not-cleaned.${hasMessage(`check.not-cleaned.${reason}`) ? reason : "other"}`)));
   }
-  /** @type {{files: string[], dropped: number, moved: number, relabeled?: number}} */
-  const { files, dropped, moved, relabeled = 0 } = cleaned;
-  const [isChanged, isOutdated] = [dropped + moved + relabeled > 0, project !== null && !isCorrected];
-  const splits = files.filter((file) => !LOGS.has(baseName(file)));
-  // Training comes first, and the test split last.
-  splits.sort((a, b) => Number(a.includes("/test.")) - Number(b.includes("/test.")));
+  /** @type {string[]} */
+  const files = cleaned.files;
+  const [isChanged, isOutdated] = [hasChanges(cleaned), project !== null && !isCorrected];
+  const splits = splitFiles(cleaned);
   const step = isCorrected ? "corrected-cleaned" : "cleaned";
-  const links = splits.map((file, at) => download(context, file, step, isChanged && !isOutdated && at === 0));
+  const links = splits.map((file, at) => download(context, file, step, isChanged && isCorrected && at === 0));
   const logs = files.filter((file) => !splits.includes(file)).map((file) =>
     element("a", { href: resultURL(context, file), download: baseName(file) }, t(LOGS.get(baseName(file)) ?? "")));
   return section(
     title,
-    note(isChanged ? t("check.cleaned.changes", { dropped, moved, relabeled }) : t("check.cleaned.unchanged")),
+    note(describeChanges(cleaned)),
     flexRow(links),
     isChanged && tightStack(logs),
     cleaned.converted && element("p", { class: "notice warn" }, t("check.converted")),
     element("p", { class: "hint" }, t(isOutdated ? "check.cleaned.old-labels" : "check.cleaned.hint")),
   );
+}
+
+/** @param {any} cleaned what cleaning did, if it succeeded */
+export function hasChanges(cleaned) {
+  return CHANGES.some((name) => cleaned?.[name] > 0);
+}
+
+/** @param {any} cleaned */
+export function describeChanges(cleaned) {
+  const sentences = CHANGES.filter((name) => cleaned[name] > 0).map((name) => t(`check.changes.${name}`, { count: cleaned[name] }));
+  return sentences.join(" ") || t("check.cleaned.unchanged");
+}
+
+/** @type {(context: Context, cleaned: any) => void} */
+export function saveCleanedFiles(context, cleaned) {
+  // A browser drops a download that has not begun when the next one is requested.
+  for (const [index, file] of splitFiles(cleaned).entries()) {
+    setTimeout(() => saveFile(resultURL(context, file), savedName(file, "cleaned")), index * DOWNLOAD_GAP_MS);
+  }
+}
+
+/** @param {{files: string[]}} cleaned */
+function splitFiles({ files }) {
+  // Training comes first, and the test split last.
+  return files.filter((file) => !LOGS.has(baseName(file))).sort((a, b) => Number(a.includes("/test.")) - Number(b.includes("/test.")));
 }
 
 /**
@@ -61,12 +86,12 @@ export function cleanedSection(context, { outcome, corrected, project }) {
  */
 export function doubtedSection(context, check, tasks, hasModel) {
   const title = t("check.doubted");
-  const { doubted_rows: rows, doubted_tasks: count } = check.outcome;
+  const { doubted_tasks: count } = check.outcome;
   const limit = !hasModel && element("p", { class: "hint" }, t("check.doubted.only-conflicts"));
   if (count === 0) return section(title, note(t("check.doubted.none")), limit);
   if (check.project === null) {
     const ask = button(t("check.ask"), false, () => openProjectDialog(context, check));
-    const found = note(t("check.doubted.rows", { count: rows }));
+    const found = note(describeDoubts(check.outcome));
     return section(title, found, flexRow(ask), limit);
   }
   if (!tasks) return section(title, note(t("check.project-deleted")));
@@ -113,7 +138,7 @@ function correctedFiles(context, { files, converted, changed }) {
  * @param {Context} context
  * @param {any} check
  */
-async function openProjectDialog({ api, path, onChange }, { files, outcome }) {
+export async function openProjectDialog({ api, path, onChange }, { files, outcome }) {
   const main = files.find((/** @type {any} */ file) => guessSplit(file.name) === "train") ?? files[0];
   const value = t("check.project-name", { file: main.name }).replace(/[\u2066-\u2069]/g, "");
   const name = element("input", { name: "name", value, required: true, dir: "auto" });
@@ -121,7 +146,8 @@ async function openProjectDialog({ api, path, onChange }, { files, outcome }) {
   await openFormDialog({
     title: t("check.ask"),
     content: [
-      note(t("check.ask.text", { count: outcome.doubted_tasks })),
+      note(describeDoubts(outcome)),
+      note(t("check.ask.text")),
       field(t("check.ask.name"), name),
       field(t("check.ask.who"), policy),
     ],
@@ -148,14 +174,25 @@ const button = (text, isPrimary, action) => busyButton(isPrimary ? "button prima
  * @param {boolean} isPrimary
  */
 function download(context, file, step, isPrimary) {
-  const name = baseName(file).replace(EXTENSION, `-${step}$&`);
+  const name = savedName(file, step);
   const link = { class: isPrimary ? "button primary" : "button", href: resultURL(context, file), download: name };
   return element("a", link, t("check.download", { name }));
 }
 
 /** @type {(context: Context, file: string) => string} */
-function resultURL({ api, path }, file) {
+export function resultURL({ api, path }, file) {
   return api.url(`${path}/results/${file.split("/").map(encodeURIComponent).join("/")}`);
+}
+
+/** @param {{doubted_rows: number, doubted_tasks: number}} outcome */
+function describeDoubts({ doubted_rows: rows, doubted_tasks: tasks }) {
+  const found = t("check.doubted.rows", { count: rows });
+  return rows === tasks ? found : `${found} ${t("check.doubted.tasks", { count: tasks })}`;
+}
+
+/** @type {(file: string, step: string) => string} */
+function savedName(file, step) {
+  return baseName(file).replace(EXTENSION, `-${step}$&`);
 }
 
 /** @param {string} file */

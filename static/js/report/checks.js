@@ -8,18 +8,20 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
  * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
- *   findings?: Finding[], missing?: string | null}} Check
+ *   findings?: Finding[], missing?: string | null, traits?: string[]}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
  *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
  * @typedef {{id: string, severity: "fail" | "warn" | "minor", checks: string[], splits: string[], rows: number | null,
- *   of_rows: number | null, accept: string[]}} Problem
+ *   of_rows: number | null, accept: string[], title?: string, statement?: string, details?: string[],
+ *   advice?: string | null, repair?: string, quotes?: Example[]}} Problem
  *
  * @typedef {object} Example
  * @property {string} split
  * @property {number} row
  * @property {boolean} is_recording
  * @property {string} [file]
+ * @property {string | null} [column]
  * @property {number} [task]
  * @property {string} [text]
  * @property {string} [label]
@@ -27,20 +29,46 @@ import { hasMessage, t } from "../i18n/messages.js";
  *
  * @typedef {{all: number[], surplus: number[], doubted: number[], sets: number[][]}} Tasks
  * @typedef {Record<string, number>} Counts
- * @typedef {{rows: number, splits: Counts, kinds: Counts, columns: Counts, examples: Example[][], tasks?: Tasks}} Rows
- * @typedef {{checks: Record<string, Rows | undefined>}} Findings
+ * @typedef {{rows: number, splits: Counts, kinds: Counts, columns: Counts, examples: Example[][], tasks?: Tasks,
+ *   surplus?: number}} Rows
+ * @typedef {{checks: Record<string, Rows | undefined>, copies?: {problem: string, splits: string[], rows: Rows}[],
+ *   first_values?: Record<string, string[]>}} Findings
  */
 
 /** With fewer examples in all, the checks can find little, so that their silence is no verdict. */
 export const MIN_EXAMPLES = 50;
-/** The checks whose rows people can decide. */
-export const LABEL_CHECKS = ["labels.conflicts", "labels.errors"];
 
-/** The checks that find copies, which cleaning removes. */
-export const COPY_CHECKS = /^duplicates\.|overlap$|^leakage\.(audio|oversampling|semantic)$/;
+/** @type {Record<string, RegExp>} The reports that earlier releases stored have no traits. */
+const FORMER_TRAITS = {
+  doubts_labels: /^labels\.(conflicts|errors)$/,
+  finds_copies: /overlap$|^leakage\.(audio|semantic)$/,
+  finds_duplicates: /^duplicates\./,
+  compares_texts: /^duplicates\.(exact|near)$|overlap$|ngram$/,
+};
 
-/** The checks that compare the examples of different splits. */
+/** The checks that compare the examples of different splits. Jobs and gates list checks without their traits. */
 const LEAKAGE_CHECKS = ["leakage.exact_overlap", "leakage.near_overlap", "leakage.audio"];
+
+/** @param {Check} check */
+export function hasAccepted({ findings = [] }) {
+  return findings.some(({ accepted }) => accepted);
+}
+
+/** @type {(check: Check, trait: string) => boolean} */
+export function hasTrait({ id, traits }, trait) {
+  return traits?.includes(trait) ?? FORMER_TRAITS[trait].test(id);
+}
+
+/** @type {(check: Check, report: Report) => boolean} whether it found equal words, which recordings may well share */
+export function comparesTranscripts(check, { settings }) {
+  return settings.text_is_the_answer && hasTrait(check, "compares_texts");
+}
+
+/** @param {string} id a problem's, which is that of its check unless several have found it */
+export function problemName(id) {
+  return hasMessage(`problem.name.${id}`) ? t(`problem.name.${id}`) : describeCheck(id, "name");
+}
+
 /**
  * @param {string} id
  * @param {"name" | "meaning" | "advice"} part

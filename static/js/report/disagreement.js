@@ -36,5 +36,5 @@ export async function disagreementAdvice({ api, path, project }, version) {
   );
   const href = `${pageURL(project, "tasks", { tasks: undecided.join(",") })}#review`;
   const text = t("disagreement.review", { count: undecided.length });
-  return { main: undecided.length > 0 && element("a", { class: "button tinted", href }, text), more };
+  return { main: undecided.length > 0 && element("a", { class: "button small", href }, text), more };
 }

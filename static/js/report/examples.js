@@ -3,18 +3,15 @@ import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
 import { said } from "../ui/said.js";
 import { showToast } from "../ui/toast.js";
-import { splitName } from "./checks.js";
 
 /**
  * @typedef {import("./checks.js").Example} Example
  * @typedef {object} Origin how to reach the examples of a report
  * @property {(example: Example) => string | Node} locate names an example's task or row
- * @property {string} [numbering] says how the rows are counted
  * @property {(example: Example) => string} [recordingURL]
  * @property {(label: string) => string} [labelText]
  */
 
-const FIRST_ROWS = 6;
 const player = new Audio();
 /** @type {HTMLElement | null} */
 let playing = null;
@@ -27,35 +24,50 @@ player.addEventListener("ended", stop);
  * @param {Origin} origin
  */
 export function exampleList(sets, origin) {
-  let shown = 0;
-  const first = sets.filter((set) => (shown += set.length) - set.length < FIRST_ROWS);
-  /** @param {Example[]} set */
-  const list = (set) => element("ul", {}, set.map((example) => exampleRow(example, origin)));
-  const rest = sets.slice(first.length).map(list);
-  const more = rest.length > 0 && element("details", {}, element("summary", {}, t("report.more-examples")), rest);
-  return [
-    element("h3", {}, t("report.examples")),
-    element("div", { class: "examples dense" }, first.map(list), more),
-    origin.numbering && element("p", { class: "hint" }, origin.numbering),
-  ];
+  const lists = sets.every((set) => set.length === 1) ? [sets.flat()] : sets;
+  return [element("h3", {}, t("report.examples")), element("div", {}, lists.map((set) => quotedRows(set, origin)))];
+}
+
+/**
+ * @param {Example[]} examples
+ * @param {Origin} origin
+ */
+export function quotedRows(examples, origin) {
+  const rows = examples.map((example, index) => quotedRow(example, examples.length === 2 ? examples[1 - index] : null, origin));
+  return rows.length > 0 && element("ul", { class: "quoted-rows" }, rows);
 }
 
 /**
  * @param {Example} example
+ * @param {Example | null} twin
  * @param {Origin} origin
  */
-function exampleRow(example, { locate, recordingURL, labelText = String }) {
-  const { split, text, label, suggested_label: suggested } = example;
-  const isPlayable = example.is_recording && recordingURL;
+function quotedRow(example, twin, { locate, recordingURL, labelText = String }) {
+  const { column, text, label, suggested_label: suggested } = example;
+  const content = example.is_recording && recordingURL
+    ? playButton(recordingURL(example), t("report.play"))
+    : text?.trim() ? said(markDifferences(text, twin?.text ?? "")) : element("i", {}, t("report.no-text"));
+  const remark = label && t(suggested ? "report.reads-like" : "report.labeled", { label: labelText(label), suggested: suggested ?? "" });
   return element(
     "li",
     {},
-    isPlayable && playButton(recordingURL(example), t("report.play", { task: String(example.task) })),
-    element("span", { class: "origin muted" }, element("bdi", {}, splitName(split)), " ", locate(example)),
-    text !== undefined && !isPlayable && element("span", { class: "excerpt" }, said(text)),
-    label !== undefined && element("span", { class: "answer-text" }, said(labelText(label))),
-    suggested !== undefined && element("span", { class: "muted" }, t("report.suggested", { label: suggested })),
+    element("span", { class: "caption" }, locate(example)),
+    element("span", {}, column && [element("bdi", {}, column), ": "], content, " ", element("span", { class: "caption" }, remark)),
   );
+}
+
+/**
+ * Marks the words that the other text lacks, if the two are nearly the same.
+ *
+ * @param {string} text
+ * @param {string} other
+ */
+function markDifferences(text, other) {
+  const shared = new Set(other.split(/\s+/));
+  const isOwn = (/** @type {string} */ part) => part.trim() !== "" && !shared.has(part);
+  const words = text.split(/\s+/);
+  if (words.filter(isOwn).length > words.length / 3) return text;
+  return text.split(/(\s+)/).map((part) => (isOwn(part) ? element("mark", {}, part) : part));
 }
 
 /**

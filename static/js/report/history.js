@@ -8,7 +8,7 @@ import { confirmed } from "../ui/confirm.js";
 import { rowAction } from "../ui/row-action.js";
 import { showSection } from "../ui/section.js";
 import { verdict } from "../ui/status.js";
-import { describeCheck, isAlarm } from "./checks.js";
+import { describeCheck, isAlarm, problemName } from "./checks.js";
 import { releaseTies } from "./repairs.js";
 
 /** @typedef {import("./repairs.js").Tie} Tie */
@@ -42,7 +42,7 @@ export function showTies(page, ties, onChange) {
   const entry = (finding) => {
     const own = ties.filter((tie) => tie.finding === finding);
     const count = own.reduce((sum, tie) => sum + tie.tasks, 0);
-    const reason = describeCheck(finding?.split("/")[1] ?? "", "name");
+    const reason = problemName(finding?.split("/")[1] ?? "");
     const text = t("report.tie", { count, reason, date: formatDate(own[0].created_at) });
     const release = async () => {
       if (!(await confirmed(t("report.release.title"), [text, t("report.release.text")], t("report.release")))) return;

@@ -1,12 +1,13 @@
-// Shows which files and columns a report is about, and what the reader left out or rewrote.
+// What a report is about.
 
 import { element } from "../dom.js";
-import { formatCount, formatList } from "../i18n/format.js";
+import { formatCount, formatDuration } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
 import { splitName } from "./checks.js";
 
 /**
+ * @typedef {import("./checks.js").Report} Report
  * @typedef {{reason: string, unit: "line" | "row", count: number, numbers: number[]}} Skipped
  * @typedef {object} Reading
  * @property {{path: string, splits: string[], rows: number, skipped: Skipped[]}[]} read
@@ -14,52 +15,26 @@ import { splitName } from "./checks.js";
  * @property {{role: string, column: string, chosen: string}[]} roles
  */
 
-/** @type {Record<string, string>} */
-const CHOICES = { given: "given", "by its name": "name", "by its values": "values" };
-
-/**
- * A version is not read from files, and the reports of earlier releases have no account.
- *
- * @param {Reading | undefined} reading
- * @returns {HTMLElement[]}
- */
-export function readingSection(reading) {
-  if (!reading?.read.length) return [];
-  const rewritten = Object.entries(reading.rewritten).map(([column, count]) =>
-    element("p", { class: "note muted" }, t("reading.rewritten", { column, cells: formatCount(count) })),
-  );
-  const heading = element("h2", {}, t("reading.title"));
-  const roles = reading.roles.length > 0 && roleTable(reading);
-  const tables = element("div", { class: "reading-tables" }, fileTable(reading), roles);
-  return [element("section", { class: "reading-account stack tight" }, heading, tables, rewritten)];
+/** @type {(title: string, remark: unknown, ...content: unknown[]) => HTMLElement} a section of a report */
+export function headed(title, remark, ...content) {
+  const head = element("div", { class: "report-head" }, element("h2", {}, title), element("p", {}, remark));
+  return element("section", { "aria-label": title }, head, content);
 }
 
-/** @param {Reading} reading */
-function fileTable({ read }) {
-  const rows = read.map(({ path, splits, rows: count, skipped }) => [
-    element("bdi", {}, path),
-    formatList(splits.map(splitName)),
-    formatCount(count),
-    skipped.filter(({ reason }) => reason !== "header" && reason !== "blank").map(describeSkipped),
-  ]);
-  const headers = [t("reading.file"), t("reading.used-as"), t("reading.rows"), t("reading.left-out")];
-  return table(t("reading.title"), headers, rows, [2]);
+/** @param {Report} report */
+export function rowCountSentence({ inputs }) {
+  return t("reading.total", { count: inputs.reduce((sum, { rows }) => sum + rows, 0) });
 }
 
-/** @param {Skipped} skipped */
-function describeSkipped({ reason, unit, count, numbers }) {
-  // The pages count rows from 1.
-  const first = formatCount(numbers[0] + (unit === "row" ? 1 : 0));
-  const what = t(`reading.skipped.${reason}`);
-  return element("div", {}, t(`reading.at.${unit}`, { what, total: formatCount(count), first }));
-}
-
-/** @param {Reading} reading */
-function roleTable({ roles }) {
-  const rows = roles.map(({ role, column, chosen }) => [
-    element("bdi", {}, column),
-    t(`check.role.${role}`),
-    t(`reading.chosen.${CHOICES[chosen]}`),
-  ]);
-  return table(t("reading.used-as"), [t("reading.column"), t("reading.used-as"), t("reading.why")], rows);
+/** @param {Report} report a version's, about which nothing is guessed */
+export function versionReading(report) {
+  /** @type {any[]} */
+  const recordings = report.checks.find(({ id }) => id === "stats.audio")?.values.splits ?? [];
+  const rows = report.inputs.map(({ split, rows: count }) => {
+    const seconds = recordings.find((each) => each.split === split)?.seconds;
+    return [splitName(split), formatCount(count) + (seconds > 0 ? ` · ${formatDuration(seconds)}` : "")];
+  });
+  const splits = table(t("report.splits"), [t("check.role.split"), t("reading.rows")], rows, [1]);
+  const remark = `${rowCountSentence(report)} ${t("reading.sampled")}`;
+  return headed(t("reading.title"), remark, element("div", { class: "reading-tables dense" }, splits));
 }

@@ -5,8 +5,7 @@ import { actOnTasks } from "../tasks/task-actions.js";
 import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
-import { COPY_CHECKS } from "./checks.js";
-import { comparesTranscripts } from "./report-view.js";
+import { comparesTranscripts, hasTrait } from "./checks.js";
 
 /**
  * @typedef {{id: number, finding: string | null, tasks: number, created_at: string}} Tie
@@ -30,6 +29,7 @@ const USELESS = new Map([
 /** What can be done about one finding of a version: see its tasks, and repair it. */
 export class Repairs {
   main = element("div");
+  status = element("div", { role: "status" });
   more = element("div", { class: "stack" });
   #page;
   #onChange;
@@ -45,29 +45,36 @@ export class Repairs {
    * @param {object} finding
    * @param {string} finding.version its name
    * @param {import("./checks.js").Report} finding.report
+   * @param {import("./checks.js").Problem} finding.problem
    * @param {import("./checks.js").Check} finding.check
    * @param {import("./checks.js").Rows} [finding.rows]
+   * @param {number[][]} [finding.allSets] the sets of copies of all problems with this id
    * @param {Set<number>} finding.doubted the tasks whose label any finding doubts
    * @param {() => Promise<unknown>} onChange
    */
-  constructor(page, { version, report, check, rows, doubted }, onChange) {
+  constructor(page, { version, report, problem, check, rows, allSets, doubted }, onChange) {
     const tasks = rows?.tasks;
     this.#page = page;
     this.#onChange = onChange;
     this.more.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : "");
     const isAboutPeople = check.id === "labels.workers";
     const [place, query] = isAboutPeople ? ["quality"] : ["tasks", tasks ? { tasks: tasks.all.slice(0, TASKS_PER_LINK) } : {}];
-    this.#open = element("a", { class: "button", href: pageURL(page.project, place, query) }, t(`report.open.${place}`));
+    this.#open = element("a", { class: "button small", href: pageURL(page.project, place, query) }, t(`report.open.${place}`));
     if (mergesLabels(check, report) && page.project.labels.length > 0) this.more.prepend(this.#mergeLink());
     if (!rows || !tasks) return;
-    const isCopy = COPY_CHECKS.test(check.id) && !comparesTranscripts(check, report);
+    // Rows that share only a passage are no copies, and have no sets of those.
+    const areWhole = allSets !== undefined || !report.problems;
+    const areAlike = hasTrait(check, "finds_duplicates") || (hasTrait(check, "finds_copies") && areWhole);
+    const isCopy = (areAlike || check.id === "leakage.oversampling") && !comparesTranscripts(check, report);
     const isUseless = Object.keys(rows.kinds).every((kind) => USELESS.get(check.id)?.includes(kind));
     const discards = isCopy || isUseless || check.id === "privacy.pii" ? tasks.surplus : [];
     const sets = isCopy && check.id.startsWith("leakage.") ? tasks.sets : [];
     this.#hidesConflict = isCopy && discards.some((task) => doubted.has(task));
+    // One tie keeps the copies of all pairs of splits together, because it is recognised by the problem's id.
+    const tied = sets.length > 0 ? allSets ?? sets : [];
     this.#repairs = [
       this.#taskAction(isCopy ? "discard-copies" : "discard", "discard", discards),
-      this.#tie(sets, `${version}/${check.id}`),
+      this.#tie(tied, `${version}/${problem.id}`),
       this.#taskAction("ask", "more_votes", tasks.doubted),
     ].filter(({ count }) => count > 0);
     if (this.#repairs.length === 0 && !mergesLabels(check, report) && page.may("adjudicate")) {
@@ -91,14 +98,16 @@ export class Repairs {
       // Discarding the copies and keeping them together are alternatives.
       const offered = open.filter(({ name }) => name === "ask" || made.every((other) => other.name === "ask"));
       const buttons = offered.map(({ name, count, run }) =>
-        busyButton("button", t(`repair.${name}`, { count }), run),
+        busyButton("button small", t(`repair.${name}`, { count }), run),
       );
       if (mayRepair && made.length > 0) buttons.unshift(nextStep());
       // Nobody should discard conflicting copies without having read the warning.
       const needsReading = this.#hidesConflict && made.length === 0;
       this.main.replaceChildren((!needsReading && buttons.shift()) || this.#open);
-      return [
+      this.status.replaceChildren(
         ...made.map(({ name, count }) => element("p", {}, verdict("pass", t(`repair.${name}.done`, { count })))),
+      );
+      return [
         ...(needsReading ? [element("p", {}, t("repair.conflict"))] : []),
         element("div", { class: "row", hidden: buttons.length === 0 }, buttons),
         ...[...offered, ...made]

@@ -1,36 +1,27 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
-import { element, folded, renderIfChanged, stack, tightStack } from "../dom.js";
-import { formatCount, formatDuration, formatList, formatRate } from "../i18n/format.js";
+import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { helpTip } from "../ui/help-tip.js";
 import { verdict } from "../ui/status.js";
+import { acceptedList } from "./acceptance.js";
 import {
-  LABEL_CHECKS,
-  MIN_EXAMPLES,
-  describeCheck,
-  isTooSmall,
-  leakageGap,
-  problemOf,
-  problemsOf,
-  reasonForSkipping,
-  splitName,
+  MIN_EXAMPLES, describeCheck, hasAccepted, hasTrait, isTooSmall, leakageGap, problemOf, problemsOf, reasonForSkipping,
 } from "./checks.js";
-import { evidence } from "./evidence.js";
-import { exampleList } from "./examples.js";
-import { readingSection } from "./reading.js";
+import { headingOf } from "./problem-text.js";
+import { problemView } from "./problem-view.js";
+import { headed } from "./reading.js";
 
 /**
  * @typedef {import("./checks.js").Report} Report
  * @typedef {import("./checks.js").Check} Check
  * @typedef {import("./checks.js").Problem} Problem
  * @typedef {import("./checks.js").Rows} Rows
- * @typedef {{main?: Node | false, more?: Node | false}} Actions `main` stands in the finding's line
- * @typedef {import("./examples.js").Origin & {actions: (check: Check, rows?: Rows) => Actions,
- *   titleOf?: (question: string) => string}} Subject
+ * @typedef {{main?: Node | false, status?: Node, more?: unknown}} Actions `more` is folded away with the evidence
+ * @typedef {import("./examples.js").Origin & import("./acceptance.js").Decisions & {
+ *   actions: (problem: Problem, check: Check, rows?: Rows) => Actions, titleOf?: (question: string) => string,
+ *   remark?: string, repaired?: {lines: Node[], solved: Problem[], added: number}}} Subject
  */
-
-/** Only their own summaries can say what these checks have found. */
-const NEEDS_SUMMARY = /^(rules|changes|reading)\.|\.(minority|blocks|writing|agreement)$/;
 
 /**
  * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
@@ -47,14 +38,18 @@ export function fitnessOf(report) {
  *
  * @param {HTMLElement} heading
  * @param {Report} report
+ * @param {"uploaded" | "cleaned"} [files] which of a data check's files it is about
  */
-export function showVerdict(heading, report) {
+export function showVerdict(heading, report, files = "uploaded") {
   const fitness = fitnessOf(report);
-  const count = problemsOf(report).filter(({ severity }) => severity !== "minor").length;
+  const [first] = problemsOf(report);
   const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
-  renderIfChanged(heading, [fitness, count], () => [
-    verdict(/** @type {any} */ (look), t(`report.verdict.${fitness}`)),
-    element("span", {}, " ", count > 0 ? t("report.problems", { count }) : t(`report.tally.${fitness}`)),
+  const tally = report.checks.some(hasAccepted) ? "accepted" : first ? "minor" : fitness;
+  const sequel = first && first.severity !== "minor" ? headingOf(first, report) : t(`report.tally.${tally}`);
+  const answer = t(files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`);
+  renderIfChanged(heading, [answer, sequel, files], () => [
+    verdict(/** @type {any} */ (look), answer),
+    element("span", {}, " ", files === "cleaned" && `${t("check.cleaned.after")} `, sequel),
   ]);
 }
 
@@ -71,7 +66,7 @@ export function reportSummary(report, subject) {
     isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
     report.settings_file && t("report.settings-used", { name: report.settings_file }),
     report.settings.text_is_the_answer && t("report.gap.transcripts"),
-  ].flatMap((content) => (content ? [element("p", { class: "lead" }, content)] : []));
+  ].flatMap((content) => (content ? [element("p", { class: "readable" }, content)] : []));
 }
 
 /**
@@ -80,26 +75,35 @@ export function reportSummary(report, subject) {
  * @param {Subject} subject
  */
 export function reportBody(report, findings, subject) {
-  const line = (/** @type {Problem} */ problem) => problemLine(problem, findings, report, subject);
-  const minor = report.checks.filter((check) =>
-    check.verdict === "pass" && findings.checks[check.id] && !check.findings?.some((each) => each.accepted));
+  const view = (/** @type {Problem} */ problem) => problemView(problem, report, findings, subject);
+  const { lines, solved, added } = subject.repaired ?? { lines: [], solved: [], added: 0 };
   const listed = problemsOf(report);
-  const isListed = (/** @type {Check} */ { id }) => listed.some(({ checks }) => checks.includes(id));
+  const open = listed.filter((problem) => !solved.includes(problem));
+  const passed = report.checks.filter((check) =>
+    check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
+  const withRows = passed.filter(({ id }) => findings.checks[id]);
+  const noteOf = (/** @type {Check} */ check) => ({ ...problemOf(check), rows: findings.checks[check.id]?.rows ?? null });
   // A few wrong labels are worth correcting, so they are not folded away with the rest.
-  listed.push(...minor.filter((check) => LABEL_CHECKS.includes(check.id) && !isListed(check)).map((c) => problemOf(c)));
-  const passed = report.checks.filter((check) => check.verdict === "pass" && !isListed(check));
-  const clean = passed.filter((check) => !minor.includes(check)).map(({ id }) => describeCheck(id, "name"));
-  return [
-    ...readingSection(report.reading),
-    ...listed.map(line),
-    ...accepted(report),
-    ...fold("pass", passed.length, [
-      passed.filter((check) => minor.includes(check)).map((check) => line(problemOf(check))),
-      element("ul", {}, clean.map((name) => element("li", {}, name))),
+  const doubts = withRows.filter((check) => hasTrait(check, "doubts_labels"));
+  const problems = open.filter(({ severity }) => severity !== "minor");
+  const notes = [...open.filter(({ severity }) => severity === "minor"), ...doubts.map(noteOf)];
+  const count = problems.length + added;
+  const title = count === 0 ? t("problem.none-left") : t(subject.repaired ? "problem.left" : "problem.count", { count });
+  const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
+  const silent = passed.filter((check) => !withRows.includes(check));
+  const folds = [
+    acceptedList(report, subject),
+    fold("pass", passed.length - doubts.length, [
+      element("div", {}, withRows.filter((check) => !doubts.includes(check)).map(noteOf).map(view)),
+      element("ul", {}, silent.map(({ id }) => element("li", {}, describeCheck(id, "name")))),
     ]),
-    ...skippedChecks(report),
-    compared(report),
+    skippedChecks(report),
   ];
+  return [
+    count + lines.length > 0 && headed(title, [subject.remark, " ", tip], lines, problems.map(view)),
+    notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
+    element("div", { class: "folds" }, folds),
+  ].filter(Boolean);
 }
 
 /**
@@ -116,121 +120,6 @@ export function progressOf(text, fraction) {
 }
 
 /** @param {Report} report */
-function compared({ inputs, checks }) {
-  /** @type {any[]} */
-  const recordings = checks.find(({ id }) => id === "stats.audio")?.values.splits ?? [];
-  const items = inputs.map(({ split, rows }) => {
-    const seconds = recordings.find((each) => each.split === split)?.seconds;
-    const duration = seconds > 0 && element("span", { class: "muted" }, " ", formatDuration(seconds));
-    const size = element("b", { class: "number" }, formatCount(rows));
-    return element("li", { style: { "--rows": rows } }, size, element("bdi", {}, splitName(split)), duration);
-  });
-  return element(
-    "section",
-    { class: "compared stack tight" },
-    element("h2", {}, t("report.compared")),
-    element("ul", {}, items),
-    element("p", { class: "note muted" }, t("report.compared-note")),
-  );
-}
-
-/**
- * A problem's line, which opens to the evidence of each check that adds rows of its own.
- *
- * @param {Problem} problem
- * @param {import("./checks.js").Findings} findings
- * @param {Report} report
- * @param {Subject} subject
- */
-function problemLine(problem, findings, report, subject) {
-  const [first, ...others] = problem.checks.flatMap((id) => report.checks.filter((check) => check.id === id));
-  const repeats = others.filter(({ cause }) => cause).map(({ id }) => describeCheck(id, "name"));
-  const name = describeCheck(first.id, "name");
-  const { main, more } = subject.actions(first, findings.checks[first.id]);
-  const sections = [
-    checkEvidence(first, findings.checks[first.id], report, subject, [
-      repeats.length > 0 && element("p", { class: "muted" }, t("report.repeats", { findings: formatList(repeats) })),
-      more,
-      report.settings_file && problem.accept.length > 0 && linesToAccept(problem),
-    ]),
-    ...others.filter(({ cause }) => !cause).flatMap((check) => {
-      const rows = findings.checks[check.id];
-      const actions = subject.actions(check, rows);
-      return [
-        element("h3", {}, describeCheck(check.id, "name")),
-        checkEvidence(check, rows, report, subject, [actions.main && element("div", {}, actions.main), actions.more]),
-      ];
-    }),
-  ];
-  const look = problem.severity === "minor" ? "pass" : problem.severity;
-  const summary = element(
-    "summary",
-    {},
-    verdict(look, t(`report.mark.${look}`)),
-    element("div", {}, element("h2", {}, name), element("p", { class: "note muted" }, describeCheck(first.id, "advice"))),
-    element("span", { class: "number" }, sizeOf(problem, findings.checks[first.id], report)),
-  );
-  return element(
-    "article",
-    { class: `finding ${look}`, "aria-label": name },
-    element("details", {}, summary, sections),
-    element("div", { class: "main-action" }, main),
-  );
-}
-
-/** @type {(problem: Problem, flagged: Rows | undefined, report: Report) => unknown} */
-function sizeOf({ rows, of_rows, splits }, flagged, { inputs }) {
-  const count = rows ?? flagged?.rows;
-  if (!count) return null;
-  const share = formatRate(count / (of_rows ?? inputs.reduce((sum, input) => sum + input.rows, 0)));
-  const place = rows && inputs.length > 1 && splits.length > 0 && element("bdi", {}, splits.map(splitName).join(" / "));
-  return [element("b", {}, t("report.rows", { count })), " ", share, place && [" · ", place]];
-}
-
-/** @type {(check: Check, rows: Rows | undefined, report: Report, subject: Subject, more: any[]) => HTMLElement} */
-function checkEvidence(check, rows, report, subject, more) {
-  const explanation = stack(
-    element("p", {}, describeCheck(check.id, "meaning")),
-    NEEDS_SUMMARY.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
-    comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
-    ...more,
-  );
-  const figures = stack(evidence(check, rows, report, subject.titleOf), rows && exampleList(rows.examples, subject));
-  return element("div", { class: "evidence" }, explanation, figures);
-}
-
-/** @param {Problem} problem */
-function linesToAccept({ accept }) {
-  const lines = accept.map((entry) => element("code", { dir: "ltr" }, `- ${entry}`));
-  return folded(t("report.accept"), element("p", {}, t("report.accept-hint")), tightStack(lines));
-}
-
-/** @param {Report} report */
-function accepted({ checks }) {
-  const items = checks.flatMap(({ id, findings = [] }) =>
-    findings
-      .filter((each) => each.accepted)
-      .map(({ column, reason }) => {
-        const subject = [describeCheck(id, "name"), column].filter(Boolean).join(" · ");
-        return element("li", {}, element("b", {}, element("bdi", {}, subject)), " ", element("bdi", {}, reason));
-      }),
-  );
-  const heading = element("h2", {}, t("report.accepted"));
-  const section = element("section", { class: "accepted-findings" }, heading, element("ul", {}, items));
-  return items.length > 0 ? [section] : [];
-}
-
-/**
- * Whether a check found equal words, which different recordings may well have.
- *
- * @param {Check} check
- * @param {Report} report
- */
-export function comparesTranscripts({ id }, { settings }) {
-  return settings.text_is_the_answer && /^duplicates\.(exact|near)$|overlap$|ngram$/.test(id);
-}
-
-/** @param {Report} report */
 function skippedChecks(report) {
   const skipped = report.checks.filter((check) => check.verdict === "skipped");
   const reasons = [...new Set(skipped.map(reasonForSkipping))].map((reason) => {
@@ -243,6 +132,6 @@ function skippedChecks(report) {
 
 /** @type {(kind: "pass" | "skipped", count: number, content: unknown) => HTMLElement[]} */
 function fold(kind, count, content) {
-  const summary = element("summary", {}, verdict(kind, t(`report.others.${kind}`, { count })));
+  const summary = element("summary", {}, t(`report.others.${kind}`, { count }));
   return count > 0 ? [element("details", { class: "other-checks" }, summary, content)] : [];
 }

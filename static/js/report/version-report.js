@@ -4,13 +4,15 @@ import { pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { isActive } from "../versions/verdict.js";
-import { isAlarm } from "./checks.js";
+import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
 import { showResolved, showTies } from "./history.js";
+import { versionReading } from "./reading.js";
 import { Repairs } from "./repairs.js";
 import { fitnessOf, progressOf, reportBody, reportSummary, showVerdict } from "./report-view.js";
 
@@ -86,7 +88,9 @@ export class VersionReport {
     const { api, path, may } = this.#page;
     const start = () => api.post(`${path}/versions/${name}/report`);
     this.#shown = null;
-    byId("report").replaceChildren();
+    // The old report keeps the reader's place while a decision is being applied.
+    byId("report").inert = true;
+    if (!job || !isActive(job)) byId("report").replaceChildren();
     byId("resolved").hidden = true;
     if (may("curate") && !this.#hasStartedCheck && (!job || job.state === "done")) {
       this.#hasStartedCheck = true;
@@ -115,25 +119,26 @@ export class VersionReport {
     const folder = `${path}/versions/${version.name}`;
     const shown = this.#shown && this.#shown.job === job.id ? this.#shown : await this.#build(version, job, folder);
     const [{ ties }, { tasks }] = await Promise.all([api.get(`${path}/split-ties`), api.get(`${path}/counts`)]);
-    /** @param {boolean} isPrimary */
-    const next = (isPrimary) =>
-      busyButton(isPrimary ? "button primary" : "button", t("report.next-version"), () => this.#freezeAfter(version));
-    const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next(false))));
+    const next = (/** @type {string} */ look) =>
+      busyButton(`button ${look}`, t("report.next-version"), () => this.#freezeAfter(version));
+    const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next("small"))));
     const isRepaired = done.includes(true);
     const fitness = fitnessOf(shown.report);
     const isFlawless = fitness === "pass" || fitness === "small";
     showVerdict(byId("headline"), shown.report);
-    showResolved(this.#page, earlier, job.checks, tasks.open + tasks.contested);
+    // A check also passes if its findings are accepted, but they are not gone.
+    const unaccepted = shown.report.checks.filter((/** @type {any} */ check) => !hasAccepted(check));
+    showResolved(this.#page, earlier, verdictsOf(unaccepted), tasks.open + tasks.contested);
     showTies(this.#page, ties, this.#reload);
     renderIfChanged(byId("status"), job.id, () => reportSummary(shown.report, "version"));
-    /** @type {(file: string, text: string) => HTMLElement} */
-    const file = (file, text) =>
-      element("a", { class: "button quiet", href: api.url(`${folder}/${file}`), download: true }, text);
+    const mayChange = may("curate") && !project.archived_at;
+    const checkAgain = () => api.post(`${folder}/report`).then(this.#reload);
     renderIfChanged(byId("steps"), [job.id, isRepaired], () => [
-      may("curate") && !project.archived_at && !isFlawless && next(isRepaired),
+      mayChange && !isFlawless && next(isRepaired ? "primary" : ""),
+      // The problems of an earlier release's report cannot be accepted.
+      mayChange && !shown.report.problems && busyButton("button", t("report.regenerate"), checkAgain),
       fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && isFlawless),
-      file("report.html", t("report.save-page")),
-      file("report.json", t("report.save-json")),
+      element("a", { class: "button", href: api.url(`${folder}/report.html`), download: true }, t("report.save-page")),
     ]);
   }
 
@@ -146,31 +151,47 @@ export class VersionReport {
    */
   async #build(version, job, folder) {
     const { api, project } = this.#page;
-    const files = ["report.json", "findings.json"];
-    const [report, findings] = await Promise.all(files.map((file) => api.get(`${folder}/${file}`)));
+    const files = ["report.json", "findings.json", "accepted-problems"];
+    const [report, findings, { problems: accepted }] = await Promise.all(files.map((file) => api.get(`${folder}/${file}`)));
     /** @type {Repairs[]} */
     const repairs = [];
     const doubted = new Set(Object.values(findings.checks).flatMap((rows) => rows.tasks.doubted));
     const agreement = report.checks.find((/** @type {any} */ { id }) => id === "labels.agreement");
     const disagreement = isAlarm(agreement?.verdict) ? await disagreementAdvice(this.#page, version) : null;
     const body = reportBody(report, findings, {
+      accepted,
+      ...this.#decisions(folder),
       titleOf: (question) => questionTitle(project, question),
-      locate: ({ task }) => {
-        const href = pageURL(project, "tasks", { q: `#${task}`, task });
-        return element("a", { href }, t("report.task", { task: String(task) }));
-      },
+      locate: ({ task, split }) => element("span", {}, splitName(split), task && [" · ", numberedLink(project, { id: task })]),
       recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
       // A long answer is cut off, and is then no longer JSON.
       labelText: (label) => (project.kind === "form" || label.endsWith("…") ? label : answerText(project, label)),
-      actions: (check, rows) => {
+      actions: (problem, check, rows) => {
         if (check === agreement && disagreement) return disagreement;
-        const finding = { version: version.name, report, check, rows, doubted };
+        /** @type {any[]} */
+        const alike = findings.copies?.filter((/** @type {any} */ each) => each.problem === problem.id) ?? [];
+        const allSets = alike.length > 0 ? alike.flatMap((each) => each.rows.tasks.sets) : undefined;
+        const finding = { version: version.name, report, problem, check, rows, allSets, doubted };
         repairs.push(new Repairs(this.#page, finding, this.#reload));
         return repairs[repairs.length - 1];
       },
     });
-    byId("report").replaceChildren(...body);
+    const json = element("a", { href: api.url(`${folder}/report.json`), download: true }, t("report.save-json"));
+    byId("report").replaceChildren(versionReading(report), ...body, element("p", {}, json));
+    byId("report").inert = false;
     return (this.#shown = { job: job.id, report, repairs });
+  }
+
+  /** @param {string} folder the version's path in the API */
+  #decisions(folder) {
+    const { api, project, may } = this.#page;
+    if (!may("curate") || project.archived_at) return {};
+    const path = `${folder}/accepted-problems`;
+    const showResult = () => this.#reload().then(() => byId("headline").focus());
+    return {
+      accept: (/** @type {object} */ draft) => api.post(path, draft).then(showResult),
+      reopen: (/** @type {number} */ id) => api.delete(`${path}/${id}`).then(showResult),
+    };
   }
 
   /**
