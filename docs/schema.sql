@@ -32,6 +32,20 @@ CREATE TABLE acceptance_task (
 CREATE INDEX acceptance_task_prediction ON acceptance_task (prediction);
 CREATE INDEX acceptance_task_task ON acceptance_task (task);
 
+-- The problems of a version's report that a manager has accepted, or had accepted until withdrawn_at.
+CREATE TABLE accepted_problem (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    version INTEGER NOT NULL REFERENCES version (id),
+    problem TEXT NOT NULL,
+    summary TEXT NOT NULL,
+    entries TEXT NOT NULL,
+    reason TEXT NOT NULL,
+    created_by INTEGER NOT NULL REFERENCES account (id),
+    created_at INTEGER NOT NULL,
+    withdrawn_at INTEGER
+);
+CREATE INDEX accepted_problem_version ON accepted_problem (version, id);
+
 -- A user. An erased one keeps its row, without its name.
 CREATE TABLE account (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -782,7 +796,8 @@ CREATE TABLE offer (
     stamp TEXT NOT NULL,
     created_at INTEGER NOT NULL,
     last_task INTEGER NOT NULL DEFAULT 0,
-    spare_errors INTEGER
+    spare_errors INTEGER,
+    choices INTEGER NOT NULL DEFAULT 1 CHECK (choices > 0)
 );
 CREATE INDEX offer_project ON offer (project, id);
 
@@ -1189,6 +1204,7 @@ CREATE TABLE task (
     sample INTEGER NOT NULL DEFAULT 0,
     questions INTEGER NOT NULL DEFAULT 1,
     conversion INTEGER NOT NULL DEFAULT 0,
+    number INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, chunk),
     CHECK (answers + leases <= max_answers),
     CHECK (state <> 'settled' OR leases = 0)
