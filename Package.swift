@@ -50,8 +50,8 @@ let package = Package(
         .module(
             "LabelServer",
             uses: [
-                "ActiveLearning", "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter", "FileHashing",
-                "LabelServices",
+                "ActiveLearning", "CArchive", "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter",
+                "FileHashing", "LabelServices",
                 "LabelStore", "LabelStudioXML", "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing",
                 "OutboundHTTP", "Publishing", "QuorumCore", "SemanticSimilarity", "Statistics", "TableIO",
                 "TextSimilarity", .crypto, .httpClient, .httpTypes, .hummingbird, .jwtKit, .logging, .nioCore,

@@ -68,13 +68,13 @@ def add_tasks(database: sqlite3.Connection, tasks: int) -> None:
            SELECT s.id, m.key FROM source s, chunk c, json_each(c.metadata) m WHERE c.id = 1""")
     answered = f"id <= {int(tasks * ANSWERED_SHARE)}"
     database.execute(
-        f"""INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, turn, item)
+        f"""INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, turn, item, number)
             SELECT 1, id,
                 CASE WHEN NOT {answered} OR id % 20 = 0 THEN 'open' WHEN id % 20 = 1 THEN 'contested'
                      ELSE 'settled' END,
                 CASE WHEN NOT {answered} THEN 0 WHEN id % 20 = 0 THEN 1 WHEN id % 20 < 4 THEN 3 ELSE 2 END, 0,
                 CASE WHEN NOT {answered} THEN 2 WHEN id % 20 = 0 THEN 1 ELSE 0 END, 3, id,
-                CASE WHEN {answered} THEN id END, printf('m-%07d', id)
+                CASE WHEN {answered} THEN id END, printf('m-%07d', id), id
             FROM chunk""")
 
 

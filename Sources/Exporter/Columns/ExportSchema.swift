@@ -44,7 +44,7 @@ struct ExportSchema: Sendable {
         func leading(embedsFiles: Bool) -> [ExportColumn] {
             let fields = form.fields(embedsFiles: embedsFiles)
             if view.question == nil {
-                return (fields + form.questions).appending(form.derived) + standard.origin
+                return (fields + form.questions).appending(form.derived + form.shownOrders) + standard.origin
             }
             return (standard.texts + [standard.answer]).appending(fields + form.derived) + standard.origin
         }

@@ -21,7 +21,12 @@ struct FormColumns {
 
     var questions: [ExportColumn] { view.form.questions.flatMap { $0.isVoted ? voted($0) : [comments($0)] } }
 
-    var comments: [ExportColumn] { view.form.questions.filter { !$0.isVoted && $0.each == nil }.map(comments) }
+    var comments: [ExportColumn] {
+        view.form.questions.filter { !$0.isVoted && $0.each == nil }.map(comments)
+            .appending(view.form.commentsOnShuffledOptions.filter { $0.each == nil }.map(shownOrder))
+    }
+
+    var shownOrders: [ExportColumn] { view.form.commentsOnShuffledOptions.map(shownOrder) }
 
     /// What labels imply: the track of a segment's row, and each ranking as one flat list, which Croissant can describe.
     var derived: [ExportColumn] {
@@ -92,6 +97,15 @@ struct FormColumns {
             task.comments(on: question).enumerated().map { element, texts -> ColumnValue? in
                 let isActive = task.answer.asks(question, about: element, of: task.view.form)
                 return texts.isEmpty && !isActive ? nil : .list(texts.map(ColumnValue.string))
+            }
+        }
+    }
+
+    private func shownOrder(_ comment: QuestionSettings) -> ExportColumn {
+        let meaning = "for each text in \(Markdown.code(comment.name)), the order in which its author saw the options"
+        return column("_shown_order", of: comment, .list(of: .string), meaning) { task in
+            task.shownOrders(ofCommentsOn: comment).map { orders -> ColumnValue? in
+                .list(orders.map { ColumnValue.string($0.joined(separator: ", ")) })
             }
         }
     }

@@ -113,6 +113,13 @@ final class FormTask: Sendable {
         }
     }
 
+    /// For each of `comments`, the options as its author saw them. Empty if that is not known.
+    func shownOrders(ofCommentsOn question: QuestionSettings) -> [[[String]]] {
+        zip(votes(on: question), comments(on: question)).map { votes, comments in
+            comments.indices.map { votes.dropFirst($0).first?.presentation?.order(in: view.form, fields: fields) ?? [] }
+        }
+    }
+
     private func elementCount(of question: QuestionSettings) -> Int {
         guard let list = question.each else { return 1 }
         return answer.members[list]?.elements?.count ?? fields.elements(of: list, role: question.role).count

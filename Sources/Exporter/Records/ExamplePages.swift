@@ -66,7 +66,10 @@ struct ExamplePages: Sendable {
             rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
             if withTimings { timings = try await store.sources.timings(of: rows.map(\.chunk.id)) }
             if withVotes || view.namesQuestions {
-                let all = try await store.versions.votes(of: version, tasks: rows.map(\.label.task))
+                var all = try await store.versions.votes(of: version, tasks: rows.map(\.label.task))
+                if !view.form.commentsOnShuffledOptions.isEmpty {
+                    all = try await store.versions.addingPresentations(to: all)
+                }
                 votes = Dictionary(grouping: all, by: \.task)
             }
         } catch {

@@ -1,14 +1,14 @@
-internal import QuorumCore
+package import QuorumCore
 
 /// Who decided a label, as the column `label_source` says it.
-enum LabelSource: String, Sendable {
+package enum LabelSource: String, Sendable {
     case people, expert, model
     /// The label is a gold task's known answer.
     case gold
 
-    static let column = "label_source"
+    package static let column = "label_source"
 
-    init(_ label: ConsensusLabel) {
+    package init(_ label: ConsensusLabel) {
         self =
             switch label.method {
             case ConsensusLabel.adjudicated: .expert

@@ -87,6 +87,8 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         let setAside: Bool
         /// Only for comparisons: whether the annotator saw `b` first. `answer` refers to `a` and `b` either way.
         let swapped: Bool?
+        /// The compared or ranked fields in the order in which the annotator saw them. Omitted for imported answers.
+        let shownOrder: [String]?
     }
 
     enum Suggestion: String, Codable, Sendable, CaseIterable {
@@ -100,6 +102,8 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     }
 
     let id: TaskID
+    /// What the pages call it. Numbers start at 1 in each project.
+    let number: Int
     /// Whether it needs answers, has its label, needs an expert or was discarded.
     let state: TaskState
     /// The recording or text that it asks about.
@@ -117,6 +121,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
 
     init(_ detail: TaskDetail, of project: Project, names: UserNames) throws {
         id = detail.task.id
+        number = detail.number
         state = detail.task.state
         chunk = Chunk(of: detail, form: project.form)
         consensus = detail.consensus.map {
@@ -130,12 +135,15 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         let explanation = TaskExplanation(detail, of: project.question, policy: policy)
         reason = explanation.reason
         words = explanation.words
+        let fields = detail.presentations.isEmpty ? nil : TaskFields(of: project.form, in: detail.chunk.content)
         annotations = detail.annotations.map {
-            Annotation(
+            let shown = detail.presentations[$0.id]
+            return Annotation(
                 id: $0.id, annotator: names[$0.annotator], answer: $0.answer, key: $0.key,
                 submittedAt: $0.submittedAt.dateTime,
                 suggestion: Suggestion($0),
-                setAside: $0.isSetAside, swapped: detail.swappedAnswers?.contains($0.id))
+                setAside: $0.isSetAside, swapped: detail.chunk.content.pair == nil ? nil : shown?.isSwapped ?? false,
+                shownOrder: fields.flatMap { shown?.order(in: project.form, fields: $0) })
         }
     }
 }

@@ -40,6 +40,8 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
     let stuckTasks: Int
     /// The open tasks that are flagged as private, and are served to nobody until an expert decides.
     let withheldTasks: Int
+    /// How many of the settled tasks have their label from a model.
+    let modelLabels: Int
 
     init(_ timeline: ProjectTimeline, in calendar: LocalDays, now: Timestamp) {
         var settled: [Int64: Int] = [:]
@@ -47,6 +49,7 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
         today = CalendarDate(day: calendar.day(of: now))
         tasks = ProgressJSON.counts(timeline.tasks)
         days = settled.sorted { $0.key < $1.key }.map { Day(date: CalendarDate(day: $0.key), settled: $0.value) }
+        modelLabels = timeline.modelLabels
         workers = timeline.workers
         stuckTasks = timeline.stuckTasks
         withheldTasks = timeline.withheldTasks

@@ -21,13 +21,14 @@ struct TaskFilterParameters: Sendable {
     private let differsFromModel = QueryParameter.string("differs_from_model")
     private let differsFromAnnotator = QueryParameter.optionalInteger("differs_from_annotator", in: 1...Int.max)
     private let tasks = QueryParameter.string("tasks")
+    private let byNumber = QueryParameter.choice("by_number", of: Switch.self).ignoringEmptyValue
     /// A JSON list of `TaskFilterJSON.Column`.
     private let columns = QueryParameter.string("columns")
 
     var all: [any QueryParameterProtocol] {
         [
             q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
-            skipped, differsFromModel, differsFromAnnotator, tasks, question,
+            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber,
         ]
     }
 
@@ -45,10 +46,11 @@ struct TaskFilterParameters: Sendable {
         filter.differsFromModel = try request[differsFromModel]
         filter.differsFromAnnotator = try request[differsFromAnnotator].map { UserID(Int64($0)) }
         filter.tasks = try request[tasks].map(Self.parseTasks)
+        filter.byNumber = try request[byNumber].map { $0 == .true }
         return filter
     }
 
-    private static func parseTasks(_ text: String) throws -> [TaskID] {
+    static func parseTasks(_ text: String) throws -> [TaskID] {
         try text.split(separator: ",").map { number in
             guard let task = TaskID(FieldRules.trimmed(String(number))) else {
                 throw DomainError.invalid(

@@ -28,6 +28,8 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     }
 
     let id: TaskID
+    /// What the pages call it. Numbers start at 1 in each project.
+    let number: Int
     /// The ID of its row in the imported table.
     @Nullable var item: String?
     /// Whether it needs answers, has its label, needs an expert or was discarded.
@@ -78,6 +80,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         let detail = found.detail
         let counted = detail.annotations.filter { !$0.isSetAside }
         id = detail.task.id
+        number = detail.number
         item = found.item
         state = detail.task.state
         replaced = detail.isReplaced
@@ -139,10 +142,13 @@ struct TaskFilterChoicesJSON: Codable, Sendable {
     let annotators: [Choice]
     /// The models that have made predictions, newest first.
     let models: [String]
+    /// What the imported tables call the columns `text`, `a` and `b`, where they all agree.
+    let columnNames: [String: String]
 
     init(_ choices: TaskFilterChoices) {
         columns = choices.columns
         models = choices.models
+        columnNames = choices.columnNames
         sources = choices.sources.map { Choice(id: $0.id.value, name: $0.name) }
         annotators = choices.annotators.map { Choice(id: $0.id.value, name: $0.name) }
     }
@@ -162,7 +168,7 @@ extension TaskRowJSON {
     /// - Parameter partial: What is decided so far, for a task without a label.
     func labels(in form: Form, of task: FoundTask, partial: String?) -> [JSONValue] {
         let label = (consensus?.label ?? partial).map { form.values(in: $0) }
-        let given = hidden ? [] : task.detail.annotations.filter { !$0.isSetAside }
+        let given = task.detail.visibleAnswers
         return form.columnQuestions.map { question in
             guard !question.isVoted else { return JSONValue(label?.members[question.name] ?? .null) }
             let comments = given.flatMap { form.values(in: $0.answer)[question] }.compactMap(\.self)

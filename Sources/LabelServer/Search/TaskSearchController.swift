@@ -2,14 +2,11 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
-import NIOCore
 import QuorumCore
 
 /// Searching a project's tasks, and downloading the matches.
 struct TaskSearchController: Controller {
     private enum Direction: String, CaseIterable, Sendable { case asc, desc }
-
-    private static let downloadPageSize = 1024
 
     let tag = APITag.labeling
     let search: TaskSearchService
@@ -24,6 +21,7 @@ struct TaskSearchController: Controller {
     private let showAnnotator = QueryParameter.optionalInteger("show_annotator", in: 1...Int.max)
     private let after = QueryParameter.string("after")
     private let limit = QueryParameter.limit(max: 500, default: 100)
+    private let tasks = QueryParameter.string("tasks")
     private let format = QueryParameter.choice("format", of: TaskDownload.Format.self)
     private let separator = QueryParameter.choice("separator", of: TaskDownload.Separator.self)
 
@@ -83,6 +81,27 @@ struct TaskSearchController: Controller {
         ) { request, context in
             try await download(request, context)
         }
+
+        Endpoint(
+            .get, "projects/:project/task-search/table-summary", name: "summarize_table",
+            summary: "Count the rows of the labeled table, and the texts that CSV or Excel cannot keep as they are",
+            access: .member(.results, scopes: [.read]),
+            response: .json(TableSummaryJSON.self)
+        ) { _, context in
+            try await downloads(matching: TaskFilter(), revealing: false, for: context).summary()
+        }
+
+        Endpoint(
+            .get, "projects/:project/task-numbers", name: "get_task_numbers",
+            summary: "Get the numbers that the pages show for tasks, by their IDs",
+            access: .member(.results, scopes: [.read]),
+            query: [tasks],
+            response: .json([String: Int].self, under: "numbers")
+        ) { request, context in
+            let ids = try TaskFilterParameters.parseTasks(request[tasks] ?? "")
+            let numbers = try await search.store.review.numbers(of: ids, in: context.project)
+            return Dictionary(uniqueKeysWithValues: numbers.map { (String($0.key.value), $0.value) })
+        }
     }
 
     private func order(of request: Request) throws -> TaskOrder {
@@ -103,44 +122,27 @@ struct TaskSearchController: Controller {
         return cursor
     }
 
-    /// Streams the matches in ID order, without private ones. Each page is recorded as seen before it is sent.
-    private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
-        let filter = try filters.filter(of: request).validated()
-        let revealing = try request[reveal] == .true
-        let store = search.store
-        let project = try await store.projects.project(context.project)
+    private func downloads(matching filter: TaskFilter, revealing: Bool, for reader: MemberContext) async throws
+        -> DownloadService
+    {
+        let project = try await search.store.projects.project(reader.project)
         try filter.subject(in: project)
-        let columns = try await store.review.filterChoices(in: project.id).columns.filter {
-            !project.form.fieldsInMetadata.map(\.name).contains($0)
-        }
-        let table = try await LabeledTable(store.sources.headers(in: project.id), imported: columns, of: project)
-        let download = try TaskDownload(
-            format: request[format] ?? .csv, separator: request[separator] ?? .comma, form: project.form,
-            columns: columns, table: table)
+        return DownloadService(
+            search: search, reader: reader, project: project, filter: filter, isRevealing: revealing,
+            names: try await search.store.accounts.userNames())
+    }
+
+    private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
+        let service = try await downloads(
+            matching: filters.filter(of: request).validated(), revealing: request[reveal] == .true, for: context)
+        let (format, separator) = try (request[self.format] ?? .csv, request[self.separator] ?? .comma)
         // A page names the labeled table after its project, which it can only do if the header has no name.
-        let name = "; filename=\"tasks-\(context.project).\(download.format.rawValue)\""
+        let name = "; filename=\"tasks-\(context.project).\(format.rawValue)\""
         let headers: HTTPFields = [
-            .contentType: download.format.mediaType, .cacheControl: "no-store",
-            .contentDisposition: "attachment" + (download.format == .table ? "" : name),
+            .contentType: format.mediaType, .cacheControl: "no-store",
+            .contentDisposition: "attachment" + (format.isLabeledTable ? "" : name),
         ]
         guard request.method != .head else { return Response(status: .ok, headers: headers) }
-        let names = try await search.store.accounts.userNames()
-        let body = ResponseBody { writer in
-            var (pending, cursor) = (download.header, TaskCursor?.none)
-            repeat {
-                let page = try await search.search(
-                    filter, order: TaskOrder(), after: cursor, limit: Self.downloadPageSize, revealing: revealing,
-                    isBulk: true, for: context)
-                let withheld = try await store.labeling.privateTasks(among: page.tasks.map(\.detail.task.id))
-                let tasks = page.tasks.filter { !withheld.contains($0.detail.task.id) }
-                let partial = try await store.review.partialLabels(
-                    of: download.format == .table ? tasks.map(\.detail) : [], in: project, for: context.user.viewer)
-                pending += try await blocking { try download.lines(of: tasks, partialLabels: partial, names: names) }
-                if !pending.isEmpty { try await writer.write(ByteBuffer(bytes: pending)) }
-                (pending, cursor) = ([], page.next)
-            } while cursor != nil
-            try await writer.finish(nil)
-        }
-        return Response(status: .ok, headers: headers, body: body)
+        return Response(status: .ok, headers: headers, body: try await service.body(as: format, separator: separator))
     }
 }

@@ -24,6 +24,17 @@ struct VersionHistoryController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/versions/:version/splits", name: "count_version_splits",
+            summary: "Count the examples in each split of a version, without erased ones",
+            access: .member(.results, scopes: [.read]),
+            response: .json([String: Int].self, under: "splits")
+        ) { _, context in
+            let version = try await store.versions.version(named: context.pathParameter("version"), of: context.project)
+            let sizes = try await store.versions.splitSizes(of: version.id)
+            return Dictionary(uniqueKeysWithValues: Split.allCases.map { ($0.rawValue, sizes[$0] ?? 0) })
+        }
+
+        Endpoint(
             .get, "projects/:project/versions/:version/diff", name: "diff_versions",
             summary: "Compare a version with a base version, by default its parent",
             access: .member(.results, scopes: [.read]),

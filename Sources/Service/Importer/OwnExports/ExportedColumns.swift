@@ -38,6 +38,8 @@ struct ExportedColumns {
         unused = table.columns.map(\.name).filter { name in
             Self.provenance.contains(name) || counts.contains(name)
                 || Self.derived.contains(name) && !taken.contains(name)
+                || name.hasSuffix("_shown_order") && !taken.contains(name)
+                    && table[String(name.dropLast("_shown_order".count))] != nil
                 || name.hasPrefix("target_") && Int(name.dropFirst("target_".count)) != nil
         }
         others = ItemMetadata(

@@ -28,7 +28,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         let max: String?
     }
 
-    /// Words and "quoted phrases" that must all occur in the fields or written labels; or a task's number or item ID.
+    /// Words and "quoted phrases" that must all occur in the fields or written labels; or a task's ID or item ID.
     package var q: String?
     /// The label of a settled task, or one of its labels.
     package var label: String?
@@ -58,9 +58,11 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var differsFromModel: String?
     /// Settled tasks whose label is not this person's answer.
     package var differsFromAnnotator: UserID?
-    /// At most 1,000 task numbers. In a query, they are separated by commas.
+    /// At most 1,000 task IDs. In a query, they are separated by commas.
     package var tasks: [TaskID]?
     package var columns: [Column]?
+    /// Whether `q` names a task by its `number` instead of its ID.
+    package var byNumber: Bool?
 
     package init() {}
 
@@ -68,6 +70,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package func validated() throws -> TaskFilter {
         var filter = TaskFilter()
         filter.text = try Self.text(q.map(FieldRules.trimmed), field: "q", maxLength: Self.maxTextLength)
+        filter.usesNumbers = byNumber == true && filter.text != nil
         filter.label = try Self.text(label, field: "label")
         filter.question = try Self.text(question, field: "question")
         filter.state = state

@@ -90,19 +90,19 @@ extension ReviewStore.Transaction {
         var (details, shown): ([TaskDetail], [TaskID]) = ([], [])
         for var row in try query(
             """
-            SELECT \(Chunk.isReplaced), t.extra_agree, \(LabelingTask.columns), \(Chunk.columns), \(Source.columns),
-                \(StoredLabel.columns)
+            SELECT \(Chunk.isReplaced), t.extra_agree, t.number, \(LabelingTask.columns), \(Chunk.columns),
+                \(Source.columns), \(StoredLabel.columns)
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
             LEFT JOIN consensus d ON d.task = t.id
             WHERE t.id IN (\(page)) ORDER BY t.id
             """, arguments)
         {
-            let (isReplaced, extraAgree): (Bool, Int) = try (row.next(), row.next())
+            let (isReplaced, extraAgree, number): (Bool, Int, Int) = try (row.next(), row.next(), row.next())
             let (task, chunk, source, label) = try row.decode(
                 LabelingTask.self, Chunk.self, Source.self, StoredLabel?.self)
             let answers = annotations[task.id] ?? []
             let detail = TaskDetail(
-                task: task, chunk: chunk, source: source, annotations: answers,
+                task: task, number: number, chunk: chunk, source: source, annotations: answers,
                 consensus: label?.consensus(among: answers), earlierLabel: earlierLabels[task.id],
                 isReplaced: isReplaced, extraAgree: extraAgree)
             let isConcealed = detail.showsAnswers && hides(detail)
@@ -110,31 +110,11 @@ extension ReviewStore.Transaction {
             details.append(isConcealed ? detail.hidden(from: viewing?.viewer) : detail)
         }
         try show(shown)
-        guard details.contains(where: \.chunk.isPair) else { return details }
-        let swapped = try swappedAnswers(ofTasks: page, arguments)
-        for index in details.indices where details[index].chunk.isPair {
-            details[index].swappedAnswers = swapped.intersection(details[index].annotations.map(\.id))
-        }
+        guard let answered = details.first(where: { !$0.annotations.isEmpty }) else { return details }
+        let form = try storedForm(ofTask: answered.task.id)
+        guard answered.chunk.content.pair != nil || form?.shuffledQuestion != nil else { return details }
+        let presentations = try presentations(of: Array(annotations.keys))
+        for index in details.indices { details[index].presentations = presentations[details[index].task.id] ?? [:] }
         return details
-    }
-
-    /// Returns the answers that were given to swapped sides.
-    ///
-    /// - Parameter page: A query for task IDs, with placeholders for `arguments`.
-    private func swappedAnswers(
-        ofTasks page: String, _ arguments: [any SQLConvertible]
-    ) throws(StoreError) -> Set<AnnotationID> {
-        let rows = try query(
-            """
-            SELECT a.id FROM annotation a JOIN assignment g ON g.id = a.assignment
-            WHERE a.task IN (\(page)) AND g.swapped = 1
-            """, arguments)
-        return Set(try rows.decodeAll(AnnotationID.self))
-    }
-}
-
-extension Chunk {
-    fileprivate var isPair: Bool {
-        if case .text(let span) = content { span.pair != nil } else { false }
     }
 }

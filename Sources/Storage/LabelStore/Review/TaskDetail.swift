@@ -3,6 +3,8 @@ package import QuorumCore
 /// A task with its content, answers and label.
 package struct TaskDetail: Sendable, Hashable {
     package let task: LabelingTask
+    /// From 1 in each project.
+    package let number: Int
     package let chunk: Chunk
     package let source: Source
     /// Oldest first.
@@ -10,8 +12,8 @@ package struct TaskDetail: Sendable, Hashable {
     package let consensus: ConsensusLabel?
     /// What had settled before the task was opened again for added questions.
     package internal(set) var earlierLabel: EarlierLabel?
-    /// For a comparison, the answers whose authors saw `b` first. Otherwise nil.
-    package internal(set) var swappedAnswers: Set<AnnotationID>?
+    /// How each answer's author saw the task. Empty unless it has options that are shuffled.
+    package internal(set) var presentations: [AnnotationID: Presentation] = [:]
     /// Whether the task was discarded because a cut of its chunk was moved.
     package var isReplaced = false
     /// How many more answers must match than the project's quorum asks.
@@ -31,7 +33,8 @@ package struct TaskDetail: Sendable, Hashable {
                     isSetAside: $0.isSetAside)
         }
         return TaskDetail(
-            task: task, chunk: chunk, source: source, annotations: blanks, consensus: nil, isReplaced: isReplaced,
+            task: task, number: number, chunk: chunk, source: source, annotations: blanks, consensus: nil,
+            isReplaced: isReplaced,
             extraAgree: extraAgree, isHidden: consensus != nil || annotations.contains { $0.annotator != viewer })
     }
 }

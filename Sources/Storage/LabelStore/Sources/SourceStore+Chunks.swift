@@ -104,10 +104,12 @@ extension SourceStore.Transaction {
             """, source
         ).decode(Int64.self, Int.self)
         var tasks: [LabelingTask] = []
+        let firstNumber = try nextTaskNumber(in: project.id)
         for (ordinal, chunk) in zip(first..., chunks) {
             tasks.append(
                 try insertTask(
-                    for: insert(chunk, of: source, ordinal: ordinal), item: chunk.details.item, in: project,
+                    for: insert(chunk, of: source, ordinal: ordinal), number: firstNumber + tasks.count,
+                    item: chunk.details.item, in: project,
                     at: project.dispatch.position(source: source.value, ordinal: ordinal),
                     excluding: project.dispatch.servesOwnUploads ? 0 : uploader))
         }
@@ -146,14 +148,16 @@ extension SourceStore.Transaction {
 
     /// - Parameter account: The user who may not answer the task, or 0 for none.
     func insertTask(
-        for chunk: ChunkID, item: String? = nil, in project: Project, at position: Int64, excluding account: Int64
+        for chunk: ChunkID, number: Int, item: String? = nil, in project: Project, at position: Int64,
+        excluding account: Int64
     ) throws(StoreError) -> LabelingTask {
         let outcome = project.question.decide([], policy: project.policy).outcome
         let id: TaskID = try fetchOne(
             """
-            INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, barred, item)
-            VALUES ($1, $2, 'open', 0, 0, $3, $4, $5, $6, $7) RETURNING id
-            """, project.id, chunk, outcome.wanted, project.policy.max, position, account, item)
+            INSERT INTO task (project, chunk, state, answers, leases, wanted, max_answers, position, barred, item,
+                              number)
+            VALUES ($1, $2, 'open', 0, 0, $3, $4, $5, $6, $7, $8) RETURNING id
+            """, project.id, chunk, outcome.wanted, project.policy.max, position, account, item, number)
         try drawNewTasks(of: [chunk], in: project)
         return LabelingTask(id: id, project: project.id, chunk: chunk, state: .open, maxAnswers: project.policy.max)
     }
@@ -171,15 +175,20 @@ extension TaskInserting {
             try project.dispatch.servesOwnUploads
             ? 0 : one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode()
         let wanted = project.question.decide([], policy: project.policy).outcome.wanted
-        let rows = tasks.map { chunk, position, item -> [SQLValue] in
-            [
+        let firstNumber = try nextTaskNumber(in: project.id)
+        let rows = zip(firstNumber..., tasks).map { number, task -> [SQLValue] in
+            let (chunk, position, item) = task
+            return [
                 project.id.sql, chunk.sql, "open".sql, 0.sql, 0.sql, wanted.sql, project.policy.max.sql, position.sql,
-                barred.sql, item.sql,
+                barred.sql, item.sql, number.sql,
             ]
         }
         try insert(
             rows, into: "task",
-            ["project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item"])
+            [
+                "project", "chunk", "state", "answers", "leases", "wanted", "max_answers", "position", "barred", "item",
+                "number",
+            ])
         try drawNewTasks(of: tasks.map(\.chunk), in: project)
     }
 }

@@ -26,6 +26,7 @@ package struct ProjectTimeline: Sendable {
     package let stuckTasks: Int
     /// The open tasks that are flagged as private. They do not count as stuck.
     package let withheldTasks: Int
+    package let modelLabels: Int
 }
 
 extension StatisticsStore {
@@ -33,6 +34,10 @@ extension StatisticsStore {
         // Without the order, PostgreSQL may read the table from its start instead of using an index.
         try await readExists(
             "SELECT 1 FROM task WHERE project = $1 AND state = 'open' ORDER BY discarded, id LIMIT 1", project)
+    }
+
+    package func modelLabelCount(in project: ProjectID) async throws(StoreError) -> Int {
+        try await read { (db) throws(StoreError) in try db.modelLabelCount(in: project) }
     }
 
     /// - Complexity: O(*p*) for *p* periods, plus counting the tasks in an index.
@@ -78,7 +83,19 @@ extension StatisticsStore {
             }
             return ProjectTimeline(
                 periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks,
-                withheldTasks: try db.fetchOne("SELECT COUNT(*) \(Privacy.undecidedOpenTasks)", project))
+                withheldTasks: try db.fetchOne("SELECT COUNT(*) \(Privacy.undecidedOpenTasks)", project),
+                modelLabels: try db.modelLabelCount(in: project))
         }
+    }
+}
+
+extension StatisticsStore.Transaction {
+    /// The number of tasks whose label is an accepted prediction. The two tallies differ by just these.
+    fileprivate func modelLabelCount(in project: ProjectID) throws(StoreError) -> Int {
+        try fetchOne(
+            """
+            SELECT CAST((SELECT COALESCE(SUM(labels), 0) FROM label_tally WHERE project = $1)
+                - (SELECT COALESCE(SUM(labels), 0) FROM training_tally WHERE project = $1) AS BIGINT)
+            """, project)
     }
 }

@@ -29,10 +29,13 @@ package struct VersionVote: Sendable, Hashable {
     package let key: String
     /// Whether the annotator is known not to have seen other answers in Quorum.
     package let isBlind: Bool
+    /// Set by `addingPresentations`.
+    package internal(set) var presentation: Presentation?
 
     /// The same vote with a part of its answer, such as one question of a form.
     package func answering(_ answer: String, key: String) -> VersionVote {
         VersionVote(
-            annotation: annotation, task: task, annotator: annotator, answer: answer, key: key, isBlind: isBlind)
+            annotation: annotation, task: task, annotator: annotator, answer: answer, key: key, isBlind: isBlind,
+            presentation: presentation)
     }
 }

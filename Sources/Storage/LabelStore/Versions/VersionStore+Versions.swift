@@ -69,6 +69,19 @@ extension VersionStore {
         }
     }
 
+    /// Counts what `examples` returns, by split.
+    package func splitSizes(of version: VersionID) async throws(StoreError) -> [Split: Int] {
+        try await read { (db) throws(StoreError) in
+            try db.all(
+                """
+                SELECT \(VersionExample.splitLookup), COUNT(*) FROM version_example e
+                JOIN task t ON t.id = e.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+                WHERE e.version = $1 AND \(VersionExample.hasContent) GROUP BY 1
+                """, version
+            ).decodeDictionary()
+        }
+    }
+
     /// Returns a page of a version's votes in annotation ID order.
     package func votes(
         of version: VersionID, after: AnnotationID?, limit: Int

@@ -17,6 +17,7 @@ from .schemas import (
     PendingWork,
     Served,
     Submission,
+    TableSummary,
     Task,
     TaskRow,
     TasksLeft,
@@ -111,6 +112,10 @@ class LookUpTextRequest(TypedDict):
     text: str
 
 
+class GetTaskNumbersResponse(TypedDict):
+    numbers: dict[str, int]
+
+
 class SearchTasksResponse(TypedDict):
     next: str | None
     tasks: list[TaskRow]
@@ -128,6 +133,7 @@ class ListTaskFilterChoicesResponseSourcesItem(TypedDict):
 
 class ListTaskFilterChoicesResponse(TypedDict):
     annotators: list[ListTaskFilterChoicesResponseAnnotatorsItem]
+    column_names: dict[str, str]
     columns: list[str]
     models: list[str]
     sources: list[ListTaskFilterChoicesResponseSourcesItem]
@@ -381,6 +387,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
+        by_number: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a recording or a part of it, with their versions and splits.
 
@@ -409,6 +416,7 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "question": question,
+                "by_number": by_number,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -436,6 +444,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
+        by_number: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a text or a near copy, with their versions and splits.
 
@@ -464,6 +473,7 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "question": question,
+                "by_number": by_number,
             },
         )
         return cast(Lookup, response.body)
@@ -476,6 +486,15 @@ class LabelingAPI(Resource):
         annotate.
         """
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/remarks/{remark}").headers
+
+    def get_task_numbers(self, project: int, *, tasks: str | None = None) -> GetTaskNumbersResponse:
+        """Get the numbers that the pages show for tasks, by their IDs.
+
+        `GET /api/v1/projects/{project}/task-numbers`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/task-numbers", query={"tasks": tasks})
+        return cast(GetTaskNumbersResponse, response.body)
 
     def search_tasks(
         self,
@@ -498,6 +517,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
+        by_number: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
@@ -535,6 +555,7 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "question": question,
+                "by_number": by_number,
                 "sort": sort,
                 "sort_column": sort_column,
                 "order": order,
@@ -578,6 +599,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
+        by_number: Literal["true", "false"] | None = None,
     ) -> CountTasksResponse:
         """Count the tasks that match a filter, by state.
 
@@ -605,6 +627,7 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "question": question,
+                "by_number": by_number,
             },
         )
         return cast(CountTasksResponse, response.body)
@@ -630,7 +653,8 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
-        format: Literal["csv", "jsonl", "table"] | None = None,
+        by_number: Literal["true", "false"] | None = None,
+        format: Literal["csv", "jsonl", "table", "xlsx"] | None = None,
         separator: Literal["comma", "semicolon"] | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> Iterator[bytes]:
@@ -660,11 +684,21 @@ class LabelingAPI(Resource):
                 "differs_from_annotator": differs_from_annotator,
                 "tasks": tasks,
                 "question": question,
+                "by_number": by_number,
                 "format": format,
                 "separator": separator,
                 "reveal": reveal,
             },
         )
+
+    def summarize_table(self, project: int) -> TableSummary:
+        """Count the rows of the labeled table, and the texts that CSV or Excel cannot keep as they are.
+
+        `GET /api/v1/projects/{project}/task-search/table-summary`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/task-search/table-summary")
+        return cast(TableSummary, response.body)
 
     def list_tasks(
         self, project: int, *, after: int | None = None, limit: int | None = None, state: TaskState | None = None
@@ -835,6 +869,7 @@ class LabelingAPI(Resource):
         differs_from_annotator: int | None = None,
         tasks: str | None = None,
         question: str | None = None,
+        by_number: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
@@ -866,6 +901,7 @@ class LabelingAPI(Resource):
                 differs_from_annotator=differs_from_annotator,
                 tasks=tasks,
                 question=question,
+                by_number=by_number,
                 sort=sort,
                 sort_column=sort_column,
                 order=order,

@@ -120,6 +120,18 @@ class TryModelRequest(_TryModelRequestRequired, total=False):
     version: str | None
 
 
+class _CreateOfferChoicesRequestRequired(TypedDict):
+    model: str
+
+
+class CreateOfferChoicesRequest(_CreateOfferChoicesRequestRequired, total=False):
+    independent: bool | None
+
+
+class CreateOfferChoicesResponse(TypedDict):
+    offers: list[Offer]
+
+
 class ListOffersResponse(TypedDict):
     looks: int
     offers: list[Offer]
@@ -314,6 +326,15 @@ class ModelsAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/projects/{project}/model/trials", body)
         return cast(ModelTrial, response.body)
+
+    def create_offer_choices(self, project: int, body: CreateOfferChoicesRequest) -> CreateOfferChoicesResponse:
+        """Make offers for budgets of 2, 5 and 10% in one look at the sample.
+
+        `POST /api/v1/projects/{project}/offer-choices`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/offer-choices", body)
+        return cast(CreateOfferChoicesResponse, response.body)
 
     def list_offers(self, project: int) -> ListOffersResponse:
         """List the latest offers, newest first.

@@ -18,6 +18,15 @@ class ListDataChecksResponse(TypedDict):
     checks: list[DataCheck]
 
 
+class _AcceptDataCheckProblemRequestRequired(TypedDict):
+    problem: str
+    reason: str
+
+
+class AcceptDataCheckProblemRequest(_AcceptDataCheckProblemRequestRequired, total=False):
+    splits: list[str] | None
+
+
 class CreateDataCheckProjectRequest(TypedDict):
     name: str
     policy: str
@@ -35,10 +44,13 @@ class _RunDataCheckRequestRequired(TypedDict):
 class RunDataCheckRequest(_RunDataCheckRequestRequired, total=False):
     id: str | None
     accept_loss: bool | None
+    check_cleaned: bool | None
     divide: bool | None
+    drop: list[str] | None
     drop_empty: bool | None
     drop_violations: bool | None
     group: str | None
+    ignore: list[str] | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
@@ -96,6 +108,24 @@ class QualityAPI(Resource):
         Admins only. API tokens need the scope manage.
         """
         return self._transport.request("DELETE", f"/api/v1/data-checks/{check}").headers
+
+    def accept_data_check_problem(self, check: int, body: AcceptDataCheckProblemRequest) -> DataCheck:
+        """Accept a problem of the report with a reason, and check the tables again.
+
+        `POST /api/v1/data-checks/{check}/accepted-problems`
+        Admins only. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/data-checks/{check}/accepted-problems", body)
+        return cast(DataCheck, response.body)
+
+    def reopen_data_check_problem(self, check: int, decision: int) -> DataCheck:
+        """Stop accepting a problem, and check the tables again.
+
+        `DELETE /api/v1/data-checks/{check}/accepted-problems/{decision}`
+        Admins only. API tokens need the scope manage.
+        """
+        response = self._transport.request("DELETE", f"/api/v1/data-checks/{check}/accepted-problems/{decision}")
+        return cast(DataCheck, response.body)
 
     def correct_data_check(self, check: int) -> DataCheck:
         """Start writing the tables with the labels that the project has settled.

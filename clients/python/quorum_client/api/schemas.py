@@ -168,6 +168,15 @@ class Acceptance(TypedDict):
     undone_at: str | None
 
 
+class AcceptedProblem(TypedDict):
+    id: int
+    author: str
+    created_at: str
+    problem: str
+    reason: str
+    summary: str
+
+
 class ActivityDisagreementsItem(TypedDict):
     first: str
     second: str
@@ -417,6 +426,17 @@ class DataCheckOutcomeCleaned(_DataCheckOutcomeCleanedRequired, total=False):
     relabeled: int | None
 
 
+class _DataCheckOutcomeRemainingItemRequired(TypedDict):
+    id: str
+    checks: list[str]
+    severity: str
+    splits: list[str]
+
+
+class DataCheckOutcomeRemainingItem(_DataCheckOutcomeRemainingItemRequired, total=False):
+    rows: int | None
+
+
 class _DataCheckOutcomeRequired(TypedDict):
     doubted_rows: int
     doubted_tasks: int
@@ -425,6 +445,7 @@ class _DataCheckOutcomeRequired(TypedDict):
 class DataCheckOutcome(_DataCheckOutcomeRequired, total=False):
     cleaned: DataCheckOutcomeCleaned | None
     not_cleaned: str | None
+    remaining: list[DataCheckOutcomeRemainingItem] | None
 
 
 class DataCheckSettingsFilesItem(TypedDict):
@@ -439,10 +460,13 @@ class _DataCheckSettingsRequired(TypedDict):
 class DataCheckSettings(_DataCheckSettingsRequired, total=False):
     id: str | None
     accept_loss: bool | None
+    check_cleaned: bool | None
     divide: bool | None
+    drop: list[str] | None
     drop_empty: bool | None
     drop_violations: bool | None
     group: str | None
+    ignore: list[str] | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
@@ -453,6 +477,7 @@ class DataCheckSettings(_DataCheckSettingsRequired, total=False):
 
 class DataCheck(TypedDict):
     id: int
+    accepted: list[AcceptedProblem]
     changed_at: str
     corrected: DataCheckCorrected | None
     expires_at: str | None
@@ -760,6 +785,12 @@ class GateFailuresItem(TypedDict):
     summary: str
 
 
+class GateAcceptedItem(TypedDict):
+    problem: str
+    reason: str
+    summary: str
+
+
 class _GateRequired(TypedDict):
     checks: list[GateChecksItem]
     fail_on: str
@@ -768,6 +799,7 @@ class _GateRequired(TypedDict):
 
 
 class Gate(_GateRequired, total=False):
+    accepted: list[GateAcceptedItem] | None
     reason: str | None
 
 
@@ -978,6 +1010,7 @@ class _TaskAnnotationsItemRequired(TypedDict):
 
 
 class TaskAnnotationsItem(_TaskAnnotationsItemRequired, total=False):
+    shown_order: list[str] | None
     swapped: bool | None
 
 
@@ -1020,6 +1053,7 @@ class _TaskRequired(TypedDict):
     annotations: list[TaskAnnotationsItem]
     chunk: Chunk
     consensus: Consensus | None
+    number: int
     reason: str
     state: TaskState
     words: list[TaskWordsItem] | None
@@ -1087,6 +1121,7 @@ class _TaskRowRequired(TypedDict):
     item: str | None
     leading: TaskRowLeading | None
     max_answers: int
+    number: int
     own_answer: str | None
     prediction: ComparedAnswer | None
     replaced: bool
@@ -1327,6 +1362,7 @@ class Offer(TypedDict):
     accuracy: Share
     budget: float
     changed_tasks: list[int]
+    choices: int
     created_at: str
     group_limit: int | None
     is_accepted: bool
@@ -1809,6 +1845,12 @@ class TablePreview(_TablePreviewRequired, total=False):
     tool: str | None
 
 
+class TableSummary(TypedDict):
+    escaped_texts: int
+    long_texts: int
+    rows: int
+
+
 class UnchangedTasks(TypedDict):
     count: int
     reason: UnchangedTasksReason
@@ -1843,6 +1885,7 @@ class TaskFilterColumnsItem(_TaskFilterColumnsItemRequired, total=False):
 class TaskFilter(TypedDict, total=False):
     annotator: int | None
     before: str | None
+    by_number: bool | None
     columns: list[TaskFilterColumnsItem] | None
     differs_from_annotator: int | None
     differs_from_model: str | None
@@ -1879,6 +1922,7 @@ class TimelineFinish(TypedDict):
 class Timeline(TypedDict):
     days: list[TimelineDaysItem]
     finish: TimelineFinish | None
+    model_labels: int
     pace: float | None
     previous_pace: float | None
     stuck_tasks: int

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from ..transport import Headers, Resource, segment
 from .schemas import (
+    AcceptedProblem,
     ExportOptions,
     ExportVersionRequest,
     FinishedExport,
@@ -62,12 +63,29 @@ class FreezeVersionRequest(TypedDict, total=False):
     tie_rewordings: bool | None
 
 
+class ListAcceptedProblemsResponse(TypedDict):
+    problems: list[AcceptedProblem]
+
+
+class _AcceptProblemRequestRequired(TypedDict):
+    problem: str
+    reason: str
+
+
+class AcceptProblemRequest(_AcceptProblemRequestRequired, total=False):
+    splits: list[str] | None
+
+
 class ListExportsResponse(TypedDict):
     exports: list[FinishedExport]
 
 
 class ListVersionModelsResponse(TypedDict):
     models: list[VersionModel]
+
+
+class CountVersionSplitsResponse(TypedDict):
+    splits: dict[str, int]
 
 
 class _TagVersionRequestRequired(TypedDict):
@@ -209,6 +227,38 @@ class VersionsAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/versions/{segment(version)}")
         return cast(Version, response.body)
+
+    def list_accepted_problems(self, project: int, version: str) -> ListAcceptedProblemsResponse:
+        """List the accepted problems of a version.
+
+        `GET /api/v1/projects/{project}/versions/{version}/accepted-problems`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/versions/{segment(version)}/accepted-problems"
+        )
+        return cast(ListAcceptedProblemsResponse, response.body)
+
+    def accept_problem(self, project: int, version: str, body: AcceptProblemRequest) -> AcceptedProblem:
+        """Accept a problem of a version's report with a reason, and check the version again.
+
+        `POST /api/v1/projects/{project}/versions/{version}/accepted-problems`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request(
+            "POST", f"/api/v1/projects/{project}/versions/{segment(version)}/accepted-problems", body
+        )
+        return cast(AcceptedProblem, response.body)
+
+    def reopen_problem(self, project: int, version: str, decision: int) -> Headers:
+        """Stop accepting a problem, and check the version again.
+
+        `DELETE /api/v1/projects/{project}/versions/{version}/accepted-problems/{decision}`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request(
+            "DELETE", f"/api/v1/projects/{project}/versions/{segment(version)}/accepted-problems/{decision}"
+        ).headers
 
     def get_export_archive(
         self, project: int, version: str, format: str, *, type: Literal["zip", "tar"] | None = None
@@ -362,6 +412,15 @@ class VersionsAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/versions/{segment(version)}/report.json")
         return response.body
+
+    def count_version_splits(self, project: int, version: str) -> CountVersionSplitsResponse:
+        """Count the examples in each split of a version, without erased ones.
+
+        `GET /api/v1/projects/{project}/versions/{version}/splits`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/versions/{segment(version)}/splits")
+        return cast(CountVersionSplitsResponse, response.body)
 
     def tag_version(self, project: int, version: str, body: TagVersionRequest) -> Version:
         """Add a tag to a version, or move it there from another.

@@ -15,6 +15,8 @@ package struct TaskFilterChoices: Sendable {
     package let annotators: [(id: UserID, name: String)]
     /// The models that have made predictions, newest first.
     package let models: [String]
+    /// By `HeaderColumn.Role`, where all tables use the same name.
+    package let columnNames: [String: String]
 }
 
 extension ReviewStore {
@@ -86,7 +88,16 @@ extension ReviewStore {
                 ).decodeAll { (row) throws(StoreError) in try (id: row.next(), name: row.next()) },
                 models: db.all(
                     "SELECT m.name FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst)", project
-                ).decodeAll())
+                ).decodeAll(),
+                columnNames: db.all(
+                    """
+                    SELECT h.role, MIN(h.name) FROM source s JOIN source_header h ON h.source = s.id
+                    WHERE s.project = $1 AND h.role IS NOT NULL GROUP BY h.role
+                    HAVING COUNT(DISTINCT h.name) = 1 AND COUNT(*) >= (
+                        SELECT COUNT(*) FROM source o
+                        WHERE o.project = $1 AND EXISTS (SELECT 1 FROM chunk c WHERE c.source = o.id))
+                    """, project
+                ).decodeDictionary())
         }
     }
 }

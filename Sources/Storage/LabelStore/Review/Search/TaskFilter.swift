@@ -25,8 +25,10 @@ package struct TaskFilter: Sendable, Hashable {
     }
 
     /// Words and "quoted phrases" that must all occur in the task's text or transcript, in any case. The task with this
-    /// number or item ID matches too, and `#` before either selects that task alone.
+    /// ID or item ID matches too, and `#` before either selects that task alone.
     package var text: String?
+    /// Whether `text` names a task by its number in the project instead of its ID.
+    package var usesNumbers = false
     /// The label of a settled task, or one of its labels.
     package var label: String?
     /// The question of a form that `label` and the differences are about.

@@ -57,7 +57,7 @@ struct TaskQuery {
         if let max = filter.maxAgreement {
             require("\(Self.agreement) < \(bind(max * 100 + 100))", joining: .consensus)
         }
-        if let text = filter.text { try requireText(text, db: db) }
+        if let text = filter.text { try requireText(text, usesNumbers: filter.usesNumbers, db: db) }
         for column in filter.columns { requireColumn(column) }
         if try db.exists("SELECT 1 FROM operation WHERE project = $1 AND kind = 'erasure'", project.id) {
             require("NOT \(Privacy.awaitsErasure)")
@@ -144,13 +144,17 @@ struct TaskQuery {
             """)
     }
 
-    private mutating func requireText(_ text: String, db: any Connection) throws(StoreError) {
+    private mutating func requireText(_ text: String, usesNumbers: Bool, db: any Connection) throws(StoreError) {
         if let words = project.form.commentSearch(in: text) { return requireComment(with: Self.terms(of: words)) }
         let isReference = text.hasPrefix("#")
         let name = isReference ? String(text.dropFirst()) : text
         var named = try db.all("SELECT id FROM task WHERE project = $1 AND item IN ($2, $3)", project.id, name, text)
             .decodeAll(TaskID.self)
-        if let number = TaskID(name) { named = isReference ? [number] : named + [number] }
+        if var id = TaskID(name) {
+            // No task has the ID 0.
+            if usesNumbers { id = try db.task(numbered: Int(id.value), in: project.id) ?? TaskID(0) }
+            named = isReference ? [id] : named + [id]
+        }
         namedTasks = named
         let isNamed = named.map { "t.id = \(bind($0))" }
         // Any other text that starts with `#`, such as a hashtag, is searched for.

@@ -16,6 +16,7 @@ extension ReviewStore.Transaction {
         else { return nil }
         var textFilter = TaskFilter()
         textFilter.text = text
+        textFilter.usesNumbers = filter.usesNumbers
         let search = try TaskQuery(textFilter, in: project, db: self)
         var matches: [Int64] = []
         // PostgreSQL would answer one long list by reading every chunk.

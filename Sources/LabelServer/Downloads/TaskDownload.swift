@@ -4,14 +4,24 @@ import LabelServices
 import LabelStore
 import QuorumCore
 
-/// Writes found tasks as CSV or JSON Lines.
+/// Lays found tasks out as rows, and writes those as CSV or JSON Lines.
 struct TaskDownload: Sendable {
     enum Format: String, CaseIterable, Sendable {
         case csv, jsonl
         /// CSV in the layout of `LabeledTable`, without discarded tasks.
         case table
+        /// The same table as an Excel workbook.
+        case xlsx
 
-        var mediaType: String { self == .jsonl ? "application/x-ndjson" : "text/csv; charset=utf-8" }
+        var isLabeledTable: Bool { self == .table || self == .xlsx }
+
+        var mediaType: String {
+            switch self {
+            case .csv, .table: "text/csv; charset=utf-8"
+            case .jsonl: "application/x-ndjson"
+            case .xlsx: WorkbookWriter.mediaType
+            }
+        }
     }
 
     /// Excel expects semicolons where numbers have a decimal comma.
@@ -44,48 +54,55 @@ struct TaskDownload: Sendable {
 
     /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
     var header: [UInt8] {
-        guard format != .jsonl else { return [] }
+        guard format == .csv || format == .table else { return [] }
         let imported = columns.map { ownNames.contains($0) ? "metadata.\($0)" : $0 }
         let names = format == .table ? table.names : ownNames + imported
         return Array("\u{FEFF}".utf8) + csvLine(names.map(JSONValue.string))
     }
 
-    func lines(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [UInt8] {
-        let (encoder, ownNames) = (JSONEncoder.api, self.ownNames)
-        func line(_ cells: [JSONValue]) throws -> [UInt8] {
-            csvLine(
-                try cells.map { value -> JSONValue in
-                    switch value {
-                    case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
-                    default: value
-                    }
-                })
+    /// Lists and objects become JSON texts, except in JSON Lines.
+    func rows(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [[JSONValue]] {
+        let rows = tasks.filter { !format.isLabeledTable || $0.detail.task.state != .discarded }
+            .map { cells(of: $0, partial: partialLabels[$0.detail.task.id], names: names) }
+        guard format != .jsonl else { return rows }
+        let encoder = JSONEncoder.api
+        return try rows.map { row in
+            try row.map { value -> JSONValue in
+                switch value {
+                case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
+                default: value
+                }
+            }
         }
+    }
+
+    func lines(of rows: [[JSONValue]]) throws -> [UInt8] {
+        guard format == .jsonl else { return rows.flatMap(csvLine) }
+        let (encoder, keys) = (JSONEncoder.api, ownNames + ["metadata"])
         var bytes: [UInt8] = []
-        for task in tasks where format != .table || task.detail.task.state != .discarded {
-            let row = TaskRowJSON(task, of: form, names: names)
-            let values = Self.values(of: row) + [Self.answers(to: task, names: names)]
-            var own = values
-            let labels = row.labels(in: form, of: task, partial: partialLabels[row.id])
-            if !labels.isEmpty {
-                let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
-                own.replaceSubrange(Self.content, with: fields + labels)
-            }
-            switch format {
-            case .csv:
-                let metadata = row.chunk.metadata?.members ?? [:]
-                bytes += try line(own + columns.map { metadata[$0] ?? .null })
-            case .table:
-                let standard = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
-                bytes += try line(table.cells(of: row, from: task.detail.source.id, standard: standard, labels: labels))
-            case .jsonl:
-                var members = Dictionary(zip(ownNames, own)) { first, _ in first }
-                members["metadata"] = row.chunk.metadata ?? .null
-                bytes += try encoder.encode(JSONValue.object(members))
-                bytes.append(UInt8(ascii: "\n"))
-            }
+        for row in rows {
+            bytes += try encoder.encode(JSONValue.object(Dictionary(zip(keys, row)) { first, _ in first }))
+            bytes.append(UInt8(ascii: "\n"))
         }
         return bytes
+    }
+
+    private func cells(of task: FoundTask, partial: String?, names: UserNames) -> [JSONValue] {
+        let row = TaskRowJSON(task, of: form, names: names)
+        var values = Self.values(of: row) + [Self.answers(to: task, names: names)]
+        let labels = row.labels(in: form, of: task, partial: partial)
+        if format.isLabeledTable {
+            let standard = Dictionary(uniqueKeysWithValues: zip(Self.names, values))
+            return table.cells(of: row, from: task.detail.source.id, standard: standard, labels: labels)
+                + table.explanations(of: task.detail, partial: partial)
+        }
+        if !labels.isEmpty {
+            let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
+            values.replaceSubrange(Self.content, with: fields + labels)
+        }
+        guard format == .csv else { return values + [row.chunk.metadata ?? .null] }
+        let metadata = row.chunk.metadata?.members ?? [:]
+        return values + columns.map { metadata[$0] ?? .null }
     }
 
     /// The values for all of `names` but the last.

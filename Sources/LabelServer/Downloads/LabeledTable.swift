@@ -1,3 +1,4 @@
+import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
@@ -9,12 +10,14 @@ import QuorumCore
 struct LabeledTable: Sendable {
     private let ownNames: [String]
     private let headers: [SourceID: [HeaderColumn]]
-    private let labelNames: [String]
+    private let addedNames: [String]
+    private let form: Form
+    private let explaining: [ExplainingColumn]
 
-    var names: [String] { ownNames + labelNames }
+    var names: [String] { ownNames + addedNames }
 
     /// - Parameter imported: The names in the metadata of the project's items.
-    init(_ sources: [SourceHeader], imported: [String], of project: Project) {
+    init(_ sources: [SourceHeader], imported: [String], of project: Project, hasModelLabels: Bool) {
         let (fields, texts) = (project.form.named.fields.map(\.name), project.form.fields.map(\.name))
         var known: Set<String> = []
         ownNames = sources.flatMap { source -> [String] in
@@ -24,7 +27,10 @@ struct LabeledTable: Sendable {
         }.filter { known.insert($0).inserted }
         headers = Dictionary(uniqueKeysWithValues: sources.map { ($0.source, $0.columns) })
         let sole = project.form.bareQuestion.map { [$0.hasWords ? "transcript" : "label"] }
-        labelNames = (sole ?? project.form.columnQuestions.map(\.name)).map { wanted in
+        form = project.form
+        explaining = ExplainingColumn.all(of: project.form, hasModelLabels: hasModelLabels)
+        let labelNames = sole ?? project.form.columnQuestions.map(\.name)
+        addedNames = (labelNames + explaining.map { $0.name(in: project.form) }).map { wanted in
             var name = wanted
             while known.contains(where: { $0.lowercased() == name.lowercased() }) { name = "new_" + name }
             known.insert(name)
@@ -46,6 +52,24 @@ struct LabeledTable: Sendable {
             }
         }
         values.merge(row.chunk.fields ?? [:]) { $1 }
-        return ownNames.map { values[$0] ?? .null } + (labels.isEmpty ? [standard["label"] ?? .null] : labels)
+        return ownNames.map { values[$0] ?? .null } + (labels.isEmpty ? [soleLabel(of: row)] : labels)
+    }
+
+    /// The cells that follow `cells`.
+    ///
+    /// - Parameter partial: What is decided so far, for a task without a label.
+    func explanations(of detail: TaskDetail, partial: String?) -> [JSONValue] {
+        guard !explaining.isEmpty else { return [] }
+        let row = ExplainingColumn.Row(
+            detail: detail, form: form, header: headers[detail.source.id] ?? [],
+            label: (detail.consensus?.label ?? partial).map { form.values(in: $0) } ?? FormAnswer(),
+            fields: TaskFields(of: form, in: detail.chunk.content))
+        return explaining.map { $0.text(in: row) }.map { $0.isEmpty ? .null : .string($0) }
+    }
+
+    private func soleLabel(of row: TaskRowJSON) -> JSONValue {
+        guard let label = row.consensus?.label else { return .null }
+        if form.kind == .rating, let rating = Int64(label) { return .integer(rating) }
+        return .string(label)
     }
 }
