@@ -281,3 +281,42 @@ def test_the_preview_follows_how_a_text_is_cut(page):
     expect(page.locator("#first-task")).to_contain_text("Each line is one task.")
     page.locator("[name=cut]").select_option("whole")
     expect(shown).to_have_text("First line Second line Third line")
+
+
+def test_the_defaults_for_pairs_keep_votes_independent(site, page):
+    reply = "It is a kind of stone that people find near the river, and number {} is the best known."
+    drop(page, "pairs.jsonl", [
+        {"prompt": f"Define {word}.", "response_a": reply.format(f"**{n}**"), "response_b": reply.format(n + 9)}
+        for n, word in enumerate(["amber", "flint", "slate", "jade"])])
+    page.get_by_role("button", name="Add a question").click()
+    page.get_by_label("Kind of answer").last.select_option(label="Written text")
+    warning = page.get_by_text("so their answers are not independent")
+    expect(warning).to_have_count(0)
+    form = started(site, page)
+    fields, comment = form["fields"], form["questions"][1]
+    assert [field["name"] for field in fields] == ["prompt", "response_a", "response_b"]
+    assert fields[1]["type"] == fields[2]["type"] == "markdown"
+    assert (comment["match"], comment["optional"]) == ("none", True)
+
+    page.goto(f"{FormTeam(site, [choice('safe'), {'name': 'why', 'kind': 'text'}]).path}/settings")
+    expect(warning).to_be_visible()
+
+
+def test_a_reply_is_written_to_a_plain_prompt_and_verified(site, page):
+    drop(page, "prompts.csv", "prompt\nExplain tides.\nExplain rain.\n")
+    page.get_by_label("Template").select_option(label="Write a reply")
+    expect(page.locator("#first-task")).to_contain_text("What should the assistant reply?")
+    form = started(site, page)
+    assert (form["fields"][0]["name"], form["questions"][0]["match"]) == ("prompt", "verify")
+
+
+def test_replies_that_are_named_after_their_models_are_compared_in_the_order_of_the_file(site, page):
+    reply = "It is a kind of stone that people find near the river, and number {} is the best known."
+    drop(page, "models.jsonl", [
+        {"prompt": f"Say in a few words what stone number {n} is.", "tuned": reply.format(n),
+         "base": reply.format(f"**{n}**") * 2} for n in range(30)])
+    page.get_by_label("Kind of answer").select_option(label="Comparison")
+    form = started(site, page)
+    fields = [(field["name"], field["type"]) for field in form["fields"]]
+    assert fields == [("prompt", "text"), ("tuned", "markdown"), ("base", "markdown")]
+    assert form["questions"][0]["options"] == ["tuned", "base"]

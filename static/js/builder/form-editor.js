@@ -69,11 +69,18 @@ export class FormEditor {
     const add = { class: "button", type: "button", name: `add-${section}`, on: { click: () => this.#add(section) } };
     const mayAdd = parts.length < MAX_PARTS;
     const list = [
+      section === "questions" && this.outline.revealingTexts.map((text) => this.#revealWarning(text)),
       element("div", { class: "form-parts" }, parts.map((part) => this.#entry(section, part))),
       mayAdd && element("p", {}, element("button", add, t(`builder.add.${section}`))),
     ];
     const content = section === "fields" && this.columns ? this.#columnChoice(this.columns, list) : list;
     return tightStack(element(this.#heading, {}, t(`builder.${section}`)), content);
+  }
+
+  /** @param {any} question */
+  #revealWarning(question) {
+    const remedy = t(this.locked.has(question) ? "builder.reveals.retire" : "builder.reveals.change");
+    return element("p", { class: "notice warn" }, t("builder.reveals", { name: titleOf(question) }), " ", remedy);
   }
 
   /** @type {(all: Field[], settings: unknown) => HTMLElement[]} a checkbox for each column, above the fields' settings */
@@ -155,7 +162,7 @@ export class FormEditor {
     const index = parts.indexOf(part);
     /** @type {(name: string, isPossible: boolean, click: () => void) => HTMLElement | false} */
     const button = (name, isPossible, click) => {
-      const style = name === "remove" ? "button quiet danger push" : "button quiet action";
+      const style = name === "remove" ? "button quiet danger push" : "button quiet";
       return isPossible && actionButton(style, t(`builder.action.${name}`), click, { name: `${path}.${name}` });
     };
     const move = (/** @type {string} */ name, /** @type {number} */ upper) => {
@@ -182,7 +189,9 @@ export class FormEditor {
     const part = section === "fields" ? field : question;
     outline.unnamed.add(question);
     for (const entry of this.#entries.values()) entry.open = false;
-    this.#changed(part, `form.${section}.${outline[section].push(part) - 1}.title`);
+    if (section === "fields") outline.fields.push(field);
+    else outline.addQuestion(question);
+    this.#changed(part, `form.${section}.${outline[section].length - 1}.title`);
   }
 
   /** @type {(section: Section, part: any) => void} */
@@ -217,6 +226,7 @@ export class FormEditor {
    */
   #changed(part, focused) {
     this.outline.mend();
+    this.outline.alignComparedTypes(part, this.locked);
     this.show(this.outline);
     const entry = this.#entries.get(part);
     entry?.setAttribute("open", "");
@@ -229,6 +239,7 @@ export class FormEditor {
 function summary(section, part) {
   const facts = [
     section === "fields" ? t(`builder.type.${part.type}`) : kindOfQuestion(part).name,
+    part.match === "none" && t("builder.comment"),
     part.list && t("builder.list"),
     section === "fields" && part.title && part.name && t("builder.from-column", { name: part.name }),
     part.each && repetitionText(part.each),

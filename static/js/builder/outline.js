@@ -26,11 +26,14 @@ const REFERENCES = ["each", "on", "prefill", "about"];
 /** @type {(question: Question) => Record<string, any>} */
 export const kindOfQuestion = ({ kind }) => QUESTION_KINDS[kind];
 export const isChoice = (/** @type {Question} */ { kind }) => kind === "classification" || kind === "multilabel";
+export const isText = (/** @type {Field} */ { type }) => type === "text" || type === "markdown";
 export const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
 
 export class Outline {
   /** The added questions whose columns are named after their titles. */
   unnamed = new WeakSet();
+  /** @type {Set<Question>} The texts that are verified only because they were the first question. */
+  #soleTexts = new Set();
 
   /** @param {FormJSON} form */
   constructor(form) {
@@ -139,6 +142,50 @@ export class Outline {
       if (question.match !== "path") delete question.leaves;
       if (shape === "number") question.scale ??= { lowest: 1, highest: 5 };
       else delete question.scale;
+    }
+  }
+
+  /**
+   * A new text beside other questions is an optional comment, which no other annotator reads.
+   *
+   * @param {Question} question one whose kind was just chosen
+   */
+  applyDefaults(question) {
+    if (question.kind !== "text") return;
+    if (this.#votedBeside(question).length > 0) Object.assign(question, { match: "none", optional: true });
+    else this.#soleTexts.add(question);
+  }
+
+  /** @param {Question} question */
+  addQuestion(question) {
+    this.questions.push(question);
+    for (const text of this.#soleTexts) if (text.match === "verify") this.applyDefaults(text);
+    this.#soleTexts.clear();
+  }
+
+  /** The questions whose texts annotators read before they answer the others. */
+  get revealingTexts() {
+    const isShown = (/** @type {Question} */ { match, retired }) => match === "verify" && !retired;
+    return this.questions.filter((text) => isShown(text) && !this.#votedBeside(text).every(isShown));
+  }
+
+  /** @param {Question} question */
+  #votedBeside(question) {
+    return this.questions.filter((other) => other !== question && other.match !== "none" && !other.retired);
+  }
+
+  /**
+   * Shows compared texts alike. Otherwise their look would sway the vote, and tell which is which.
+   *
+   * @param {object} [edited] a field whose type the others take; by default, Markdown wins
+   * @param {Set<object>} [locked] fields that must not change
+   */
+  alignComparedTypes(edited, locked = new Set()) {
+    for (const question of this.questions) {
+      const texts = this.fields.filter((field) => question.options.includes(field) && isText(field));
+      const model = texts.find((field) => locked.has(field)) ?? texts.find((field) => field === edited) ??
+        texts.find(({ type }) => type === "markdown");
+      for (const field of texts) if (model && !locked.has(field)) field.type = model.type;
     }
   }
 

@@ -32,11 +32,13 @@ export function questionInputs(question, outline, inputs) {
   const { shape, mayHaveLabels } = kindOfQuestion(question);
   const kinds = Object.entries(QUESTION_KINDS).map(([kind, { name }]) => [kind, name]);
   const setKind = (/** @type {string} */ kind) => {
+    if (question.match === "none") delete question.optional;
     for (const key of OF_ONE_KIND) delete question[key];
     if (question.labels?.length === 0) delete question.labels;
     if (question.labels) formerLabels.set(question, question.labels);
     else if (QUESTION_KINDS[kind].minLabels) question.labels = formerLabels.get(question);
     question.kind = kind;
+    outline.applyDefaults(question);
   };
   const labels = {
     tag: "textarea",
@@ -65,6 +67,7 @@ export function questionInputs(question, outline, inputs) {
       inputs.text("title", t("builder.question"), { maxlength: 300, disabled: false, set: setTitle }),
       inputs.choice("kind", t("builder.kind"), kinds, { set: setKind }),
     ),
+    question.kind === "text" && matchInput(question, candidates.match, inputs),
     !isChoice(question) && options,
     (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
     shape === "number" && scaleInputs(question, inputs),
@@ -74,7 +77,7 @@ export function questionInputs(question, outline, inputs) {
       t("builder.details"),
       name,
       isChoice(question) && options,
-      candidates.match.length > 0 && matchInput(question, candidates.match, inputs),
+      question.kind === "transcription" && matchInput(question, candidates.match, inputs),
       matchingInputs(question, inputs),
       question.match !== "none" && inputs.number("agree", t("settings.agree"), agree),
       inputs.toggle("optional", t("builder.may-be-blank")),
@@ -96,6 +99,7 @@ function scaleInputs({ match = "median" }, inputs) {
 /** @type {(question: Question, matches: string[], inputs: PartInputs) => HTMLElement} */
 function matchInput(question, matches, inputs) {
   const set = (/** @type {string} */ match) => {
+    if (question.match === "none" || match === "none") question.optional = match === "none";
     question.match = match;
     delete question.normalisation;
   };

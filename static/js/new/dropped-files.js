@@ -28,6 +28,8 @@ const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "as
  * @property {string} [tool]
  * @property {string[]} columns
  * @property {string[][]} rows
+ * @property {number} records how many were looked at
+ * @property {boolean} complete whether the file has no more
  * @property {Record<string, string>} roles
  * @property {Record<string, string[]>} values
  * @property {string} read_as

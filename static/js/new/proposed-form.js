@@ -1,5 +1,6 @@
 // Proposes a form for the files that a project starts with.
 
+import { isOneReply, withNamedColumns } from "../builder/columns.js";
 import { holdsFiles } from "../fields/values.js";
 import { sortOf } from "../sources/file-sorts.js";
 import { filesIn } from "../ui/folders.js";
@@ -14,7 +15,11 @@ import { answersTo, bringsAnswers, propose, teamPolicy } from "./proposal.js";
  * @param {Dropped} dropped
  */
 function needsForm({ previews: [preview] }) {
-  return Boolean(preview?.form?.needed) && (!bringsAnswers(preview) || preview.tool === "picture");
+  if (!preview?.form) return false;
+  if (bringsAnswers(preview)) return preview.form.needed && preview.tool === "picture";
+  const isPair = Boolean(preview.roles.a && preview.roles.b) || preview.columns.filter(isOneReply).length === 2;
+  const count = withNamedColumns(preview.form, preview.columns).length;
+  return preview.form.needed || count > Math.max(preview.form.fields.length, isPair ? 3 : 1);
 }
 
 /**
@@ -38,7 +43,8 @@ export function templateFor({ files, companions, previews: [preview] }) {
  */
 export function contentOf({ sort, files, sample, previews: [preview] }, cut = "") {
   if (preview?.form) {
-    const { form: { fields, first }, columns, rows, roles } = preview;
+    const { form: { first }, columns, rows, roles } = preview;
+    const fields = bringsAnswers(preview) ? preview.form.fields : withNamedColumns(preview.form, preview.columns);
     const cell = (/** @type {string} */ column) => rows[0]?.[columns.indexOf(column)];
     const paths = fields.filter(holdsFiles).map(({ name }) => [name, cell(name) ?? cell(roles.audio)]);
     const values = { ...first, ...Object.fromEntries(paths) };

@@ -71,7 +71,7 @@ export class SetupForm {
     const outline = new Outline(start.form);
     if (dropped) {
       this.#editor.columns = columnsOf(contentOf(dropped));
-      matchColumns(outline, contentOf(dropped));
+      matchColumns(outline, contentOf(dropped), dropped.previews[0]?.columns);
     }
     this.#editor.show(outline);
     const form = this.#render(ways);
@@ -154,7 +154,10 @@ export class SetupForm {
       const { previews, files } = this.#dropped;
       const tables = previews.map((preview, index) => previewTable(preview, {}, shownName(files[index])));
       const format = previews[0]?.tool && `${formatName(previews[0].tool, previews[0].read_as)}: `;
-      return tables.length > 0 && folded([format, t("import.first-rows")], tables);
+      const count = previews.reduce((sum, { records }) => sum + records, 0);
+      const size = t(previews.every(({ complete }) => complete) ? "start.rows" : "start.more-rows", { count });
+      const note = !format && element("span", { class: "muted" }, `(${size})`);
+      return tables.length > 0 && folded([format, t("import.first-rows"), " ", note], tables);
     }
     const texts = { title: t("upload.drop"), hint: t("builder.drop-hint"), button: t("upload.choose") };
     const take = (/** @type {File[]} */ files) => onFiles(files, this.#current);
@@ -188,6 +191,7 @@ export class SetupForm {
     const cut = this.#inputs.cut?.value || (dropped?.sort === "recording" && marksSpeakers(this.#start.form) ? "whole" : "");
     const unit = dropped?.previews[0]?.tool ? "work" : ["whole", "lines"].includes(cut) ? cut : dropped?.sort;
     this.#hint.replaceChildren(t("builder.try"), " ", unit ? t(`start.cut.${unit}`) : "");
+    if (this.#editor.outline.questions.some(({ kind }) => kind === "transcription")) this.#hint.append(" ", t("start.whisper"));
     const own = dropped && { row: contentOf(dropped, cut).first, files: dropped.files.flatMap(filesIn) };
     this.#preview.show(this.#editor.outline, own ?? this.#start.samples);
   }
