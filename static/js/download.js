@@ -23,7 +23,11 @@ await openProjectPage("download", (page) => {
   let hasLabels = false;
   byId("more").setAttribute("href", pageURL(project, "versions"));
   showOriginNotice(page);
-  new Form(form, { submit: () => delivery.start(purposes[Number(new FormData(form).get("purpose"))], hasLabels) });
+  const chosen = (/** @type {string} */ name) => String(new FormData(form).get(name));
+  const chosenPurpose = () => purposes[Number(chosen("purpose"))];
+  const showFileType = () => (byId("file-type").hidden = chosenPurpose().request !== null);
+  form.addEventListener("change", showFileType);
+  new Form(form, { submit: () => delivery.start(chosenPurpose(), hasLabels, chosen("file_type")) });
 
   async function load() {
     const [{ tasks }, options] = await Promise.all([api.get(`${path}/counts`), api.get(`${path}/export-options`)]);
@@ -40,6 +44,7 @@ await openProjectPage("download", (page) => {
         radio("purpose", index, purposeTitle(purpose), t(`download.for.${purpose.name}.text`), index === 0),
       ),
     ]);
+    showFileType();
     const answer = t(hasLabels ? "download.ready" : asksAgain ? "download.kept" : "download.nothing", { count: tasks.settled });
     const rest = t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting });
     showHeadline(byId("headline"), answer, waiting > 0 ? rest : null);
@@ -53,7 +58,7 @@ await openProjectPage("download", (page) => {
     const { recordings_without_language: number } = await api.get(`${path}/source-search?limit=1`);
     byId("no-language").hidden = number === 0;
     renderIfChanged(byId("no-language"), number, () =>
-      [element("p", {}, t("download.no-language", { number })), languageButton(page, () => refresher.now())]);
+      [element("p", {}, t("download.no-language", { count: number })), languageButton(page, () => refresher.now())]);
   }
 
   const progress = { class: "button primary", href: pageURL(project, "progress") };

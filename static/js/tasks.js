@@ -1,20 +1,21 @@
-import { byId } from "./dom.js";
+import { actionButton, byId, element } from "./dom.js";
 import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
 import { usePreferencesOf } from "./keys/preferences.js";
+import { icon } from "./player/icons.js";
 import { Address } from "./tasks/address.js";
+import { formWithDataNames } from "./tasks/data-names.js";
+import { openDownloadDialog } from "./tasks/download-dialog.js";
+import { openLookupDialog } from "./tasks/lookup-dialog.js";
 import { votedQuestions } from "./tasks/questions.js";
 import { TasksView } from "./tasks/tasks-view.js";
-import { withAction } from "./ui/row-action.js";
+import { openViewDialog } from "./tasks/view-dialog.js";
+import { menu } from "./ui/menu.js";
+import { askToFreeze } from "./versions/freeze-dialog.js";
 
-/** Defers loading a dialog's modules until it is opened, so that the table appears sooner. */
-const onDemand = (path, name) => async (...args) => (await import(path))[name](...args);
-const openDownloadDialog = onDemand("./tasks/download-dialog.js", "openDownloadDialog");
-const askToFreeze = onDemand("./versions/freeze-dialog.js", "askToFreeze");
-const openLookupDialog = onDemand("./tasks/lookup-dialog.js", "openLookupDialog");
-
-await openProjectPage("tasks", (page) => {
+await openProjectPage("tasks", async (page) => {
+  page.project.form = await formWithDataNames(page);
   usePreferencesOf(page.session.user);
   const address = new Address();
   // A bookmark may be from when the project had only its first question.
@@ -23,10 +24,8 @@ await openProjectPage("tasks", (page) => {
   const view = new TasksView(page, address);
   page.keepFresh(view);
 
-  byId("lookup").addEventListener("click", () => openLookupDialog(page, address));
-  byId("download").addEventListener("click", () => openDownloadDialog(page, address, view.counts));
-  withAction(byId("freeze"), () => freeze(page, address, view.counts));
-  byId("freeze").hidden = !page.may("curate");
+  const more = { class: "button icon small", "aria-label": t("tasks.more") };
+  byId("tools").append(menu(more, icon("more"), () => menuEntries(page, address, view)));
 
   // A recording can be dropped anywhere on the page.
   const hasFiles = (event) => event.dataTransfer.types.includes("Files");
@@ -37,6 +36,22 @@ await openProjectPage("tasks", (page) => {
     if (!document.querySelector("dialog[open]")) openLookupDialog(page, address, event.dataTransfer.files[0]);
   });
 });
+
+function menuEntries(page, address, view) {
+  const entry = (key, run) => actionButton(null, t(key), () => page.notice.attempt(async () => run()));
+  const [hasRows, mayDecide] = [view.rows.length > 0, page.may("adjudicate")];
+  const mayReveal = view.reveals || view.rows.some((row) => row.hidden);
+  return [
+    entry("tasks.view.open", () => openViewDialog(page.project, address, view.choices)),
+    mayReveal && entry(view.reveals ? "tasks.reveal.stop" : "tasks.reveal.open", () => view.toggleReveal()),
+    element("hr"),
+    mayDecide && hasRows && entry("tasks.review.open", () => view.review()),
+    mayDecide && entry("tasks.action.recent", () => view.showActions()),
+    entry("tasks.lookup.title", () => openLookupDialog(page, address)),
+    hasRows && entry("tasks.download.open", () => openDownloadDialog(page, address, view.counts)),
+    hasRows && page.may("curate") && entry("tasks.freeze.open", () => freeze(page, address, view.counts)),
+  ];
+}
 
 async function freeze(page, address, counts) {
   const explanation = counts ? t("tasks.freeze.count", { count: counts.settled ?? 0 }) : t("tasks.freeze.explanation");

@@ -65,7 +65,7 @@ def test_the_pages_offer_the_remedies(site, new_page, tmp_path):
     project = Transcribed(site).add_clips([{"text": text, "speaker": "ann"} for text in ("yes", tokens(445))])
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project.id}/download")
-    expect(page.locator("#no-language")).to_contain_text("without a language: 2")
+    expect(page.locator("#no-language")).to_contain_text("2 recordings have no language")
     page.get_by_role("button", name="Set the language").click()
     set_language("hi")
     expect(page.locator("#no-language")).to_be_hidden()

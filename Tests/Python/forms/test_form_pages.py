@@ -119,7 +119,7 @@ def test_an_expert_decides_only_what_is_contested_and_can_correct_it(site, new_p
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == label
 
     page.goto(f"{team.path}/tasks?task={task['id']}")
-    expect(page.locator(".form-votes")).to_contain_text("Odd table")
+    expect(page.locator(".comment-quote")).to_contain_text(["Odd table"])
     expect(page.locator("#panel strong")).to_have_text("cold")
     check_look(page, "panel")
     page.get_by_role("button", name="Correct the label").click()

@@ -13,7 +13,7 @@ import krippendorff
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import faults_of, log_in
+from support.browser import faults_of, filter_by_label, log_in
 from support.forms import PEOPLE, FormTeam, choice
 from support.program import quorum_binary
 
@@ -228,7 +228,7 @@ def test_the_pages_go_by_question(site, new_page):
     page.goto(f"{team.path}/tasks")
     page.get_by_role("button", name="stars").click()
     expect(page.locator("tbody tr").first.locator(".cell-label")).to_have_text(["no", "9", "3 · 1", "Curt"])
-    page.get_by_label("Label", exact=True).select_option("safe/yes")
+    filter_by_label(page, "safe/yes")
     expect(page.locator("tbody .cell-label")).to_have_text(["yes", "10", "10 · 2", "Polite"])
 
 

@@ -84,25 +84,25 @@ def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new
     expect(page.locator(".answer-groups > li").nth(1).locator("mark")).to_have_count(0)
     page.get_by_label("Word misheard").check()
     page.keyboard.press("Enter")
-    expect(page.get_by_text(f"Task {ids[0]} is settled.")).to_be_visible()
+    expect(page.get_by_text("Task 1 is settled.")).to_be_visible()
     assert speech_project.label(ids[0]) == (ANSWERS[2], "adjudicated")
 
     page.keyboard.press("Alt+z")
-    expect(page.locator("#origin")).to_contain_text(f"Task {ids[0]} ")
+    expect(page.locator("#origin")).to_contain_text("Task 1 ")
     expect(decision).to_have_value(ANSWERS[2])
     expect(page.get_by_label("Word misheard")).to_be_checked()
     page.keyboard.press("e")
     decision.fill("all stop")
     page.keyboard.press("Enter")
-    expect(page.get_by_text(f"Task {ids[0]} is settled.")).to_be_visible()
+    expect(page.get_by_text("Task 1 is settled.")).to_be_visible()
     assert speech_project.label(ids[0]) == ("all stop", "adjudicated")
 
-    expect(page.locator("#origin")).to_contain_text(f"Task {ids[1]} ")
+    expect(page.locator("#origin")).to_contain_text("Task 2 ")
     page.keyboard.press("Alt+m")
     expect(page.get_by_text("you will not get it yourself")).to_be_visible()
     page.keyboard.press("Enter")
     expect(page.get_by_text("is open for more answers")).to_be_visible()
-    expect(page.locator("#origin")).to_contain_text(f"Task {ids[2]} ")
+    expect(page.locator("#origin")).to_contain_text("Task 3 ")
     page.keyboard.press("Alt+x")
     expect(page.get_by_text("is discarded.")).to_be_visible()
     assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
@@ -141,7 +141,7 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     expect(page.get_by_text("first text")).to_be_visible()
     wait_for(lambda: page.evaluate("true") and held, "the decision to be sent")
     held[0].abort()
-    expect(page.get_by_text(f"task {third} was not saved")).to_be_visible()
+    expect(page.get_by_text("task 3 was not saved")).to_be_visible()
 
     page.keyboard.press("Escape")
     expect(page.get_by_text("Your decision: c")).to_be_visible()
@@ -157,7 +157,7 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     assert [project.label(task)[0] for task in (first, second, third)] == ["b", "a", "c"]
 
     page.goto(f"/adjudicate/{project.id}?task={first}")
-    expect(page.get_by_text(f"Task {first} is not waiting for your decision.")).to_be_visible()
+    expect(page.get_by_text("That task is not waiting for your decision.")).to_be_visible()
 
 
 def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_page):
@@ -190,11 +190,12 @@ def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
     task = project.tasks()[0]["id"]
     page = open_page(site, new_page, f"/projects/{project.id}/tasks?task={task}")
     page.get_by_role("button", name="Correct").click()
-    dialog = page.get_by_role("dialog", name=f"Correct the label of task {task}")
+    dialog = page.get_by_role("dialog", name="Correct the label of task 1")
     expect(dialog.get_by_role("radio", checked=True)).to_be_visible()
     page.keyboard.press("2")
     dialog.get_by_label("Note").fill("It is plainly b.")
     page.keyboard.press("Enter")
+    page.get_by_text("History of the label").click()
     history = page.get_by_role("list", name="History of the label")
     entries = ["lead corrected “a” to “b”.", "The quorum settled on “a”."]
     expect(history.get_by_role("listitem")).to_contain_text(entries)

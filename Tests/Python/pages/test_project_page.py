@@ -80,7 +80,7 @@ def test_the_forecast_is_shown_and_who_needs_a_look_leads_to_their_answers(sqlit
         "24 of 48 tasks are settled. At this week’s pace the rest takes until")
     expect(page.get_by_role("img", name="rising to 24 of 48 today")).to_be_visible()
     expect(page.locator("#timeline")).to_contain_text("6 a day this week")
-    expect(page.locator("#team")).to_contain_text("quorum in 0% of 24 recent answers (others: 100%)")
+    expect(page.locator("#team")).to_contain_text("doraHas lately matched the labels much less often")
     expect(page.locator("#label-counts li")).to_have_text("good24")
     page.get_by_role("button", name="Get an invite link").click()
     expect(page.locator("#secret")).to_contain_text("/invitation#")

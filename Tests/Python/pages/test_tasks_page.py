@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, log_in
+from support.browser import NARROW, WIDE, faults_of, filter_by_label, log_in, more_actions
 from support.recordings import recording
 from support.review import Project
 from support.server import PASSWORD
@@ -33,26 +33,26 @@ def test_the_filter_and_the_order_are_in_the_address(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id)
     page.get_by_role("searchbox").fill("FOX")
     expect_rows(page, "dg")
-    page.get_by_role("button", name="1 Open").click()
+    page.get_by_label("Tasks to show").select_option(label="1 open")
     expect_rows(page, "g")
     page.go_back()
     expect_rows(page, "dg")
     page.go_back()
     expect(page.get_by_role("searchbox")).to_have_value("")
 
-    page.get_by_role("button", name="More filters").click()
+    page.get_by_role("button", name="Filter", exact=True).click()
     page.get_by_label("Imported column").select_option("year")
     page.get_by_label("Comparison").select_option("min")
     page.get_by_label("Value").fill("2000")
     page.get_by_label("Answered until").fill("2024-03-04")
-    page.get_by_role("button", name="Filter", exact=True).click()
-    page.get_by_role("button", name="Columns").click()
+    page.get_by_role("button", name="Apply").click()
+    more_actions(page, "Columns")
     page.get_by_role("checkbox", name="year").check()
     page.get_by_role("button", name="Apply").click()
     page.get_by_role("button", name="year", exact=True).click()
     page.reload()
     expect(page.locator("td.cell-imported")).to_have_text(["2019", "2020", "2021"])
-    page.get_by_role("combobox", name="Label").select_option("secret")
+    filter_by_label(page, "secret")
     page.get_by_role("button", name="Show all tasks").click()
     expect_rows(page, "eacbfdg")
 
@@ -61,15 +61,15 @@ def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_pa
     tasks = create_messages(site.lead, "warned")
     page = open_tasks(site, new_page, tasks.id, f"?state=settled&task={tasks.row('f')['id']}")
     panel = page.locator("#panel")
-    expect(panel).to_contain_text("If you open the answers, you will not be asked this task.")
+    expect(panel).to_contain_text("Once you see the answers, you cannot label this task.")
     assert tasks.row("f")["hidden"]
     panel.get_by_role("button", name="Open the answers").click()
     expect(panel.get_by_role("list", name="Answers").first).to_contain_text("secret")
-    expect(panel).to_contain_text("Matching answers: 1 of the 2 that are needed.")
+    expect(panel).to_contain_text("2 answers must match, and it has 1 so far.")
     assert tasks.served_texts() == {TEXTS["g"]}
 
-    page.get_by_role("button", name="7 All").click()
-    page.get_by_role("button", name="Show answers").click()
+    page.get_by_label("Tasks to show").select_option(label="All 7 tasks")
+    more_actions(page, "Show answers")
     expect(page.get_by_role("dialog")).to_contain_text("You will not be asked any task whose answers are shown")
     assert tasks.row("e")["hidden"]
     page.get_by_role("button", name="Show the answers").click()
@@ -90,23 +90,23 @@ def test_a_label_is_corrected_from_the_side_panel(site, new_page):
 def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id, "?label=ham")
     expect(page.locator("#range")).to_have_text("2 tasks")
-    page.get_by_role("button", name="Export").click()
+    more_actions(page, "Export")
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("You will not be asked any task whose answers or label are in the file.")
     with page.expect_download() as download:
         dialog.get_by_role("button", name="Export").click()
     assert len(download.value.path().read_text().splitlines()) == 3
 
-    page.get_by_role("button", name="Freeze").click()
+    more_actions(page, "Freeze")
     for name, share in [("Train", "100"), ("Validation", "0"), ("Test", "0")]:
         dialog.get_by_label(name).fill(share)
     dialog.get_by_role("button", name="Freeze").click()
     expect(page.get_by_text("v1 is frozen with 2 examples.")).to_be_visible()
 
-    page.get_by_role("button", name="Is this in the data?").click()
+    more_actions(page, "Find copies")
     dialog.get_by_label("Text to look for").fill("quick brown fox jumps")
     dialog.get_by_role("button", name="Look for it").click()
-    expect(dialog).to_contain_text("Yes, in 1 task.")
+    expect(dialog).to_contain_text("Found in 1 task.")
     expect(dialog.get_by_role("listitem")).to_contain_text("v1: train")
 
 
@@ -150,7 +150,7 @@ def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
           return transfer;
         }""", list(recording(["digits/4", "digits/7"], seed=1)))
     page.dispatch_event("#list", "drop", {"dataTransfer": dropped})
-    expect(page.get_by_role("dialog")).to_contain_text("Yes, in 1 task.")
+    expect(page.get_by_role("dialog")).to_contain_text("Found in 1 task.")
 
 
 def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_page):
@@ -158,7 +158,6 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     project.import_answers({"first": "ab", "second": "ab", "third": "ab", "agreed": "aa"})
     site.lead.call("POST", "/api/v1/users", {"name": "asked", "password": PASSWORD, "role": "member"})
     project.call("POST", "/members", {"name": "asked", "role": "annotator"})
-    ids = [task["id"] for task in project.tasks()]
     page = open_tasks(site, new_page, project.id)
     panel, selection, states = page.locator("#panel"), page.locator("#selection"), page.locator("td.cell-state")
     undo = page.locator(".toast").get_by_role("button", name="Undo")
@@ -172,7 +171,7 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     expect(states).to_have_text(["Contested", "Contested", "Contested", "Settled"])
 
     page.get_by_label("Select all tasks on this page").check()
-    page.get_by_label(f"Select task {ids[1]}").press("Space")
+    page.get_by_label("Select task 2").press("Space")
     expect(selection).to_contain_text("3 tasks selected")
     assert faults_of(page) == []
     selection.get_by_role("button", name="Discard").click()
@@ -185,7 +184,7 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     page.get_by_role("dialog").get_by_role("button", name="Set the label").click()
     expect(page.locator(".toast p")).to_have_text("1 task has the new label. 3 tasks are unchanged: already discarded.")
 
-    page.get_by_role("button", name="Recent actions").click()
+    more_actions(page, "Recent actions")
     page.get_by_role("listitem").filter(has_text="3 tasks are discarded.").get_by_role("button", name="Undo").click()
     expect(states).to_have_text(["Contested", "Settled", "Contested", "Settled"])
 
@@ -207,13 +206,13 @@ def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_li
     listed = ",".join(str(messages.row(item)["id"]) for item in "abe")
     page = open_tasks(site, new_page, messages.id, f"?tasks={listed}")
     expect_rows(page, "abe")
-    page.get_by_role("button", name="Columns").click()
+    more_actions(page, "Columns")
     page.get_by_label("Show the answers of").select_option(label="bob-messages")
     page.get_by_role("button", name="Apply").click()
     expect(page.locator("td.cell-answer .said")).to_have_text(["ham", "ham"])
-    expect(page.locator("td.cell-answer").last).to_have_text("Answers hidden")
+    expect(page.locator("td.cell-answer").last).to_have_text("Hidden")
     expect(page.get_by_role("img", name="Differs from the label")).to_have_count(1)
-    page.get_by_role("button", name="More filters").click()
+    page.get_by_role("button", name="Filter", exact=True).click()
     page.get_by_label("Label differs from person").select_option(label="bob-messages")
     page.get_by_role("dialog").locator(".primary").click()
     expect_rows(page, "b")

@@ -43,9 +43,9 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     expect(new.get_by_role("list", name="Tags")).to_contain_text("prod")
 
     # The lead may label, and is told before anything that reveals answers is requested.
-    expect(page.get_by_text("counts as seeing its answers")).to_be_visible()
+    expect(page.get_by_text("Once you see the answers, you cannot label")).to_be_visible()
     assert not [url for url in requested if re.search("/api/.*/(diff|report|archives)", url)]
-    new.locator("summary", has_text="Changes (counts as seeing answers)").press("Enter")
+    new.locator("summary", has_text="Changes (shows the answers)").press("Enter")
     expect(new).to_contain_text("From v1 to v2: 1 added, 1 removed, 1 relabeled")
     new.get_by_text("Relabeled (1)").press("Enter")
     expect(new.get_by_role("listitem").filter(has_text="Review 10 <img src=x>")).to_contain_text("glad → sad")

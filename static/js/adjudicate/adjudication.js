@@ -45,7 +45,7 @@ export class Adjudication {
     if (Number.isSafeInteger(first) && first > 0 && !(await this.#open(first))) {
       const show = () => location.assign(pageURL(this.#page.project, "tasks", { task: first }));
       const action = { label: t("adjudicate.show-task"), onClick: show };
-      this.#page.notice.show("warn", t("adjudicate.not-waiting", { task: String(first) }), [action]);
+      this.#page.notice.show("warn", t("adjudicate.not-waiting"), [action]);
     }
     if (!this.#current) await this.#next();
   }
@@ -90,7 +90,7 @@ export class Adjudication {
     await this.#page.api.delete(`/adjudications/${decision.id}`);
     const draft = this.#decided.find((each) => each.decision.id === decision.id)?.draft;
     this.#decided = this.#decided.filter((each) => each.decision.id !== decision.id);
-    showToast(t("adjudicate.undone", { task: String(decision.task) }));
+    showToast(t("adjudicate.undone"));
     await this.#open(decision.task, draft);
   }
 
@@ -107,17 +107,17 @@ export class Adjudication {
     return this.#page.api.post(`/tasks/${task.id}/adjudication`, { errors, note, ...request });
   }
 
-  #report({ adjudication: decision, task_state: state }, { draft }) {
+  #report({ adjudication: decision, task_state: state }, { task, draft }) {
     this.#decided.push({ decision, draft });
     if (state !== "contested") this.#queue.remaining = Math.max(this.#queue.remaining - 1, 0);
     if (this.#unsaved.delete(decision.task) && this.#unsaved.size === 0) this.#page.notice.clear();
-    const text = t(`adjudicate.outcome.${state}`, { task: String(decision.task) });
+    const text = t(`adjudicate.outcome.${state}`, { task: String(task.number) });
     showToast(text, { undo: () => this.undo(decision) });
     this.#showCount();
   }
 
   #putBack(entry, error) {
-    const values = { task: String(entry.task.id), reason: error.message };
+    const values = { task: String(entry.task.number), reason: error.message };
     // Somebody else was faster, so there is nothing to try again.
     if (error.status === 409) {
       this.#unsaved.delete(entry.task.id);

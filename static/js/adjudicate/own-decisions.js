@@ -1,7 +1,7 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { describeDecision, recordEntry } from "../review/history-entry.js";
-import { taskLink } from "../review/task-facts.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
 
@@ -17,7 +17,8 @@ export async function openOwnDecisions({ api, project, path }, undo) {
   const dialog = openDialog(t("adjudicate.own-decisions"), notice.element, list, closeButton());
   const entry = (decision) => {
     const onUndo = () => undo(decision).then(() => dialog.close(), (error) => notice.showError(error));
-    return recordEntry(project, [taskLink(project, decision.task), " · ", describeDecision(project, decision)], decision, onUndo);
+    const link = numberedLink(project, { id: decision.task });
+    return recordEntry(project, [link, " · ", describeDecision(project, decision)], decision, onUndo);
   };
   await notice.attempt(async () => {
     const { adjudications } = await api.get(`${path}/adjudications?limit=20`);

@@ -2,6 +2,7 @@
 
 import { element, svgElement } from "../dom.js";
 import { formatCount, formatPercent } from "../i18n/format.js";
+import { direction } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { formatInterval } from "../quality/rate-cells.js";
 
@@ -43,7 +44,7 @@ export function learningCurve(curve) {
     element("span", { class: "mid caption", dir: "auto" }, t("learning.curve.axis")),
     element(
       "span",
-      { class: "left latest", dir: "auto", style: { top: `${y(interval.high)}%` } },
+      { class: "left latest", dir: direction, style: { top: `${y(interval.high)}%` } },
       element("b", {}, formatPercent(value)),
       " ",
       formatInterval(interval, formatPercent),

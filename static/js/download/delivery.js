@@ -5,9 +5,11 @@ import { t } from "../i18n/messages.js";
 import { ExportEntry } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
 import { importedSplits } from "../versions/imported-splits.js";
+import { describeSplits } from "../versions/split-sizes.js";
 import { isActive, verdictOfVersion } from "../versions/verdict.js";
 import { purposeTitle } from "./purposes.js";
 import { reportLine } from "./report-line.js";
+import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
 
 /** Freezes a version, has it checked and exported, and hands the result to the browser. */
 export class Delivery {
@@ -27,18 +29,15 @@ export class Delivery {
     this.#refresh = refresh;
   }
 
-  /** @type {(purpose: import("./purposes.js").Purpose, canFreeze: boolean) => Promise<void>} */
-  async start({ name, request }, canFreeze) {
-    const { api, path, project } = this.#page;
+  /** @type {(purpose: import("./purposes.js").Purpose, canFreeze: boolean, fileType: string) => Promise<void>} */
+  async start({ name, request }, canFreeze, fileType) {
+    const { api, path } = this.#page;
     this.#export = null;
     byId("export").hidden = true;
     byId("contents").replaceChildren();
     byId("warnings").hidden = true;
-    // Excel splits a CSV file at semicolons where numbers have a decimal comma.
-    const separator = new Intl.NumberFormat(navigator.language).format(0.5).includes(",") ? "semicolon" : "comma";
-    const table = api.url(`${path}/task-search/download?format=table&separator=${separator}`);
-    if (request === null) saveFile(table, `${project.name}.csv`);
     byId("status").textContent = t(request === null ? "download.started" : "download.freezing");
+    if (request === null) await this.#deliverSpreadsheet(fileType);
     if (!canFreeze) return;
     try {
       await this.#freeze();
@@ -64,6 +63,16 @@ export class Delivery {
       report ? reportLine(this.#page.project, report, verdictOfVersion(jobs, this.#version)) : [],
     );
     return jobs.some(isActive);
+  }
+
+  /** @param {string} fileType */
+  async #deliverSpreadsheet(fileType) {
+    saveSpreadsheet(this.#page, fileType);
+    const summary = await this.#page.api.get(`${this.#page.path}/task-search/table-summary`);
+    const notice = changedTextsNotice(this.#page, fileType, summary);
+    byId("contents").textContent = t("download.rows", { count: summary.rows });
+    byId("warnings").replaceChildren(notice ?? "");
+    byId("warnings").hidden = notice === null;
   }
 
   /** Keeps the ratios and the seed of the latest version, so that no example changes its split. */
@@ -111,6 +120,8 @@ export class Delivery {
     byId("contents").replaceChildren(t("download.contents"), " ", element("a", { href }, t("download.again")));
     saveFile(href);
     const manifest = await this.#page.api.get(`${this.#page.path}/versions/${job.version}/exports/${current.name}`);
+    const sizes = manifest.splits.map((/** @type {{name: string, rows: number}} */ { name, rows }) => [name, rows]);
+    byId("contents").prepend(describeSplits(Object.fromEntries(sizes)), " ");
     byId("warnings").replaceChildren(...exportWarnings(manifest));
     if (manifest.too_long < manifest.rows) {
       byId("warnings").append(element("p", {}, actionButton("button", t("download.omit-too-long"), current.omit)));

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { verdict as verdictMark } from "../ui/status.js";
 import { checkVerdict, failureMessage, isActive } from "../versions/verdict.js";
 
 /**
@@ -17,6 +18,11 @@ export function reportLine(project, report, verdict) {
   if (report.state !== "done") return [title, failureMessage(report.failure)];
   const href = pageURL(project, "report", { version: report.version });
   const gap = element("span", { class: "hint" }, t("report.gap.transcripts"));
-  const line = [title, checkVerdict(verdict), element("a", { href }, t("report.open"))];
+  const line = [title, verdictBesideExport(verdict), element("a", { href }, t("report.open"))];
   return project.kind === "transcription" ? [...line, gap] : line;
+}
+
+/** @param {any} name a version's verdict. Beside a download, "Failed" would read as a failed export. */
+export function verdictBesideExport(name) {
+  return name === "fail" ? verdictMark(name, t("download.serious")) : checkVerdict(name);
 }

@@ -4,7 +4,8 @@ import { t } from "../i18n/messages.js";
 import { Player } from "../player/player.js";
 import { answerGroups, voteCount } from "../review/answer-groups.js";
 import { markAgainst } from "../review/differences.js";
-import { playable, taskLink } from "../review/task-facts.js";
+import { playable } from "../review/task-facts.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
 import { countedAnswers, taskSummary } from "./task-summary.js";
@@ -66,7 +67,7 @@ export class MemberList {
   #row(task) {
     const summary = taskSummary(task, this.#group.basis, this.#page.project);
     const isEditable = ["proposed", "confirmed"].includes(this.#group.state);
-    const facts = [this.#playButton(task), taskLink(this.#page.project, task.id), taskState(task.state)];
+    const facts = [this.#playButton(task), numberedLink(this.#page.project, task), taskState(task.state)];
     return element(
       "li",
       { class: "member" },

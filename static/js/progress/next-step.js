@@ -21,10 +21,14 @@ const MAX_STUCK_TASKS = 500;
 /** @returns {Step[]} */
 export function nextSteps(project, state) {
   const [first, { tasks }] = [nextStep(project, state), state.timeline];
+  // Speech recognition needs no labels to start from.
+  const transcribes = project.form.questions.some(({ kind }) => kind === "transcription");
+  const mayUseModel = tasks.open > 0 && state.timeline.model_labels === 0 && (transcribes || tasks.settled > 0);
   const others = [
     tasks.contested > 0 && { name: "settle", page: "adjudicate", values: { count: tasks.contested } },
+    state.flags > 0 && first.name !== "withheld" && { name: "flags", page: "flags", values: { count: state.flags } },
     tasks.settled > 0 && { name: "download", page: "download" },
-    tasks.settled > 0 && tasks.open > 0 && { name: "model", page: "model" },
+    mayUseModel && { name: transcribes ? "whisper" : "model", page: "model" },
   ];
   return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
 }
@@ -77,9 +81,9 @@ function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
 }
 
 /** @param {Step} step */
-export function renderNextStep({ api, project, may }, { name, page, query, values }, isFirst) {
+export function renderNextStep({ api, project, may }, { name, page, query, values }) {
   const kind = name === "many-stuck" ? "stuck" : name;
-  const link = { class: isFirst ? "button small tinted" : "button small", href: pageURL(project, page, query) };
+  const link = { class: "button small", href: pageURL(project, page, query) };
   const action = t(name === "label" ? "start.label" : `progress.next.action.${page}`);
   const mayWorkAlone = ["invite", "too-few"].includes(name) && project.policy !== ALONE && may("curate");
   return line(t(`progress.next.${name}.title`, values), t(`progress.next.${kind}.text`, values), [

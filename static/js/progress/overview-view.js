@@ -9,16 +9,17 @@ import { timelineSection } from "./timeline-section.js";
 /** Shows the headline, the next steps and the chart. Returns whether files are being cut. */
 export async function showOverview(page) {
   const { api, path, project, may } = page;
-  const [timeline, { versions }, { allocations }] = await Promise.all([
+  const [timeline, { versions }, { allocations }, { flags }] = await Promise.all([
     inLocalDays((query) => api.get(`${path}/timeline${query}`)),
     api.get(`${path}/versions`),
     may("people") ? api.get(`${path}/allocations`) : { allocations: [] },
+    api.get(`${path}/counts`),
   ]);
   // The list of files can be long, and it only matters until the first of them has become tasks.
   const { sources } = totalOf(timeline.tasks) === 0 ? await api.get(`${path}/sources`) : { sources: [] };
-  const steps = nextSteps(project, { timeline, versions, allocations, sources });
+  const steps = nextSteps(project, { timeline, versions, allocations, sources, flags });
   showSection("summary", timeline, () => summary(project, timeline));
-  showSection("next-step", steps, () => steps.map((step, index) => renderNextStep(page, step, index === 0)));
+  showSection("next-step", steps, () => steps.map((step) => renderNextStep(page, step)));
   showSection("timeline", timeline.days.length > 0 ? timeline : null, timelineSection);
   byId("parts").hidden = false;
   return steps[0].name === "cutting";

@@ -16,7 +16,7 @@ export async function showPeople(page) {
   showSection("team", [count, marked], () => [
     sectionHeading("team", t("page.people"), may("people") && element("a", { href: pageURL(project, "people") }, t("progress.manage"))),
     element("ul", { class: "lines" }, [
-      line(t("progress.active", { number: count }), state, may("people") && teamLinkButton(page, byId("secret"))),
+      line(t("progress.active", { count }), state, may("people") && teamLinkButton(page, byId("secret"))),
       marked.map(({ name, concerns }) => line(element("bdi", {}, name), describeConcerns(concerns), why())),
     ]),
   ]);

@@ -6,6 +6,7 @@ import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { headline } from "../ui/headline.js";
 import { taskState } from "../ui/status.js";
+import { termTip } from "../ui/term.js";
 
 /** How far the project is, as a sentence, a bar and a count for each state. */
 export function summary(project, timeline) {
@@ -20,8 +21,12 @@ export function summary(project, timeline) {
     .filter((state) => state === "settled" || tasks[state] > 0)
     .map((state) => {
       const href = pageURL(project, "tasks", { state });
-      return element("li", {}, element("a", { href }, taskState(state), " ", formatCount(tasks[state])));
+      const tip = ["settled", "contested"].includes(state) && termTip(state);
+      return element("li", {}, element("a", { href }, taskState(state), " ", formatCount(tasks[state])), tip);
     });
+  if (timeline.model_labels > 0) {
+    legend.push(element("li", { class: "muted" }, t("progress.model-labels", { count: timeline.model_labels })));
+  }
   return [sentence, progressBar(tasks), element("ul", { class: "row number legend" }, legend)];
 }
 
@@ -29,5 +34,5 @@ function outlook({ today, tasks, pace, finish }) {
   if (tasks.open === 0) return t("progress.outlook.experts");
   if (finish?.expected === today) return t("progress.outlook.today");
   if (finish) return t("progress.outlook.until", { day: formatDay(dayNumber(finish.expected)) });
-  return pace === 0 ? t("progress.outlook.idle") : t("progress.outlook.unknown");
+  return pace === 0 ? t("progress.outlook.idle") : t("progress.outlook.open", { count: tasks.open });
 }

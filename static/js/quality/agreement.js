@@ -5,6 +5,7 @@ import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { headline } from "../ui/headline.js";
+import { termTip } from "../ui/term.js";
 import { alphaOf } from "./questions.js";
 import { formatCoefficient, gaugeLine } from "./rate-cells.js";
 
@@ -20,7 +21,7 @@ export function questionsOf(project, { agreement, questions }) {
 }
 
 /** How well people agree on each question. A project is as reliable as its weakest one. */
-export function agreementSummary(project, questions) {
+export function agreementSummary(project, questions, people) {
   const judged = questions
     .filter(({ agreement }) => agreement?.tasks > 0)
     .map(({ title, agreement }) => ({ title, alpha: alphaOf(agreement), verdict: verdictOf(alphaOf(agreement)) }))
@@ -33,13 +34,17 @@ export function agreementSummary(project, questions) {
   const [agree, max] = project.policy.split("/");
   const differing = agree === max ? { state: "contested" } : { max_agreement: 99, sort: "agreement" };
   const link = { class: "button small", href: pageURL(project, "tasks", differing) };
+  const outliers = people.filter(({ concerns }) => concerns.some(({ code }) => code === "low_agreement"));
+  const names = formatList(outliers.map(({ name }) => name));
+  const adviceFor = (verdict) =>
+    verdict === "low" && outliers.length > 0 ? t("quality.low-by-people", { names }) : t(`quality.word.${verdict}`);
   const lines = judged.map(({ title, alpha, verdict }) => gaugeLine({
     title: element("b", {}, element("bdi", {}, title)),
     estimate: alpha, format: formatCoefficient, mark: RELIABLE, isLow: verdict === "low",
-    remark: [t(`quality.word.${verdict}`), " ", alpha.isSimilarity && t("quality.by-similarity")],
+    remark: [adviceFor(verdict), " ", alpha.isSimilarity && t("quality.by-similarity")],
     action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-differences")),
   }));
-  const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"));
+  const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"), termTip("agreement"));
   const heading = element("div", { class: "row heading" }, element("h2", {}, t("quality.by-question")), hint);
   const list = element("ul", { class: "lines gauges" }, lines);
   return [headline(t(`quality.verdict.${worst}`), scope), element("section", {}, heading, list)];

@@ -33,6 +33,8 @@ export function describeConcerns(concerns) {
   return concerns.map(({ code, value, answers, others, since }) => {
     const key = `progress.concern.${code.replaceAll("_", "-")}`;
     if (since) return t(key, { day: formatDate(since) });
+    // This concern looks at recent answers only, so its figure would contradict the one for all answers.
+    if (code === "low_agreement") return t(key);
     const format = code.startsWith("faster") ? formatDuration : formatPercent;
     const sentence = t(key, { value: format(value), count: answers });
     if (!others) return sentence;

@@ -41,7 +41,7 @@ export class QualityView {
     const activity = await inLocalDays((query) => api.get(`${path}/activity${query}`));
     const onPause = may("people") ? (annotator) => this.#togglePause(annotator) : null;
     this.#quality = quality;
-    renderIfChanged(byId("agreement"), questions, () => agreementSummary(project, questions));
+    renderIfChanged(byId("agreement"), [questions, activity], () => agreementSummary(project, questions, activity.people));
     renderIfChanged(byId("people"), [annotators, activity], () => peopleLines(project, annotators, activity.people));
     showSection("disagreements", activity.disagreements.length > 0 ? activity : null, () => disagreements(project, activity));
     renderIfChanged(byId("by-question"), quality, () => [questionTable(questions), ...accuracyByQuestion(project, quality)]);

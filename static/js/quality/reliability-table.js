@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { formatCount, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
+import { formatCount, formatDecimal } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
@@ -46,12 +46,11 @@ function nameCell(project, person, onPause) {
   );
 }
 
-/** The score of the recent answers, with "better" or "worse" if it differs significantly from the overall score. */
+/** Whether the recent answers are significantly better or worse than all of them. */
 function recentCell({ labels, word_error_rate: errorRate, recent }) {
   const [overall, now, isLowBetter] = errorRate
     ? [errorRate, recent.word_error_rate, true]
     : [labels.share, recent.labels.share, false];
-  if (now.value === null) return "–";
-  const text = errorRate ? formatRate(now.value) : formatPercent(now.value);
-  return recent.labels.compared === labels.compared ? text : withTrend(text, now, overall.value, isLowBetter);
+  if (now.value === null || recent.labels.compared === labels.compared) return "–";
+  return withTrend("", now, overall.value, isLowBetter) || t("quality.steady");
 }

@@ -21,7 +21,7 @@ const MAX_ROWS = 100;
 /** The ids of the projects in which the user has chosen to see the answers. */
 const PREFERENCE = "review-answers";
 
-/** @typedef {{id: number, chunk: any, questions: string[], answers: string}} Row */
+/** @typedef {{id: number, number: number, chunk: any, questions: string[], answers: string}} Row */
 
 /** Lists the contested tasks. Seeing their answers keeps a reviewer from being asked them, so that is a choice. */
 export class ContestedList {
@@ -100,20 +100,20 @@ function filterMenu(name, options, chosen) {
 }
 
 /** @type {(row: any) => Row} for an item of the task search */
-function closedRow({ id, chunk, answers }) {
-  return { id, chunk, questions: [], answers: t("tasks.answer-count", { count: answers }) };
+function closedRow({ id, number, chunk, answers }) {
+  return { id, number, chunk, questions: [], answers: t("tasks.answer-count", { count: answers }) };
 }
 
 /** @type {(project: any, task: any) => Row} */
 function openRow(project, task) {
-  const [{ id, chunk }, { form }] = [task, project];
+  const [{ id, number, chunk }, { form }] = [task, project];
   const counted = task.annotations.filter((/** @type {any} */ { set_aside: isSetAside }) => !isSetAside);
   const against = (/** @type {string[]} */ texts) => texts.map(isolate).join(` ${t("contested.against")} `);
   if (votedQuestions(project).length === 0) {
     // A transcript that is decided word by word shows only its contested words.
     const words = task.words?.filter((/** @type {any} */ { settled }) => !settled).map(candidateTexts) ?? [];
     const whole = groupAnswers(counted).map(({ answer }) => answerText(project, answer, chunk));
-    return { id, chunk, questions: [], answers: (words.length > 0 ? words : [whole]).map(against).join(" · ") };
+    return { id, number, chunk, questions: [], answers: (words.length > 0 ? words : [whole]).map(against).join(" · ") };
   }
   const votes = new FormVotes(project, task);
   const questions = votedQuestions(project).filter(({ name }) => task.questions?.[name]?.state === "contested");
@@ -122,7 +122,7 @@ function openRow(project, task) {
     .filter((part) => votes.standing(part)?.state === "contested")
     .map((part) => votes.answers(part).map((answer) => shortAnswer(project, part, answer)));
   const titles = questions.map((question) => questionTitle(form, question));
-  return { id, chunk, questions: titles, answers: answers.map(against).join(" · ") };
+  return { id, number, chunk, questions: titles, answers: answers.map(against).join(" · ") };
 }
 
 /** @param {{candidates: {text: string}[]}} word */
@@ -141,10 +141,10 @@ function rowTable(project, rows) {
   const hasQuestions = rows.some(({ questions }) => questions.length > 0);
   const content = rows.some(({ chunk }) => chunk.text === null) ? "tasks.column.sound" : "tasks.column.text";
   const keys = ["tasks.column.id", content, ...(hasQuestions ? ["contested.question"] : []), "review.answers"];
-  const cells = rows.map(({ id, chunk, questions, answers }) => {
-    const link = { href: pageURL(project, "adjudicate", { task: id }), "aria-label": t("tasks.task", { task: String(id) }) };
+  const cells = rows.map(({ id, number, chunk, questions, answers }) => {
+    const link = { href: pageURL(project, "adjudicate", { task: id }), "aria-label": t("tasks.task", { task: String(number) }) };
     return [
-      element("a", link, String(id)),
+      element("a", link, String(number)),
       chunk.text === null ? saidInOneLine(chunk.filename) : textExcerpt(project, chunk),
       hasQuestions && element("bdi", {}, questions.join(" · ")),
       element("span", { class: "answers" }, answers),

@@ -18,7 +18,7 @@ import { playable } from "./task-facts.js";
  * @returns {Promise<boolean>} whether the label was changed
  */
 export function correctLabel(api, project, task, { onUndo } = {}) {
-  const [replaces, reasons, values] = [task.consensus.label, new Reasons(project), { task: String(task.id) }];
+  const [replaces, reasons, values] = [task.consensus.label, new Reasons(project), { task: String(task.number) }];
   const texts = { title: t("review.correct.title", values), hint: t("review.correct.hint"), action: t("review.correct.submit") };
   return askForLabel({ api, project }, task, { ...texts, reasons }, async (label) => {
     const { adjudication } = await api.post(`/tasks/${task.id}/corrections`, { label, replaces, ...reasons.value });

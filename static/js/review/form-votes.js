@@ -63,6 +63,11 @@ export class FormVotes {
     return this.#settled;
   }
 
+  /** The answers that count. */
+  get counted() {
+    return this.#answers;
+  }
+
   /** Those of each answer that counts. */
   get values() {
     return this.#answers.map(({ values }) => values);
@@ -125,11 +130,14 @@ export class FormVotes {
     );
   }
 
-  /** Every question that has a value or a vote. Settled ones are folded. */
-  overview() {
+  /**
+   * Each of these questions that has a value or a vote. Settled ones are folded.
+   *
+   * @param {any[]} questions
+   */
+  overview(questions = this.#form.questions) {
     const fields = fieldValues(this.#form, this.#task);
-    const rows = this.#form.questions
-      .map((/** @type {any} */ question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
+    const rows = questions.map((question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
     return element("div", { class: "form-votes" }, rows);
   }
 

@@ -2,9 +2,8 @@
 
 import { metadataText } from "../answers/metadata.js";
 import { byId, element } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { formatSeconds } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 
 /** A task in the form that `Player` loads. */
 export function playable(api, task) {
@@ -12,16 +11,12 @@ export function playable(api, task) {
   return { ...task, audio: url("audio"), peaks: url("peaks") };
 }
 
-export function taskLink(project, id) {
-  return element("a", { href: pageURL(project, "tasks", { task: id }) }, t("review.task", { task: String(id) }));
-}
-
 /** Fills in the page's `#origin` and `#metadata`, and loads or hides its player. */
 export function showTaskFacts({ api, project, player }, task) {
   const { chunk } = task;
   const position = chunk.start === null ? null : [" · ", formatSeconds(chunk.start)];
   byId("origin").replaceChildren(
-    element("span", {}, taskLink(project, task.id), " · ", element("bdi", {}, chunk.filename), position),
+    element("span", {}, numberedLink(project, task), " · ", element("bdi", {}, chunk.filename), position),
   );
   byId("metadata").textContent = metadataText(chunk);
   byId("metadata").hidden = byId("metadata").textContent === "";

@@ -119,7 +119,7 @@ export class Checker {
 
   #submit() {
     if (this.#input.value === "" && this.#isCorrected) return showProblem(this.#input.missingMessage);
-    const { id, consensus } = this.#task;
+    const { id, number, consensus } = this.#task;
     const correction = this.#isCorrected ? { label: this.#input.value, ...this.#reasons.value } : undefined;
     return this.#exclusively(async () => {
       try {
@@ -131,7 +131,7 @@ export class Checker {
       }
       this.#checked.push(id);
       this.#page.notice.clear();
-      const text = t(correction ? "review.correct.done" : "spot-checks.confirmed", { task: String(id) });
+      const text = t(correction ? "review.correct.done" : "spot-checks.confirmed", { task: String(number) });
       await this.next();
       showToast(text, { undo: () => this.#undo(id) });
     });
@@ -154,7 +154,7 @@ export class Checker {
       if (!(await this.#page.notice.attempt(() => this.#page.api.delete(`/tasks/${id}/spot-check`)))) return;
       this.#checked = this.#checked.filter((each) => each !== id);
       await this.next(id);
-      showToast(t("spot-checks.undone", { task: String(id) }));
+      showToast(t("spot-checks.undone"));
     });
   }
 

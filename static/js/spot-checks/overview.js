@@ -2,8 +2,8 @@ import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDateTime, formatList, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { taskLink } from "../review/task-facts.js";
 import { questionTitle } from "../tasks/questions.js";
+import { numberedLink } from "../tasks/task-numbers.js";
 import { Form } from "../ui/form.js";
 import { showSection } from "../ui/section.js";
 import { table } from "../ui/table.js";
@@ -74,7 +74,7 @@ export class Overview {
     const { project } = this.#page;
     const hasForm = project.answer_shape === "form";
     const rows = errors.map(({ task, origin, reviewer, checked_at: at, questions = [] }) => [
-      taskLink(project, task),
+      numberedLink(project, { id: task }),
       t(`spot-checks.origin.${origin}`),
       element("bdi", {}, reviewer),
       formatDateTime(at),

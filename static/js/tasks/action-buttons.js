@@ -1,6 +1,7 @@
 import { askForMoreAnswers } from "../adjudicate/ask-more.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { askForLabel } from "../review/correct-label.js";
 import { withAction } from "../ui/row-action.js";
 import { actOnTasks } from "./task-actions.js";
 
@@ -32,8 +33,6 @@ export function actionButtons(page, target, onChange) {
   }
 
   const setLabel = button(t("tasks.action.label"), async (act, chosen) => {
-    // The answer inputs are many modules, which the list should not wait for.
-    const { askForLabel } = await import("../review/correct-label.js");
     const title = t("tasks.action.label-title", { count: chosen.count });
     const texts = { title, hint: t("tasks.action.label-hint"), action: t("tasks.action.label") };
     return askForLabel(page, chosen.row, texts, async (label) => void (await act({ action: "label", label })));

@@ -61,6 +61,7 @@ export class Address extends EventTarget {
       else if (name === "columns") filter.columns = this.columnConditions;
       else filter[name] = NUMBERS.has(name) ? Number(value) : value;
     }
+    if (/^#?\d+$/.test(filter.q ?? "")) filter.by_number = true;
     return filter;
   }
 

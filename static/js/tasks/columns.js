@@ -9,6 +9,7 @@ import { t } from "../i18n/messages.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState, voteDots } from "../ui/status.js";
 import { personName } from "./conditions.js";
+import { columnName, winnerName } from "./data-names.js";
 import { ownName } from "./own-names.js";
 import { questionTitle, votedQuestions } from "./questions.js";
 
@@ -33,6 +34,7 @@ const OPTIONAL = [
  * @typedef {object} Column
  * @property {string} id
  * @property {string} title
+ * @property {() => unknown} [heading] a shorter header than the title
  * @property {{sort: string, sort_column: string, sort_question: string} | null} order
  * @property {(row: object) => Node | string | null} cell
  */
@@ -40,14 +42,15 @@ const OPTIONAL = [
 export const BY_NUMBER = { sort: "", sort_column: "", sort_question: "" };
 
 /** The columns that follow the task's number and recording. */
-export function fixedColumns(project, { hasText }) {
+export function fixedColumns(project, { hasText, textName }) {
   const labelTitle = shapeOf(project).isTranscript && t("tasks.column.transcript");
+  const textTitle = textName ?? (project.kind === "form" && project.form.fields[0].name);
   const questions = votedQuestions(project).map((question) => questionColumn(project, question));
   return [
-    hasText && { id: "text", cell: (row) => row.chunk.text !== null && textExcerpt(project, row.chunk) },
+    hasText && { id: "text", title: textTitle, cell: (row) => row.chunk.text !== null && textExcerpt(project, row.chunk) },
     ...(questions.length > 0 ? questions : [{ id: "label", title: labelTitle, cell: (row) => label(project, row) }]),
     { id: "state", cell: state },
-    { id: "agreement", cell: (row) => votes(project, row) },
+    { id: "agreement", room: "if-wide", cell: (row) => votes(project, row) },
   ].filter(Boolean).map(complete);
 }
 
@@ -57,7 +60,7 @@ export function optionalColumns(importedNames) {
     id: IMPORTED_PREFIX + title,
     title,
     order: { sort: "", sort_column: title, sort_question: "" },
-    cell: ({ chunk }) => name(valueText({ ...chunk.metadata, ...chunk.fields }, title)),
+    cell: ({ chunk }) => name(cellText({ ...chunk.metadata, ...chunk.fields }, title)),
   }));
   return [...OPTIONAL.map(complete), ...imported];
 }
@@ -79,9 +82,9 @@ export function isSortedBy(address, { order }) {
 }
 
 /** The task's label, else its most frequent answer or the reader's own, else why there is none. */
-export function label(project, row, describe = (answer) => answerText(project, answer, row.chunk)) {
+export function label(project, row, describe = (answer) => shortText(project, answer, row.chunk)) {
   const answer = row.consensus?.label ?? row.leading?.answer ?? row.own_answer;
-  if (answer === null) return muted(row.hidden ? "tasks.hidden" : "tasks.no-answers");
+  if (answer === null) return row.hidden && muted("tasks.hidden");
   const text = excerpt(describe(answer));
   if (!row.consensus) text.classList.add("muted");
   return row.hidden ? element("span", { class: "marked" }, muted("tasks.yours"), text) : text;
@@ -102,19 +105,38 @@ export function textExcerpt({ form }, chunk) {
   return excerpt(gistOf(form, chunk) || (chunk.a ?? ""));
 }
 
+/** A whole answer. A comparison gives the name of the column that won. */
+export function shortText(project, answer, chunk) {
+  const { kind, form } = project;
+  return kind === "pairwise" ? winnerName(form, form.questions[0], answer) : answerText(project, answer, chunk);
+}
+
+/** The same for one part of a form. */
+export function valueText(project, value, part) {
+  const { question } = part;
+  if (question.kind === "pairwise") return winnerName(project.form, question, value);
+  return answerText(questionAsProject(project, question), value, part);
+}
+
+/** A question's name in exports. One about a field stands above that field's name. */
+export function questionHeading({ form }, { name, about }) {
+  if (!about) return element("bdi", {}, name);
+  const stem = name.endsWith(`_${about}`) ? name.slice(0, -about.length - 1) : name.replace(/_[ab]$/, "");
+  return [element("small", {}, element("bdi", {}, stem)), " ", element("bdi", {}, columnName(form, about))];
+}
+
 function questionColumn(project, question) {
-  const own = questionAsProject(project, question);
   const describe = (values, { fields }) => {
     const parts = partsOf(project.form, question, new Map(Object.entries(fields)), values);
     return parts.map((part) => {
       const value = valueAt(values, question, part.position);
-      return value === "" ? "–" : answerText(own, value, part);
+      return value === "" ? "–" : valueText(project, value, part);
     }).join(" · ");
   };
   const cell = (row) => {
     const standing = row.questions?.[question.name]?.state;
     if (standing === "settled") return excerpt(describe(settledValues(project.form, row.questions), row.chunk));
-    if (standing === "contested") return taskState(standing);
+    if (standing === "contested") return element("span", { class: "state contested", role: "img", title: t("state.contested") });
     // `leading` is one whole answer. Without a majority, each question may have gone another way.
     if (row.leading && row.leading.support * 2 <= row.answers) return muted("tasks.pending");
     return label(project, row, (answer) => describe(readValues(project.form, answer), row.chunk));
@@ -122,6 +144,8 @@ function questionColumn(project, question) {
   return {
     id: `label:${question.name}`,
     title: questionTitle(project, question.name),
+    heading: () => questionHeading(project, question),
+    isNumeric: question.kind === "rating" && !question.each,
     order: { sort: "label", sort_column: "", sort_question: question.name },
     cell,
   };
@@ -139,7 +163,7 @@ function compared(project, row, field, title) {
   if (row[field] === null) return field === "answer" && row.hidden && muted("tasks.hidden");
   const properties = { class: "differs", role: "img", "aria-label": t("tasks.differs"), title: t("tasks.differs") };
   const mark = element("span", properties, t("tasks.differs-sign"));
-  const text = excerpt(answerText(project, row[field].answer, row.chunk));
+  const text = excerpt(shortText(project, row[field].answer, row.chunk));
   // A phone shows no headers.
   const header = element("span", { class: "muted if-phone", "aria-hidden": "true" }, title);
   return element("span", { class: "marked" }, header, row[field].differs && mark, text);
@@ -151,7 +175,7 @@ function state(row) {
   return [taskState(row.state), row.flags > 0 && flag];
 }
 
-function valueText(metadata, column) {
+function cellText(metadata, column) {
   return Object.hasOwn(metadata, column) ? textOf(metadata[column]).slice(0, MAX_LENGTH) : "";
 }
 

@@ -1,14 +1,8 @@
-import { questionAsProject } from "../answers/forms.js";
-import { kindOf, labelChoices } from "../answers/kinds.js";
-import { shapeOf } from "../answers/shapes.js";
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
-import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { taskState } from "../ui/status.js";
 import { furtherConditions } from "./conditions.js";
 import { openFilterDialog } from "./filter-dialog.js";
-import { splitLabel, questionTitle, votedQuestions } from "./questions.js";
-import { openViewDialog } from "./view-dialog.js";
+import { picksOf } from "./picks.js";
 
 const STATES = ["settled", "open", "contested", "discarded"];
 const TYPING_PAUSE_MS = 250;
@@ -18,19 +12,25 @@ export function matchCount(counts, state) {
   return counts && (state === "" ? STATES : [state]).reduce((sum, each) => sum + (counts[each] ?? 0), 0);
 }
 
-/** The search field, the facets, the pickers, and a chip for each further condition. */
+/** The choice of a state, the search field, and a chip for each further condition. */
 export class FilterBar {
   /** What the project's tasks can be filtered by. */
-  choices = { columns: [], sources: [], annotators: [], models: [] };
+  choices = { columns: [], sources: [], annotators: [], models: [], column_names: {} };
   #page;
   #address;
   #search = byId("search");
   #typingTimer = 0;
+  #loading = null;
 
   constructor(page, address) {
     this.#page = page;
     this.#address = address;
-    byId("facets").append(...["", ...STATES].map((state) => this.#facet(state)));
+    byId("state").append(...["", ...STATES].map((value) => element("option", { value })));
+    byId("state").addEventListener("change", ({ target }) => address.change({ state: target.value }));
+    byId("filter").addEventListener("click", () => page.notice.attempt(async () => {
+      await this.#loading;
+      openFilterDialog(address, this.choices, this.#picks);
+    }));
     this.#search.addEventListener("input", (event) => this.#searchSoon(event.isComposing ? null : TYPING_PAUSE_MS));
     this.#search.addEventListener("compositionend", () => this.#searchSoon(TYPING_PAUSE_MS));
     this.#search.addEventListener("keydown", (event) => {
@@ -40,27 +40,33 @@ export class FilterBar {
   }
 
   async loadChoices() {
-    this.choices = await this.#page.api.get(`${this.#page.path}/task-search/choices`);
-    this.#showPicks();
+    this.#loading = this.#page.api.get(`${this.#page.path}/task-search/choices`);
+    this.choices = await this.#loading;
     this.#showChips();
   }
 
   /** @param {object | null} counts the matches by state */
   show(counts) {
     if (document.activeElement !== this.#search) this.#search.value = this.#address.get("q");
-    for (const facet of byId("facets").children) {
-      const count = matchCount(counts, facet.value);
-      facet.ariaPressed = String(facet.value === this.#address.get("state"));
-      // The old number keeps its place until the new one arrives, so that nothing moves.
-      facet.classList.toggle("counting", count === null);
-      if (count !== null) facet.firstChild.textContent = formatCount(count);
+    for (const option of byId("state").options) {
+      const count = matchCount(counts, option.value);
+      const name = option.value === "" ? t("tasks.all") : t(`state.${option.value}`);
+      option.textContent = count === null || (count === 0 && option.value === "") ? name : t(`tasks.in-state.${option.value || "all"}`, { count });
     }
-    this.#showPicks();
+    byId("state").value = this.#address.get("state");
     this.#showChips();
   }
 
+  get #picks() {
+    return picksOf(this.#page.project, this.#address, this.choices);
+  }
+
   #showChips() {
-    const chips = furtherConditions(this.#address.filter, this.choices.annotators);
+    const picked = this.#picks.filter(({ value }) => value !== "").map(({ name, value, options, change }) => ({
+      text: t("versions.named-value", { name: t(`tasks.column.${name}`), value: new Map(options).get(value) }),
+      removal: change(""),
+    }));
+    const chips = [...picked, ...furtherConditions(this.#address.filter, this.choices.annotators)];
     renderIfChanged(byId("chips"), chips, () => chips.map((chip) => this.#chip(chip)));
   }
 
@@ -73,59 +79,6 @@ export class FilterBar {
       if (q !== previous) this.#address.change({ q }, { replace: q !== "" && previous !== "" });
     };
     if (delay !== null) this.#typingTimer = setTimeout(run, delay);
-  }
-
-  #facet(state) {
-    const content = [element("b", {}, "\u00a0"), " ", state === "" ? t("tasks.all") : taskState(state)];
-    return actionButton("facet", content, () => this.#address.change({ state }), { value: state });
-  }
-
-  /** Those of a form have names such as "safe/yes". */
-  #labels(project = this.#page.project) {
-    if (shapeOf(project).hasQuestions) {
-      return votedQuestions(project).flatMap((question) =>
-        this.#labels(questionAsProject(project, question)).map(({ id, name }) => ({
-          id: `${question.name}/${id}`,
-          name: t("versions.named-value", { name: questionTitle(project, question.name), value: name }),
-        })),
-      );
-    }
-    const { lowest = 1, highest = 0 } = project.scale ?? {};
-    const ratings = Array.from({ length: highest - lowest + 1 }, (_, index) => String(lowest + index));
-    return [...labelChoices(project), ...ratings].map((id) => ({ id, name: kindOf(project).fixedLabels?.[id] ?? id }));
-  }
-
-  #showPicks() {
-    const picks = { label: this.#labels(), source: this.choices.sources, annotator: this.choices.annotators };
-    const values = Object.keys(picks).map((name) => this.#picked(name));
-    const button = (key, open) => actionButton("button quiet", t(key), open, { "aria-label": t(key) });
-    renderIfChanged(byId("picks"), [picks, values], () => [
-      ...Object.entries(picks).flatMap(([name, options]) => this.#pick(name, options)),
-      button("tasks.filter.open", () => openFilterDialog(this.#address, this.choices)),
-      button("tasks.view.open", () => openViewDialog(this.#page.project, this.#address, this.choices)),
-    ]);
-  }
-
-  #picked(name) {
-    const [value, question] = [this.#address.get(name), this.#address.get("question")];
-    return name === "label" && value && question ? `${question}/${value}` : value;
-  }
-
-  #pick(name, options) {
-    const value = this.#picked(name);
-    const isQualified = name === "label" && shapeOf(this.#page.project).hasQuestions;
-    // An address may name something that is not offered, such as a label that was renamed.
-    const isOffered = value === "" || options.some(({ id }) => String(id) === value);
-    if (!isOffered) options = [...options, { id: value, name: value }];
-    if (options.length === 0) return [];
-    const change = ({ target }) =>
-      this.#address.change(isQualified ? splitLabel(target.value) : { [name]: target.value });
-    return element(
-      "select",
-      { class: value === "" ? "pick" : "pick chosen", "aria-label": t(`tasks.column.${name}`), on: { change } },
-      element("option", { value: "" }, t(`tasks.any.${name}`)),
-      options.map(({ id, name }) => element("option", { value: id, selected: String(id) === value }, name)),
-    );
   }
 
   #chip({ text, removal }) {

@@ -10,8 +10,8 @@ const SIMPLE_FIELDS = [
 ];
 const MAX_CONDITIONS = 10;
 
-/** Lets the user set the conditions that have no picker. */
-export function openFilterDialog(address, choices) {
+/** Lets the user set all conditions but the state and the words. */
+export function openFilterDialog(address, choices, picks) {
   const input = (name, properties) => {
     const control = element("input", { name, value: address.get(name), ...properties });
     return field(t(`tasks.filter.${name.replace("_", "-")}`), control);
@@ -20,7 +20,10 @@ export function openFilterDialog(address, choices) {
   const date = { type: "date", max: "9999-12-31" };
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
+  const picker = ({ name, value, options }) =>
+    field(t(`tasks.column.${name}`), select(name, [["", t(`tasks.any.${name}`)], ...options], value));
   const content = [
+    columns(picks.map(picker)),
     input("group", { dir: "auto", maxlength: 1000 }),
     columns(
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
@@ -36,14 +39,16 @@ export function openFilterDialog(address, choices) {
   openFormDialog({
     title: t("tasks.filter.open"),
     content,
-    action: t("tasks.filter.submit"),
+    action: t("tasks.view.submit"),
     submit(form) {
       const data = new FormData(form);
       const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
       const conditions = values.flatMap((value, index) =>
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },
       );
+      const changed = picks.filter(({ name, value }) => data.get(name) !== value);
       address.change({
+        ...Object.assign({}, ...changed.map(({ name, change }) => change(data.get(name)))),
         ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name)?.trim() ?? ""])),
         columns: conditions.length > 0 ? JSON.stringify(conditions) : "",
       });

@@ -102,7 +102,7 @@ function matchItem(project, { task, similarity, containment, versions }) {
     "li",
     {},
     flexRow(
-      element("a", { href }, t("tasks.task", { task: String(task.id) })),
+      element("a", { href }, t("tasks.task", { task: String(task.number) })),
       taskState(task.state),
       element("span", { class: "push muted" }, likeness(similarity, containment)),
     ),

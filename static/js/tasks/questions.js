@@ -21,8 +21,7 @@ export function votedQuestions(project) {
  */
 export function questionTitle(project, name) {
   const question = project.form?.questions.find((each) => each.name === name) ?? { name };
-  const field = project.form?.fields.find((each) => each.name === question.about);
-  return titleOf({ ...question, about: field?.title || question.about });
+  return titleOf(question);
 }
 
 /**

@@ -108,7 +108,7 @@ export class ReviewDialog {
     this.#initial = this.#input.draft;
     this.#input.focus();
     this.#votes.replaceChildren(answerGroups(project, task, { describe: answerText }));
-    this.#place.textContent = t("tasks.review.place", { number: index + 1, task: String(task.id) });
+    this.#place.textContent = t("tasks.review.place", { number: index + 1, task: String(task.number) });
     this.#dialog.scrollTop = 0;
   }
 }

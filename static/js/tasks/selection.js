@@ -30,8 +30,8 @@ export class Selection {
 
   /** The table's column of checkboxes, or false for somebody who cannot act on tasks. */
   get column() {
-    const cell = ({ id }) =>
-      checkbox(t("tasks.select.task", { task: String(id) }), (isChecked) => this.#choose([id], isChecked));
+    const cell = ({ id, number }) =>
+      checkbox(t("tasks.select.task", { task: String(number) }), (isChecked) => this.#choose([id], isChecked));
     return this.#page.may("adjudicate") && { id: "select", title: this.#all, order: null, cell };
   }
 

@@ -2,101 +2,84 @@
 
 import { returnAnswer } from "../annotate/return-answer.js";
 import { uncountedAnswers } from "../annotate/uncounted-answers.js";
-import { answerText, shapeOf } from "../answers/shapes.js";
+import { shapeOf } from "../answers/shapes.js";
 import { actionButton, element, flexRow, stack, tightStack } from "../dom.js";
-import { FieldsView } from "../fields/fields-view.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { answerGroups } from "../review/answer-groups.js";
-import { FormVotes } from "../review/form-votes.js";
+import { correctLabel } from "../review/correct-label.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
 import { actionButtons } from "./action-buttons.js";
-import { votes } from "./columns.js";
+import { shortText } from "./columns.js";
 import { contestedWords } from "./contested-words.js";
 import { explanation } from "./explanation.js";
 import { isSkipped } from "./selection.js";
 import { ownName } from "./own-names.js";
+import { formAnswers } from "./vote-table.js";
 
 export const section = (title, ...content) => tightStack(element("h3", {}, title), content);
 
-/** A text task's text, the two texts of a comparison, or the fields of a form. */
-export function contentOf({ api, project }, row) {
-  if (shapeOf(project).hasQuestions) {
-    const pane = { class: "panel-fields", tabindex: 0, role: "group", "aria-label": t("fields.all") };
-    return element("div", pane, new FieldsView(api, project.form, row).element);
-  }
-  const { text, a, b } = row.chunk;
-  const passage = (content) => element("div", { class: "prose" }, said(content, { tag: "p" }));
-  return [
-    Boolean(text) && passage(text),
-    a !== null && [section(t("answers.text.a"), passage(a)), section(t("answers.text.b"), passage(b))],
-  ];
-}
+const fold = (name, title, content) => element("details", { dataset: { fold: name } }, element("summary", {}, title), content);
 
 /** The reader's own answer, which they can see without opening the task's answers. */
 export function ownAnswer(project, { own_answer: answer, chunk }) {
   if (answer === null) return null;
-  return section(t("tasks.panel.own-answer"), said(answerText(project, answer, chunk), { tag: "p" }));
+  return section(t("tasks.panel.own-answer"), said(shortText(project, answer, chunk), { tag: "p" }));
 }
 
 /** Says what opening the answers costs, before they are opened. */
-export function hiddenAnswers(page, row, onOpen, onChange) {
+export function hiddenAnswers(page, row, onOpen) {
   // Among settled tasks, only gold ones are hidden.
   const isGold = row.state === "settled";
   return stack(
     element("p", {}, isGold ? t("tasks.panel.gold") : t("tasks.panel.has-answers", { count: row.annotators.length })),
     ownAnswer(page.project, row),
     element("p", { class: "notice" }, t("tasks.panel.warning")),
-    flexRow(
-      actionButton("button", t("tasks.panel.open-answers"), onOpen),
-      decisions(page, row, onChange),
-    ),
+    flexRow(actionButton("button", t("tasks.panel.open-answers"), onOpen)),
   );
 }
 
-/** The label, why the task stands so, what can be done, the answers and the history. */
+/** The label, why the task stands so, and who answered what. */
 export function answerSections(page, row, task, onChange) {
-  const { api, project, may } = page;
-  const action = (text, properties, run) =>
-    element("button", { type: "button", ...properties, on: { click: async () => (await run()) && onChange() } }, text);
-  const sendBack = (annotation) => {
-    const name = t("tasks.panel.return-to", { name: annotation.annotator });
-    const properties = { class: "button small quiet", "aria-label": name };
-    return action(t("tasks.panel.return"), properties, () => returnAnswer(api, project, annotation));
-  };
+  const { api, project } = page;
   const { consensus, chunk, words } = task;
-  const mayCorrect = may("adjudicate") && consensus !== null && consensus.method !== "gold";
-  const correct = async () => {
-    // The dialog and its player are many modules, which the list should not wait for.
-    const { correctLabel } = await import("../review/correct-label.js");
-    return correctLabel(api, project, task, { onUndo: onChange });
-  };
-  const correctButton = mayCorrect && action(t("tasks.panel.correct"), { class: "button" }, correct);
-  const label = consensus ? [answerText(project, consensus.label, chunk)] : contestedWords(words ?? []);
+  const why = explanation(project, task, row);
+  const uncounted = uncountedAnswers(api, project, task);
+  if (shapeOf(project).hasQuestions) return [section(why, formAnswers(project, task)), uncounted];
+  const label = consensus ? [shortText(project, consensus.label, chunk)] : contestedWords(words ?? []);
   return [
-    stack(
-      shapeOf(project).hasQuestions
-        ? new FormVotes(project, task).overview()
-        : label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
-      element("p", {}, votes(project, row), " ", explanation(project, task, row)),
-      flexRow(correctButton, decisions(page, row, onChange)),
-    ),
-    task.annotations.length > 0 &&
-      section(
-        t("tasks.answer-count", { count: task.annotations.length }),
-        answerGroups(project, task, {
-          describe: answerText, showNames: true, actions: may("adjudicate") ? sendBack : undefined,
-        }),
-      ),
-    uncountedAnswers(api, project, task),
-    section(t("review.history.title"), labelHistory(api, project, task, { onChange })),
+    label.length > 0 && element("div", { class: "task-label" }, said(label, { tag: "p" })),
+    section(why, task.annotations.length > 0 && wholeAnswers(page, task, onChange)),
+    uncounted,
   ];
 }
 
+/** What is needed less often. `task` is null while its answers are not shown. */
+export function foldsOf(page, row, task, onChange) {
+  const { api, project } = page;
+  const listsAnswers = shapeOf(project).hasQuestions && task?.annotations.length > 0;
+  return element(
+    "div",
+    { class: "folds" },
+    listsAnswers && fold("answers", t("tasks.panel.whole-answers"), wholeAnswers(page, task, onChange)),
+    task && fold("history", t("review.history.title"), labelHistory(api, project, task, { onChange })),
+    fold("facts", t("tasks.panel.about"), factsOf(page, row)),
+  );
+}
+
+function wholeAnswers({ api, project, may }, task, onChange) {
+  const sendBack = (annotation) => {
+    const click = async () => (await returnAnswer(api, project, annotation)) && onChange();
+    const name = t("tasks.panel.return-to", { name: annotation.annotator });
+    return actionButton("button small quiet", t("tasks.panel.return"), click, { "aria-label": name });
+  };
+  return answerGroups(project, task, { describe: shortText, showNames: true, actions: may("adjudicate") ? sendBack : undefined });
+}
+
 /** Where the task comes from, with its imported columns. A source or speaker links to all of its tasks. */
-export function factsOf({ project, may }, row) {
+function factsOf({ project, may }, row) {
   const { chunk } = row;
   const link = (query, text) => element("a", { href: pageURL(project, "tasks", query) }, text);
   const flagCount = formatCount(row.flags);
@@ -111,6 +94,7 @@ export function factsOf({ project, may }, row) {
     [t("tasks.panel.time"), times && t("tasks.panel.span", times)],
     [t("tasks.panel.cut"), chunk.cut === "forced" && t("tasks.panel.forced")],
     [t("tasks.column.group"), ownName(row.group) && link({ group: row.group }, row.group)],
+    [t("import-role.task"), String(row.id)],
     [t("tasks.column.item"), ownName(row.item)],
     [t("tasks.column.annotator"), formatList(row.annotators)],
     [t("tasks.column.answered"), row.answered_at && formatDateTime(row.answered_at)],
@@ -120,7 +104,7 @@ export function factsOf({ project, may }, row) {
   ];
   const part = (tag, content) => element(tag, {}, element("bdi", {}, content));
   const entries = facts.filter(([, value]) => value).map(([name, value]) => [part("dt", name), part("dd", value)]);
-  return section(t("tasks.panel.about"), element("dl", { class: "task-facts" }, entries));
+  return element("dl", { class: "task-facts" }, entries);
 }
 
 /** Says why nobody is served a task that is flagged as private. */
@@ -131,13 +115,17 @@ export function withheldNotice({ project, may }, { withheld, state }) {
 }
 
 /** What an expert can do with a task. A settled one has "Correct the label" instead of "Set the label". */
-export function decisions(page, row, onChange) {
+export function decisions(page, row, task, onChange) {
   const { id, state } = row;
   const isGold = state === "settled" && (row.hidden || row.consensus?.method === "gold");
   if (state === "discarded" || isGold || !page.may("adjudicate")) return null;
   const buttons = actionButtons(page, () => ({ selection: { tasks: [id] }, count: 1, row }), onChange);
   const href = pageURL(page.project, "adjudicate", { task: id });
+  const correct = async () => {
+    if (await correctLabel(page.api, page.project, task, { onUndo: onChange })) onChange();
+  };
   return [
+    task?.consensus && actionButton("button", t("tasks.panel.correct"), correct),
     state === "contested" && element("a", { class: "button primary", href }, t("tasks.panel.settle")),
     state === "open" ? buttons.setLabel : buttons.askMore,
     isSkipped(row) && buttons.serveAgain,

@@ -1,10 +1,12 @@
 import { uncountedAnswersOnRequest } from "../annotate/uncounted-answers.js";
-import { byId, element, flexRow, renderIfChanged } from "../dom.js";
-import { formatSeconds } from "../i18n/format.js";
+import { byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { Player } from "../player/player.js";
 import { taskState } from "../ui/status.js";
 import { loadNeighbours, saidAround } from "./neighbours.js";
-import { answerSections, contentOf, decisions, factsOf, hiddenAnswers, ownAnswer, withheldNotice } from "./task-details.js";
+import { comparedTexts, contentOf } from "./task-content.js";
+import { answerSections, decisions, foldsOf, hiddenAnswers, ownAnswer, withheldNotice } from "./task-details.js";
+import { taskName } from "./task-numbers.js";
 
 /** The task beside the list. On a narrow screen it lies over the list, and only when it was opened. */
 export class TaskPanel extends EventTarget {
@@ -12,13 +14,16 @@ export class TaskPanel extends EventTarget {
   #address;
   #onChange;
   #panel = byId("panel");
-  /** Resolves to the player, which is loaded with the first recording. */
+  /** The player, which is made for the first recording. */
   #player = null;
   #room = matchMedia("(min-width: 80rem)");
   #row = null;
+  /** Until it is closed, a panel beside the list shows the first task. */
+  #wasClosed = false;
   /** Settles when the recording of `#row` has loaded. */
   #loading = null;
   #loadedTask = null;
+  #openFolds = new Map();
   /** The task to play as soon as it is shown. */
   #taskToPlay = null;
 
@@ -36,6 +41,10 @@ export class TaskPanel extends EventTarget {
     return this.#room.matches;
   }
 
+  get isOpen() {
+    return !this.#panel.hidden;
+  }
+
   get coversList() {
     return !this.isBesideList && !this.#panel.hidden;
   }
@@ -45,6 +54,12 @@ export class TaskPanel extends EventTarget {
   }
 
   close() {
+    if (this.isBesideList) {
+      this.#wasClosed = true;
+      this.#setVisible(false);
+      this.#loadRecording(null);
+      this.dispatchEvent(new Event("close"));
+    }
     this.#address.change({ task: "" });
   }
 
@@ -53,14 +68,14 @@ export class TaskPanel extends EventTarget {
     if (task !== this.#loadedTask) return void (this.#taskToPlay = task);
     this.#taskToPlay = null;
     await this.#loading;
-    if (task === this.#loadedTask) await (await this.#player).toggle();
+    if (task === this.#loadedTask) await this.#player.toggle();
   }
 
   /** @param {object | null} row an item of the task search */
   async show(row) {
     const isOther = row?.id !== this.#row?.id;
     this.#row = row;
-    this.#setVisible(row !== null && (this.isBesideList || this.#address.get("task") !== ""));
+    this.#setVisible(row !== null && ((this.isBesideList && !this.#wasClosed) || this.#address.get("task") !== ""));
     this.#loadRecording(this.#panel.hidden || row.chunk.text !== null ? null : row);
     if (this.#panel.hidden) return;
     renderIfChanged(byId("panel-head"), [row.id, row.state], () => heading(row));
@@ -68,7 +83,7 @@ export class TaskPanel extends EventTarget {
     // Seeing one's own answer that way would make it final.
     const others = row.annotators.length - (row.own_answer === null ? 0 : 1);
     const hasAnswers = !row.hidden && (others > 0 || row.state !== "open" || row.second_look);
-    if (isOther) this.#panel.scrollTop = 0;
+    if (isOther) byId("panel-scroll").scrollTop = 0;
     if (isOther) this.#showBody(row, null, hasAnswers);
     const [task, neighbours] = await Promise.all([
       hasAnswers ? this.#page.api.get(`/tasks/${row.id}`) : null,
@@ -89,28 +104,31 @@ export class TaskPanel extends EventTarget {
     byId("panel-player").hidden = row === null;
     if ((row?.id ?? null) === this.#loadedTask) return;
     this.#loadedTask = row?.id ?? null;
-    if (row === null) return void this.#player.then((player) => player.unload());
+    if (row === null) return void this.#player.unload();
     this.#player ??= createPlayer(this.#page.api);
     const [audio, peaks] = ["audio", "peaks"].map((file) => this.#page.api.url(`/tasks/${row.id}/${file}`));
-    this.#loading = this.#player.then((player) => player.load({ id: row.id, audio, peaks, chunk: row.chunk }));
+    this.#loading = this.#player.load({ id: row.id, audio, peaks, chunk: row.chunk });
     if (this.#taskToPlay === row.id) this.play();
   }
 
   #showBody(row, task, isLoading, neighbours = [null, null]) {
-    const hadFocus = byId("panel-body").contains(document.activeElement);
+    const hadFocus = this.#panel.contains(document.activeElement);
+    const folds = () => [...this.#panel.querySelectorAll("[data-fold]")];
+    for (const fold of folds()) this.#openFolds.set(fold.dataset.fold, fold.open);
     renderIfChanged(byId("panel-body"), [row, task, neighbours], () => [
       withheldNotice(this.#page, row),
       contentOf(this.#page, row),
       task && answerSections(this.#page, row, task, this.#onChange),
-      row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row), this.#onChange),
+      row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row)),
       !task && !row.hidden && !isLoading && [
         ownAnswer(this.#page.project, row) ?? element("p", {}, t("tasks.why.unanswered")),
-        flexRow(decisions(this.#page, row, this.#onChange)),
         uncountedAnswersOnRequest(this.#page.api, this.#page.project, row),
       ],
       saidAround(neighbours),
-      !isLoading && factsOf(this.#page, row),
+      !isLoading && [comparedTexts(this.#page, row), foldsOf(this.#page, row, task, this.#onChange)],
     ]);
+    for (const fold of folds()) fold.open = this.#openFolds.get(fold.dataset.fold) ?? false;
+    renderIfChanged(byId("panel-actions"), [row, task], () => !isLoading && decisions(this.#page, row, task, this.#onChange));
     if (hadFocus && document.activeElement === document.body) this.#panel.focus();
   }
 
@@ -120,17 +138,10 @@ export class TaskPanel extends EventTarget {
   }
 }
 
-async function createPlayer(api) {
-  const { Player } = await import("../player/player.js");
+function createPlayer(api) {
   return new Player(api, { tape: byId("tape"), controls: byId("controls") }, { compact: true, keys: false });
 }
 
-function heading({ id, state, chunk }) {
-  const { filename: name, start } = chunk;
-  const place = start === null ? name : t("tasks.panel.place", { name, time: formatSeconds(start) });
-  return [
-    element("h2", { id: "panel-title" }, t("tasks.task", { task: String(id) })),
-    taskState(state),
-    element("bdi", { class: "name push note muted", title: place }, place),
-  ];
+function heading(row) {
+  return [element("h2", { id: "panel-title" }, taskName(row)), taskState(row.state)];
 }

@@ -4,6 +4,7 @@ import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
 import { BY_NUMBER, comparedColumns, fixedColumns, isSortedBy, optionalColumns } from "./columns.js";
 import { rowWaveform } from "./row-waveform.js";
+import { taskName } from "./task-numbers.js";
 
 const TIGHT_EXCEPT = new Set(["text", "label", "suggestion", "answer"]);
 
@@ -45,6 +46,10 @@ export class TaskTable {
 
   focusCurrent() {
     this.#body.querySelector("[aria-selected] a")?.focus({ preventScroll: true });
+    this.scrollToCurrent();
+  }
+
+  scrollToCurrent() {
     this.#body.querySelector("[aria-selected]")?.scrollIntoView({ block: "nearest" });
   }
 
@@ -80,11 +85,13 @@ export class TaskTable {
       return shown === null && hasRoom && column.room ? column : [];
     });
     const hasAudio = tasks.some(({ chunk }) => chunk.text === null);
-    const fixed = fixedColumns(this.#page.project, { hasText: tasks.some(({ chunk }) => chunk.text !== null) });
+    const hasText = tasks.some(({ chunk }) => chunk.text !== null);
+    const fixed = fixedColumns(this.#page.project, { hasText, textName: choices.column_names.text })
+      .map((column) => (isNeeded(column) ? { ...column, room: null } : column));
     const compared = comparedColumns(this.#page.project, this.#address.compared, choices);
     return [
       this.#selection.column,
-      { id: "id", title: t("tasks.column.id"), order: BY_NUMBER, cell: (task) => this.#link(task) },
+      { id: "id", title: t("tasks.column.id"), heading: () => "#", order: BY_NUMBER, cell: (task) => this.#link(task) },
       hasAudio && { id: "sound", title: t("tasks.column.sound"), order: null, cell: (task) => this.#clip(task) },
       ...fixed.flatMap((column) => (column.id === "state" ? [...compared, column] : column)),
       ...optional,
@@ -92,24 +99,24 @@ export class TaskTable {
   }
 
   #header(column) {
-    const { title, order } = column;
+    const { title, order, heading = () => element("bdi", {}, title) } = column;
     const isDescending = this.#address.get("order") === "desc";
     const isSorted = isSortedBy(this.#address, column);
     const sort = () => this.#address.change({ ...order, order: isSorted && !isDescending ? "desc" : "" });
     return element(
       "th",
       { scope: "col", class: classOf(column), "aria-sort": isSorted && (isDescending ? "descending" : "ascending") },
-      order ? actionButton(null, element("bdi", {}, title), sort, { "aria-label": title }) : title,
+      order ? actionButton(null, heading(), sort, { "aria-label": title, title }) : title,
     );
   }
 
-  #link({ id }) {
-    return element("a", { href: `?task=${id}`, "aria-label": t("tasks.task", { task: String(id) }) }, String(id));
+  #link({ id, number }) {
+    return element("a", { href: `?task=${id}`, "aria-label": taskName({ number }) }, String(number));
   }
 
-  #clip({ id, chunk }) {
+  #clip({ id, number, chunk }) {
     if (chunk.duration === null) return null;
-    const play = { class: "button quiet icon", type: "button", "aria-label": t("tasks.play", { task: String(id) }) };
+    const play = { class: "button quiet icon", type: "button", "aria-label": t("tasks.play", { task: String(number) }) };
     return element(
       "span",
       { class: "clip" },
@@ -132,7 +139,7 @@ export class TaskTable {
   }
 }
 
-function classOf({ id, room }) {
+function classOf({ id, room, isNumeric }) {
   const kind = id.startsWith("column:") ? "imported" : id.split(":")[0];
-  return [`cell-${kind}`, !TIGHT_EXCEPT.has(kind) && "tight", room].filter(Boolean).join(" ");
+  return [`cell-${kind}`, !TIGHT_EXCEPT.has(kind) && "tight", isNumeric && "numeric", room].filter(Boolean).join(" ");
 }

@@ -3,7 +3,9 @@ import { pageURL } from "../frame/project-nav.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { emptyState } from "../ui/status.js";
+import { openActionsDialog } from "./actions-dialog.js";
 import { FilterBar, matchCount } from "./filter-bar.js";
+import { ReviewDialog } from "./review-dialog.js";
 import { Selection } from "./selection.js";
 import { TaskPanel } from "./task-panel.js";
 import { TaskTable } from "./task-table.js";
@@ -42,14 +44,22 @@ export class TasksView {
     this.#panel.addEventListener("close", () => this.#table.focusCurrent());
     byId("next-page").addEventListener("click", () => this.#turnPage(1));
     byId("previous-page").addEventListener("click", () => this.#turnPage(-1));
-    byId("reveal").addEventListener("click", () => this.#report(this.#toggleReveal()));
-    byId("review").addEventListener("click", () => this.#report(this.#review(onChange)));
-    if (location.hash === "#review" && page.may("adjudicate")) byId("review").click();
-    byId("review").hidden = byId("recent-actions").hidden = !page.may("adjudicate");
-    byId("recent-actions").addEventListener("click", () =>
-      this.#report(import("./actions-dialog.js").then(({ openActionsDialog }) => openActionsDialog(page, onChange))),
-    );
+    byId("task-above").addEventListener("click", () => this.#move(-1, { keepsFocus: true }));
+    byId("task-below").addEventListener("click", () => this.#move(1, { keepsFocus: true }));
+    if (location.hash === "#review" && page.may("adjudicate")) this.review();
     addEventListener("keydown", (event) => this.#press(event));
+  }
+
+  get rows() {
+    return this.#rows;
+  }
+
+  get choices() {
+    return this.#filters.choices;
+  }
+
+  get reveals() {
+    return this.#reveals;
   }
 
   /** Loads everything again. */
@@ -127,9 +137,6 @@ export class TasksView {
     byId("previous-page").disabled = earlierPages?.length === 0;
     byId("previous-page").textContent = t(earlierPages === null ? "tasks.first-page" : "tasks.previous");
     byId("next-page").disabled = this.#next === null;
-    byId("review").disabled = byId("download").disabled = byId("freeze").disabled = this.#rows.length === 0;
-    byId("reveal").hidden = !this.#reveals && !this.#rows.some((row) => row.hidden);
-    byId("reveal").textContent = t(this.#reveals ? "tasks.reveal.stop" : "tasks.reveal.open");
     const key = (name) => element("kbd", {}, name);
     const keys = { up: key("↑"), down: key("↓"), space: key(t("keys.name.space")) };
     const hasAudio = this.#rows.some((row) => row.chunk.text === null);
@@ -157,16 +164,19 @@ export class TasksView {
       const { tasks } = await this.#page.api.get(`${this.#page.path}/task-search?${query}`);
       if (id !== this.#address.get("task")) return;
       row = tasks.find((each) => String(each.id) === id);
-      if (!row) this.#page.notice.show("warn", t("tasks.not-found", { task: id }));
+      if (!row) this.#page.notice.show("warn", t("tasks.not-found"));
     }
     this.#table.current = row?.id ?? null;
     await this.#panel.show(row ?? null);
   }
 
-  async #review(onClose) {
-    const { ReviewDialog } = await import("./review-dialog.js");
+  async showActions() {
+    await openActionsDialog(this.#page, () => this.#report(this.load()));
+  }
+
+  review() {
     const options = { ...this.#address.order, limit: PAGE_SIZE, reveal: this.#reveals ? "true" : "" };
-    new ReviewDialog(this.#page, (after) => this.#address.query({ ...options, after }), onClose);
+    new ReviewDialog(this.#page, (after) => this.#address.query({ ...options, after }), () => this.#report(this.load()));
   }
 
   #turnPage(step) {
@@ -179,7 +189,7 @@ export class TasksView {
     }
   }
 
-  async #toggleReveal() {
+  async toggleReveal() {
     const warning = [t("tasks.reveal.warning"), t("tasks.reveal.alternative")];
     if (!this.#reveals && !(await confirmed(t("tasks.reveal.title"), warning, t("tasks.reveal.confirm")))) return;
     this.#reveals = !this.#reveals;
@@ -204,14 +214,15 @@ export class TasksView {
     event.preventDefault();
   }
 
-  #move(step) {
+  #move(step, { keepsFocus = false } = {}) {
     if (this.#rowsQuery !== this.#shown.rows) return;
     const index = this.#rows.findIndex((row) => row.id === this.#table.current) + step;
     if (index === this.#rows.length && this.#next !== null) return this.#turnPage(1);
     if (!this.#rows[index]) return;
     this.#table.current = this.#rows[index].id;
-    this.#table.focusCurrent();
-    if (this.#panel.isBesideList) this.#address.change({ task: this.#table.current }, { replace: true });
+    if (keepsFocus) this.#table.scrollToCurrent();
+    else this.#table.focusCurrent();
+    if (this.#panel.isOpen) this.#address.change({ task: this.#table.current }, { replace: true });
   }
 
   async #report(work) {

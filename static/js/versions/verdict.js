@@ -29,8 +29,10 @@ export function gateVerdict(gate, versionVerdict) {
  * @param {{examples: number, erased: number}} [version] tells whether it is too small to pass
  */
 export function verdictOfVersion(jobs, version) {
-  if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail"))) return "fail";
   const report = jobs.find((job) => job.kind === "measure" && job.verdict);
+  // A later report passes the problems that were accepted meanwhile.
+  const isAccepted = (job, check) => report?.id > job.id && report.checks?.[check.id] === "pass";
+  if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail" && !isAccepted(job, check)))) return "fail";
   return report ? verdictOfReport(report, version) : "unmeasured";
 }
 

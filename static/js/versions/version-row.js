@@ -1,10 +1,12 @@
 import { element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { formatDate, formatDateTime, formatPercent } from "../i18n/format.js";
+import { formatDate, formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { gapList } from "../model/sample-gaps.js";
+import { termTip } from "../ui/term.js";
 import { ExportHistory } from "./export-history.js";
 import { OutputList } from "./output-list.js";
+import { describeSplits } from "./split-sizes.js";
 import { checkVerdict, verdictOfVersion } from "./verdict.js";
 import { VersionDiff } from "./version-diff.js";
 import { filterSentence } from "./version-filter.js";
@@ -17,20 +19,21 @@ export class VersionRow {
   #reload;
   #details;
   #verdict = element("span", { class: "version-verdict" });
+  #size = element("span", { class: "examples number" });
   #tags = element("span", { class: "row" });
   #facts = element("div", { class: "stack tight" });
   #parts = null;
   #state;
 
   /** @param {() => Promise<void>} reload called after a job is queued or the tags have changed */
-  constructor(page, { name, examples: count, created_at: time }, reload) {
+  constructor(page, { name, created_at: time }, reload) {
     this.#page = page;
     this.#reload = reload;
     const summary = element(
       "summary",
       {},
       element("strong", { class: "name" }, name),
-      element("span", { class: "examples number" }, t("versions.examples", { count })),
+      this.#size,
       element("time", { class: "muted", datetime: time }, formatDate(time)),
       this.#verdict,
       this.#tags,
@@ -48,7 +51,8 @@ export class VersionRow {
    * @param {object} state.choices the project's export options
    */
   show(state) {
-    const { tags, filter } = state.version;
+    const { tags, filter, examples, erased } = state.version;
+    this.#size.textContent = t("versions.examples", { count: examples - erased });
     const marks = filter ? [t("versions.filtered"), ...tags] : tags;
     this.#state = state;
     renderIfChanged(this.#verdict, verdictOfVersion(state.jobs, state.version), checkVerdict);
@@ -97,16 +101,19 @@ export class VersionRow {
 
 /** An erasure is the only way in which a version's content can change. */
 function facts(page, version) {
-  const { name, ratios, created_at: time, erased, filter, omitted_model_labels: omitted, missing_from_sample: gaps } = version;
+  const { name, created_at: time, erased, filter, omitted_model_labels: omitted, missing_from_sample: gaps } = version;
   const lacksSample = version.test_origin !== "sample" && gaps.length > 0;
-  const shares = Object.fromEntries(Object.entries(ratios).map(([split, share]) => [split, formatPercent(share)]));
-  const summary = t("versions.facts", { time: formatDateTime(time), ...shares });
+  const summary = element("p", { class: "muted" }, t("versions.facts", { time: formatDateTime(time) }));
+  page.api.get(`${page.path}/versions/${name}/splits`).then(
+    ({ splits }) => summary.append(" ", describeSplits(splits), termTip("split")),
+    (error) => page.notice.showError(error),
+  );
   const comparison = pageURL(page.project, "evaluation", { version: name });
   return [
-    element("p", { class: "muted" }, summary),
+    summary,
     filter && filterSentence(page, filter),
     erased > 0 && element("p", { class: "error" }, t("versions.erased", { count: erased })),
-    omitted > 0 && element("p", {}, t("versions.omitted-model-labels", { tasks: omitted })),
+    omitted > 0 && element("p", {}, t("versions.omitted-model-labels", { count: omitted })),
     lacksSample && element("p", { class: "notice warn" }, t("versions.lacks-sample")),
     lacksSample && gapList(page.project, gaps),
     element("p", {}, element("a", { href: comparison }, t("page.evaluation"))),
