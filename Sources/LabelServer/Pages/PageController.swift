@@ -49,7 +49,8 @@ struct PageController: Sendable {
     /// - Parameter folderName: The snapshot that the address names. A page that was loaded before an upgrade asks for
     ///   one that is gone, and gets today's file which it must not keep.
     private func serve(_ path: String, from folderName: String? = nil, to request: Request) async throws -> Response {
-        guard let snapshot = try await files?.snapshot(checking: folderName == nil), let file = snapshot.files[path]
+        guard let snapshot = try await files?.snapshot(checking: folderName == nil),
+            let file = try await files?.file(at: path, in: snapshot)
         else { throw DomainError.notFound("There is nothing at this address.") }
         let gzipped = request.acceptsGzip ? file.gzipped : nil
         let tag = EntityTag(snapshot.hash + (gzipped == nil ? "" : "-gzip"))

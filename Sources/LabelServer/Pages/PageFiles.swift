@@ -37,6 +37,7 @@ actor PageFiles {
 
     private let folder: String
     private var catalogues: [String: (hash: String, translations: Translations)] = [:]
+    private var joinedScripts: [String: (hash: String, joining: Task<File, any Error>)] = [:]
     private var latest: (loading: Task<Snapshot, any Error>, checkedAt: ContinuousClock.Instant)?
 
     init(folder: String) { self.folder = folder }
@@ -50,6 +51,18 @@ actor PageFiles {
         let translations = Translations(templates, isRightToLeft: language == "ar")
         catalogues[language] = (snapshot.hash, translations)
         return translations
+    }
+
+    /// A file of the folder, or a page's script with its imports, which is joined when it is first asked for.
+    func file(at path: String, in snapshot: Snapshot) async throws -> File? {
+        guard path.hasPrefix(JoinedScript.folder) else { return snapshot.files[path] }
+        let script = String(path.dropFirst(JoinedScript.folder.count))
+        let isOfPage = script.hasSuffix(".js") && script.split(separator: "/").dropLast() == ["js"]
+        guard isOfPage, snapshot.files[script] != nil else { return nil }
+        if let known = joinedScripts[script], known.hash == snapshot.hash { return try await known.joining.value }
+        let joining = Task<File, any Error> { try await blocking { Self.join(script, in: snapshot) } }
+        joinedScripts[script] = (snapshot.hash, joining)
+        return try await joining.value
     }
 
     /// - Parameter checking: Whether to look for changes on disk, which happens at most once a second.
@@ -66,6 +79,29 @@ actor PageFiles {
         }
         latest = (loading, .now)
         return try await loading.value
+    }
+
+    private static func join(_ script: String, in snapshot: Snapshot) -> File {
+        let text = JoinedScript.text(of: script) { path in
+            snapshot.files[path].map { String(decoding: $0.content, as: UTF8.self) }
+        }
+        let content = Array(text.utf8)
+        return File(content: content, gzipped: content.gzipped())
+    }
+
+    /// Puts the style sheets that one imports in their places, which saves round trips. They must all be in its own
+    /// folder, where their relative addresses stay right, and import nothing themselves.
+    private static func inliningImports(of path: String, among contents: [String: Data]) -> String? {
+        let text = { (path: String) in contents[path].map { String(decoding: $0, as: UTF8.self) } }
+        let folder = path.split(separator: "/").dropLast().map { "\($0)/" }.joined()
+        let keyword = "@import \""
+        var lines = text(path)?.components(separatedBy: "\n") ?? []
+        for (index, line) in lines.enumerated() where line.hasPrefix(keyword) {
+            let name = String(line.dropFirst(keyword.count).dropLast("\";".count))
+            guard !name.contains("/"), let sheet = text(folder + name), !sheet.contains(keyword) else { return nil }
+            lines[index] = sheet
+        }
+        return lines.joined(separator: "\n")
     }
 
     private static func list(_ folder: String) -> [Entry] {
@@ -92,12 +128,16 @@ actor PageFiles {
             return (entry.path, content)
         }
         let hash = String(digest.finalize().hexadecimal.prefix(hashLength))
+        let contentsByPath = Dictionary(uniqueKeysWithValues: contents)
         var files: [String: File] = [:]
         for (path, data) in contents {
             var content = Array(data)
             if path.hasSuffix(".html") {
                 let page = String(decoding: content, as: UTF8.self)
+                    .replacingOccurrences(of: "src=\"/static/js/", with: "src=\"/static/\(JoinedScript.folder)js/")
                 content = Array(page.replacingOccurrences(of: "=\"/static/", with: "=\"/static/@\(hash)/").utf8)
+            } else if path.hasSuffix(".css"), let sheet = inliningImports(of: path, among: contentsByPath) {
+                content = Array(sheet.utf8)
             }
             let gzipped = [".woff2", ".png"].contains(where: path.hasSuffix) ? nil : content.gzipped()
             files[path] = File(content: content, gzipped: gzipped)
