@@ -162,6 +162,8 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
     if dialog in ("terms", "shortcuts"):
         page.locator("#help").click()
+    if dialog in ("lookup", "recent-actions"):
+        page.get_by_role("button", name=catalogue["tasks.more"]).click()
     page.get_by_role("button").filter(has_text=re.compile("^" + re.escape(catalogue[key]))).first.click()
     expect(page.get_by_role("dialog")).to_be_visible()
     check(page, f"dialog-{dialog}", locale, full_page=False)
