@@ -61,6 +61,17 @@ def test_space_scrolls_where_another_input_has_the_focus(site, new_page, questio
     expect(page.locator("#answer-problem")).to_be_visible()
 
 
+@pytest.mark.slow
+def test_scrolling_links_no_spans(site, new_page):
+    questions = [{"name": "names", "kind": "span", "labels": ["name"]}, {"name": "links", "kind": "relations"}]
+    page = open_form(new_page(site.base), "ann", FormTeam(site, questions, [{"text": LONG}]).id)
+    links = slot(page, "links").locator(".chip")
+    press(page, "ArrowRight 1 ArrowRight 1 Enter Space ArrowDown Space")
+    expect(links).to_have_count(0)
+    press(page, "ArrowRight Space ArrowRight Space")
+    expect(links).to_have_count(1)
+
+
 def test_arrows_select_spans_and_lines_and_undo_reaches_the_last_answer(site, new_page):
     question = {"name": "names", "kind": "span", "labels": ["person", "firm"]}
     team = FormTeam(site, [question], [{"text": "Jo Li Ltd hired\nAda today"}, {"text": "Next"}], policy="1/1")

@@ -243,7 +243,7 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
         page = new_page(site.base)
         chromium.start_tracing(page=page, categories=["toplevel", "__metadata"])
         log_in(page, name, path)
-        page.locator("#own-answers button, .segment-board").first.wait_for()
+        page.locator("#own-answers button, .segment-board").first.wait_for(state="attached")
         press(page, first_keys)
         ready(page).get_by_role("application").focus()
         edits = "ArrowDown ArrowDown Alt+Shift+a Alt+Shift+f Alt+Shift+j Alt+k Alt+t 2 Delete Control+z Enter 0 h i"

@@ -158,6 +158,7 @@ def test_relations_follow_segments_that_are_joined_and_nudged(site, new_page):
     page = new_page(site.base)
     page.add_init_script("localStorage['quorum.player'] = JSON.stringify({autoplay: false})")
     log_in(page, "ann", f"/annotate/{team.id}")
+    page.get_by_role("button", name="1 answer today").click()
     page.get_by_role("button", name="turns:").click()
     expect(page.locator(".link-end")).to_have_count(3)
     press(page, "ArrowDown j f f")

@@ -59,7 +59,8 @@ export class Dock {
     if (!share || event.defaultPrevented || isComposing(event) || !this.#overflows) return;
     const isField = target.matches("textarea, .input");
     const isNeeded = isField ? target.value !== "" : target.matches("input, button, summary");
-    if (isNeeded && !event.key.startsWith("Page")) return;
+    const plays = event.key === " " && this.reading.querySelector("audio") !== null;
+    if (plays || (isNeeded && !event.key.startsWith("Page"))) return;
     event.preventDefault();
     this.reading.scrollBy({ top: share * this.reading.clientHeight });
   }

@@ -169,13 +169,24 @@ export class RelationAnswer {
     const [key, forward] = [keyOf(event) ?? "", this.#board.isRightToLeft ? -1 : 1];
     const step = { ArrowRight: forward, ArrowLeft: -forward, ArrowDown: 1, ArrowUp: -1 }[key];
     if (key === "Escape" && this.#picked.length > 0) this.#changed();
-    else if (!isOnBoard || this.#ends.length === 0) return;
+    else if (!isOnBoard || this.#ends.length === 0 || this.#scrolls(key)) return;
     else if (step) this.#move(step);
     else if (key === "Space") this.#pick(this.#current < 0 ? this.#ends[0].position : this.#current);
     else if (key === "Delete" || key === "Backspace") {
       this.#remove(this.#groups.filter(({ members }) => members.includes(this.#current)).at(-1)?.source, this.#current);
     } else return;
     event.preventDefault();
+  }
+
+  /**
+   * In a text that is taller than the window, these keys scroll until the left or right arrow has gone to a part.
+   *
+   * @param {string} key
+   */
+  #scrolls(key) {
+    const pane = this.#root.closest(".reading");
+    const isLong = pane !== null && this.#root.offsetHeight > pane.clientHeight;
+    return isLong && this.#current < 0 && ["Space", "ArrowDown", "ArrowUp"].includes(key);
   }
 
   /** @param {number} step */
