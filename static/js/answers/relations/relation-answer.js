@@ -179,13 +179,13 @@ export class RelationAnswer {
   }
 
   /**
-   * In a text that is taller than the window, these keys scroll until the left or right arrow has gone to a part.
+   * In a text that does not fit the board, these keys scroll until the left or right arrow has gone to a part.
    *
    * @param {string} key
    */
   #scrolls(key) {
-    const pane = this.#root.closest(".reading");
-    const isLong = pane !== null && this.#root.offsetHeight > pane.clientHeight;
+    const { scrollHeight, clientHeight } = this.#board.element;
+    const isLong = scrollHeight > clientHeight;
     return isLong && this.#current < 0 && ["Space", "ArrowDown", "ArrowUp"].includes(key);
   }
 
