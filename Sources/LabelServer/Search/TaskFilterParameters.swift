@@ -54,7 +54,7 @@ struct TaskFilterParameters: Sendable {
         try text.split(separator: ",").map { number in
             guard let task = TaskID(FieldRules.trimmed(String(number))) else {
                 throw DomainError.invalid(
-                    "tasks", "\"tasks\" must be task numbers with commas between them, such as 3,17.")
+                    "tasks", "\"tasks\" must be task IDs with commas between them, such as 3,17.")
             }
             return task
         }

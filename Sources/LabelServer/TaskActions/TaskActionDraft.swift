@@ -44,7 +44,7 @@ struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
             var filter = TaskFilter()
             filter.tasks = Set(tasks)
             return filter
-        default: throw DomainError.invalid("tasks", "Give either \"tasks\", a list of task numbers, or a \"filter\".")
+        default: throw DomainError.invalid("tasks", "Give either \"tasks\", a list of task IDs, or a \"filter\".")
         }
     }
 }

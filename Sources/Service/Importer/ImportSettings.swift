@@ -16,7 +16,7 @@ package enum ImportSubject: String, Sendable, CaseIterable {
 /// The names of a table's columns, or of the fields and questions of another tool's export.
 package struct ImportColumns: Sendable {
     package var id = "id"
-    /// The task number, for rows without an item ID.
+    /// The task ID, for rows without an item ID.
     package var task = "task"
     package var text = "text"
     /// The recordings of a table of clips, or their paths.

@@ -32,12 +32,12 @@ struct ItemFields {
         ImportError(
             "missing_column", path, field: project.form.fields[0].name,
             project.form.plainKind == .transcription
-                ? "this is an audio project; give each row its recording or its task number, or keep only start, end "
+                ? "this is an audio project; give each row its recording or its task ID, or keep only start, end "
                     + "and text"
                 : "no column names recordings; add one, and import the table together with them")
     }
 
-    /// Identifies an item by its ID, its task number, or a hash of its content, in that order.
+    /// Identifies an item by its ID, its task ID, or a hash of its content, in that order.
     func reference(
         id: String?, task: String?, content: ImportedContent?, row: Int
     ) throws(ImportError) -> ItemReference {
@@ -45,7 +45,7 @@ struct ItemFields {
         if settings.subject != .items, let task {
             guard let number = TaskID(task) else {
                 throw error(
-                    row, settings.columns.task, "\"\(task)\" is not a task number; give one, or an item's id")
+                    row, settings.columns.task, "\"\(task)\" is not a task ID; give one, or an item's id")
             }
             return .task(number)
         }

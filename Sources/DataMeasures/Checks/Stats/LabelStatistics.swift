@@ -9,7 +9,7 @@ struct LabelStatistics: Check {
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.countsLabels]
     let advice =
-        "Label the unlabeled rows. For rare classes, collect more data or use class weights, and check per-class "
+        "Label any unlabeled rows. For rare classes, collect more data or use class weights, and check per-class "
         + "scores."
 
     static let maxImbalance = Threshold(
