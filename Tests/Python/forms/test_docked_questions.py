@@ -104,3 +104,14 @@ def test_code_wraps_stays_text_and_loads_its_highlighter_when_needed(site, new_p
     assert blocks.first.evaluate("(block) => block.scrollWidth <= block.clientWidth")
     copied = blocks.first.evaluate("(block) => (getSelection().selectAllChildren(block), String(getSelection()))")
     assert copied.rstrip() == code.rstrip()
+
+
+@pytest.mark.parametrize(("keys", "comment"), [
+    ("Control+Enter", {}), ("Enter", {}), ("Tab 3 Enter", {"why": "3"}),
+])
+def test_digits_pass_optional_texts_and_correct_the_last_choice(site, new_page, keys, comment):
+    questions = [choice("safe"), COMMENT | {"name": "aside"}, {"name": "score", "kind": "rating"}, COMMENT]
+    team = FormTeam(site, questions, [{"text": "Short"}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    send(page, f"1 1 2 {keys}")
+    assert answers(team) == [{"safe": "yes", "score": 2} | comment]

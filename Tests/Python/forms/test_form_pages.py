@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.form_imports import EmptyForm, lines, zipped
-from support.form_pages import answer_form, answers, check_look, fill_form, open_form, slot
+from support.form_pages import answer_form, answers, check_look, fill_form, open_form, press, slot
 from support.forms import FormTeam, choice
 from support.pictures import encoded, scene
 from support.recordings import recording
@@ -61,7 +61,8 @@ def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
     is_swapped = "warm coat" in page.locator(".task-item").first.inner_text()
     page.expected.append("ERR_INTERNET_DISCONNECTED")
     page.context.set_offline(True)
-    page.keyboard.type("52Top 1\n")
+    press(page, "5 2 Tab")
+    page.keyboard.type("Top 1\n")
     expect(fields.locator("em")).to_have_text(str(other))
     expect(page.locator(".form-slot :checked:visible")).to_have_count(0)
     with page.expect_response("**/annotation"):
@@ -236,3 +237,23 @@ def test_columns_of_other_names_fill_fields_and_questions(site, new_page, tmp_pa
     page.locator("#import-submit").click()
     expect(page.locator("#import-outcome")).to_contain_text("1 item")
     assert (form.fields(), form.answers()) == ([{"premise": "One", "hypothesis": "Two"}], [{"good": "no"}])
+
+
+@pytest.mark.parametrize("is_list", [False, True])
+def test_an_expert_reads_comments_with_their_votes_before_choosing(site, new_page, is_list):
+    texts = ["A long reply. " * 200, "Another one. " * 200]
+    row = {"replies": texts} if is_list else dict(zip(["tuned", "base"], texts, strict=True))
+    better = {"name": "better", "kind": "pairwise", "options": "replies" if is_list else list(row)}
+    comment = QUESTIONS[-1] | {"when": {"better": ["a", "b"]}}
+    team = FormTeam(site, [better, comment], [row], [{"name": name, "list": is_list} for name in row], "2/2")
+    team.vote({"better": "a", "note": "The <b>first</b>"}, {"better": "b", "note": "Kinder"})
+    page = new_page(site.base, viewport={"width": 1280, "height": 720})
+    log_in(page, "lead", f"/adjudicate/{team.id}")
+    comments = slot(page, "note").locator(".comment-quote")
+    expect(comments.locator(".said")).to_have_text(["The <b>first</b>", "Kinder"])
+    for shown, vote, annotation in zip(comments.all(), "AB", team.tasks()[0]["annotations"], strict=True):
+        first = "A" if annotation["shown_order"][0] in ("tuned", "replies 1") else "B"
+        captions = [f"Their vote: {vote} is better", f"Shown to them first: “{first}”"]
+        expect(shown.locator(".caption")).to_have_text(captions)
+    expect(slot(page, "better")).to_be_in_viewport(ratio=1)
+    check_look(page, "comments")

@@ -128,6 +128,7 @@ def test_a_task_has_one_number_and_a_winner_one_name(site, team, page):
     assert csv_rows(pairs)[0]["better_column"] == "base"
     log_in(page, "lead", pairs.path)
     expect(page.locator("#label-counts li")).to_have_text(["tuned is better0", "base is better1", "Neither is better0"])
+    expect(page.locator("#team")).to_contain_text("Too few answers to compare people.")
     page.goto(f"{pairs.path}/tasks")
     panel = page.locator("#panel")
     expect(page.locator("td.cell-id")).to_have_text(["1", "2"])

@@ -55,7 +55,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     page = open_page(site, new_page, model)
     expect(page.locator("h1")).to_have_text("No model is connected.")
     expect(page.get_by_label("Protocol").locator("option")).to_have_text(
-        ["OpenAI-compatible transcriptions", "Label Studio ML backend"])
+        ["OpenAI-compatible transcriptions", "A model server made for Label Studio"])
     page.get_by_label("Address", exact=True).fill(server.url)
     page.get_by_label("Model name").fill("tiny")
     page.get_by_label("API key").fill("sk-secret")
@@ -224,7 +224,7 @@ def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page,
     model = ProjectModel(site.lead, site.create_project(next(names), kind="classification", labels=["yes", "no"]))
     page = open_page(site, new_page, model)
     expect(page.get_by_label("Protocol").locator("option")).to_have_text(
-        ["OpenAI-compatible chat", "Label Studio ML backend"])
+        ["OpenAI-compatible chat", "A model server made for Label Studio"])
     page.get_by_text("More options").click()
     page.get_by_label("Prompt").fill("Be brief.")
     expect(page.get_by_label("Labeling configuration")).to_be_hidden()

@@ -33,6 +33,13 @@ def test_every_check_has_its_words():
     assert {f"finding.{check}.{part}" for check in checks for part in ("name", "meaning", "advice")} <= catalogue.keys()
 
 
+def test_the_pages_name_problems_as_the_program_does():
+    sources = "".join(path.read_text() for path in (REPOSITORY / "Sources/DataMeasures/Checks").rglob("*.swift"))
+    titles = set(re.findall(r'let problemTitle = "(.+)"', sources))
+    catalogue = json.loads((REPOSITORY / "static/locales/en.json").read_text())
+    assert titles and titles <= {text for key, text in catalogue.items() if key.startswith("problem.name.")}
+
+
 def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
@@ -146,7 +153,7 @@ def test_low_agreement_says_what_experts_have_decided(site, new_page):
     project.add_answers("di", [others[row["label"]] if at < 3 else row["label"] for at, row in enumerate(rows)])
     project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"state": "contested"}})
     page = open_report(site, new_page, project.freeze())
-    finding = open_finding(page, "Inter-annotator agreement")
+    finding = open_finding(page, "Annotators who disagree")
     expect(finding).to_contain_text("does not change them")
     expect(finding).to_contain_text("Nothing is left to decide")
     expect(finding.get_by_role("link", name="Check a sample")).to_be_visible()
@@ -178,4 +185,22 @@ def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page)
     log_in(page, "lead", f"{team.path}/quality")
     alpha = page.locator("#agreement b.number").inner_text()
     page.goto(f"{team.path}/report?version=v1")
-    expect(open_finding(page, "Inter-annotator agreement")).to_contain_text(alpha)
+    expect(open_finding(page, "Annotators who disagree")).to_contain_text(alpha)
+
+
+@pytest.mark.slow
+def test_an_export_that_passes_its_gate_tells_of_a_serious_problem_and_of_ties(site, new_page):
+    names = ["prompt", "tuned", "base"]
+    rows = [{"id": n} | {name: sentence(3 * n + at) for at, name in enumerate(names)} for n in range(60)]
+    better = {"name": "better", "kind": "pairwise", "options": names[1:]}
+    team = FormTeam(site, [better], rows, [{"name": name} for name in names], "2/3")
+    team.import_rows([
+        {"id": n, "annotator": f"old {person}", "better": ["a", "b", "tie"][(n + (person == n // 20)) % 3]}
+        for n in range(60) for person in range(3)], "&as=annotations")
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/download")
+    page.get_by_role("radio", name="DPO").check()
+    with page.expect_download():
+        page.get_by_role("button", name="Export", exact=True).click()
+    expect(page.locator("#warnings")).to_contain_text("neither option is better were left out: 20.")
+    expect(page.locator("#status")).to_contain_text("the report found a serious problem")

@@ -161,7 +161,7 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     page = open_tasks(site, new_page, project.id)
     panel, selection, states = page.locator("#panel"), page.locator("#selection"), page.locator("td.cell-state")
     undo = page.locator(".toast").get_by_role("button", name="Undo")
-    panel.get_by_role("button", name="Send to people").click()
+    panel.get_by_role("button", name="Ask more people").click()
     page.get_by_role("button", name="Ask them").click()
     expect(states).to_have_text(["Open", "Contested", "Contested", "Settled"])
     undo.click()
@@ -230,7 +230,7 @@ def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
         expect(page.get_by_role("heading", name="All done")).to_be_visible()
         page.goto(f"/projects/{tasks.id}/tasks")
         expect(page.locator("td.cell-label")).to_have_text(label)
-        page.locator("#panel").get_by_role("button", name="Send to people").click()
+        page.locator("#panel").get_by_role("button", name="Ask more people").click()
         expect(page.locator(".toast p")).to_have_text("1 task is back for you to label again.")
         page.goto(f"/annotate/{tasks.id}")
 

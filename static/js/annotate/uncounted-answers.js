@@ -19,7 +19,7 @@ export function uncountedAnswers(api, project, task, { showsEmpty = false } = {}
   const row = ({ answer, sentence, remark, at }) =>
     element(
       "li",
-      {},
+      { class: "whole-answer" },
       said(answerText(project, answer, task.chunk), { language: task.language, tag: "p" }),
       element("p", { class: "note muted" }, sentence, " · ", element("time", { datetime: at }, formatDateTime(at))),
       remark && element("p", { class: "note prose", dir: "auto" }, remark),

@@ -232,7 +232,9 @@ export class FormAnswer {
       // What somebody has left blank on purpose stays blank.
       const prefills = !this.#options.isLabel && !isDeferred && !(isOwn && question.optional);
       const values = partsOf(form, question, fields, this.#values).map((part) => {
-        const [value, asked] = [valueAt(initial, question, part.position), isAsked(form, part, this.#values)];
+        const value = valueAt(initial, question, part.position);
+        // A reviewer reads the comments before choosing, whatever their condition.
+        const asked = (this.#votes !== null && isComment(question)) || isAsked(form, part, this.#values);
         if (!asked && value === "") return "";
         const slot = this.#slot(part, value, prefills ? part.prefill : "", initial);
         if (asked && isDeferred) isGated = true;

@@ -18,7 +18,10 @@ export class FormCursor {
   status = element("p", { class: "visually-hidden", "aria-live": "polite" });
   /** @type {FormSlot | undefined} */
   #current;
+  /** @type {FormSlot | undefined} the optional text at the end, before which a choice has stopped */
+  #textAhead;
   #fields;
+  #hasPlayer;
   #isPointing = false;
 
   /**
@@ -28,6 +31,7 @@ export class FormCursor {
    */
   constructor(root, fields, hasPlayer) {
     this.#fields = fields;
+    this.#hasPlayer = hasPlayer;
     root.addEventListener("focusin", (event) => this.#follow(event));
     root.addEventListener("pointerdown", (event) => {
       this.#isPointing = true;
@@ -66,9 +70,20 @@ export class FormCursor {
     this.status.textContent = slot && !slot.element.matches(":focus-within") ? partTitle(slot.part) : "";
   }
 
-  /** A choice by key leads to the next question. After a click, nothing moves under the pointer. */
+  /**
+   * A choice by key leads to the next question, but never into an optional text, which would swallow a digit that
+   * corrects the choice. After a click, nothing moves under the pointer.
+   */
   moveOn() {
-    if (!this.#isPointing) this.#advance();
+    if (this.#isPointing) return;
+    const index = this.slots.findIndex((slot) => slot === this.#current);
+    const later = this.slots.slice(index + 1).filter((slot) => slot.isOpen);
+    // Passing a text about a segment would select another segment, so the way on is left to Enter.
+    if (later[0]?.isOptionalText && later[0].element.matches(".about-segment")) return;
+    if (this.#takeDetour()) return;
+    const next = later.find((slot) => !slot.isOptionalText);
+    if (next) this.goTo(next);
+    else this.#textAhead = later[0];
   }
 
   /** @param {string} digit */
@@ -87,12 +102,17 @@ export class FormCursor {
   #mark(slot) {
     this.#current?.element.classList.remove("current");
     this.#current = slot;
+    this.#textAhead = undefined;
     slot?.element.classList.add("current");
     if (slot) this.onMark(slot);
   }
 
   #advance() {
-    return this.detours.some((detour) => this.#current && detour(this.#current)) || this.#step(1);
+    return !this.#textAhead && (this.#takeDetour() || this.#step(1));
+  }
+
+  #takeDetour() {
+    return this.detours.some((detour) => this.#current && detour(this.#current));
   }
 
   /**
@@ -112,6 +132,11 @@ export class FormCursor {
     const target = /** @type {HTMLElement} */ (event.target);
     if (event.defaultPrevented || isComposing(event)) return;
     const key = keyOf(event);
+    const tabPlays = this.#hasPlayer() && keysOf("play").includes("Tab");
+    if (key === "Tab" && this.#textAhead && !tabPlays) {
+      event.preventDefault();
+      this.goTo(this.#textAhead);
+    }
     if (key === "Enter" && keysOf("submit").includes(key) && !target.matches("button, a, summary")) {
       // At the last question, the key is left to the page, which submits.
       if (event.repeat || this.#advance()) event.preventDefault();

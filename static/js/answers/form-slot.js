@@ -28,6 +28,7 @@ export class FormSlot {
   /** An expert reads comments, but writes none. */
   #isReadOnly;
   #isCommitted = false;
+  /** @type {Record<string, any>} */
   #task = {};
   /** @type {import("../review/form-votes.js").FormVotes | null} */
   #votes = null;
@@ -84,6 +85,13 @@ export class FormSlot {
   /** Whether the keys stop at it. */
   get isOpen() {
     return !this.#isReadOnly && !this.#isCommitted && this.element.open !== false;
+  }
+
+  /** Whether it may stay blank, and would take a digit as text. */
+  get isOptionalText() {
+    const { question } = this.part;
+    const hasChoices = this.#texts.length > 0 || this.#task.offered?.length > 0;
+    return Boolean(question.optional && shapeOf(question).isTyped && !hasChoices);
   }
 
   /** @param {boolean} isLocked */
@@ -171,9 +179,10 @@ export class FormSlot {
     const { value, part } = this;
     this.#clear.classList.toggle("spent", value === "");
     if (!this.#votes) return;
-    const onChoose = this.#isReadOnly ? undefined : (/** @type {string} */ answer) => this.#take(answer);
+    const onChoose = (/** @type {string} */ answer) => this.#take(answer);
     this.#summary.replaceChildren(this.#votes.summary(part, value));
     if (shapeOf(part.question).isTimed) return;
+    if (this.#isReadOnly) return this.#voteList.replaceChildren(...this.#votes.comments(part));
     const hint = this.#texts.length > 0 ? digitHint : undefined;
     this.#voteList.replaceChildren(...this.#votes.votes(part, { reference: value, onChoose, hint }));
     if (hint) this.#voteList.append(element("p", { class: "note muted digits-hint" }, t("review.form.digits")));

@@ -37,8 +37,7 @@ export class FileReport {
     if (!check.outcome.remaining) return;
     const before = problemsOf(report);
     /** @type {Problem[]} */
-    const remaining = check.outcome.remaining.map((/** @type {Problem} */ problem) =>
-      ({ ...problem, title: before.find(({ id }) => id === problem.id)?.title }));
+    const remaining = [...check.outcome.remaining];
     // The cleaned files are not compared with a baseline, so its changes stay.
     remaining.push(...before.filter(({ id }) => id.startsWith("changes.")));
     this.#remaining = remaining.sort(bySeverity);

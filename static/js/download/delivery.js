@@ -110,10 +110,12 @@ export class Delivery {
     const [job] = own;
     // The report and the warnings say all that the entry would say of a finished export.
     byId("export").hidden = isActive(job) || job.state === "done";
-    current.entry.show(own, verdictOfVersion(jobs, this.#version));
+    const verdict = verdictOfVersion(jobs, this.#version);
+    current.entry.show(own, verdict);
+    const outcome = t(verdict === "fail" ? "download.started-flawed" : "download.started");
     const share = formatPercent(job.progress);
     const progress = job.stage === "writing" ? t("download.writing", { share }) : t("download.checking");
-    byId("status").textContent = isActive(job) ? progress : job.state === "done" ? t("download.started") : "";
+    byId("status").textContent = isActive(job) ? progress : job.state === "done" ? outcome : "";
     if (job.state !== "done" || current.isSaved) return;
     current.isSaved = true;
     const href = this.#page.api.url(`${this.#page.path}/versions/${job.version}/archives/${current.name}`);

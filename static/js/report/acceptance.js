@@ -7,7 +7,7 @@ import { field } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
 import { rowAction } from "../ui/row-action.js";
 import { said } from "../ui/said.js";
-import { describeCheck, problemName } from "./checks.js";
+import { problemName } from "./checks.js";
 
 /**
  * @typedef {object} Decisions
@@ -60,7 +60,7 @@ export function acceptedList({ checks }, { accepted, reopen }) {
   const byFile = checks.flatMap(({ id, findings = [] }) =>
     findings
       .filter((finding) => finding.accepted && !accepted.some(({ reason }) => reason === finding.reason))
-      .map(({ column, reason }) => entry([describeCheck(id, "name"), column].filter(Boolean).join(" · "), said(reason ?? ""))),
+      .map(({ column, reason }) => entry([problemName(id), column].filter(Boolean).join(" · "), said(reason ?? ""))),
   );
   const count = byPeople.length + byFile.length;
   const summary = element("summary", {}, t("problem.accepted", { count }));

@@ -13,8 +13,8 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
  *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
  * @typedef {{id: string, severity: "fail" | "warn" | "minor", checks: string[], splits: string[], rows: number | null,
- *   of_rows: number | null, accept: string[], title?: string, statement?: string, details?: string[],
- *   advice?: string | null, repair?: string, quotes?: Example[]}} Problem
+ *   of_rows: number | null, accept: string[], statement?: string, details?: string[],
+ *   advice?: string | null, repair?: string, quotes?: Example[], columns?: string[]}} Problem
  *
  * @typedef {object} Example
  * @property {string} split
@@ -66,6 +66,7 @@ export function comparesTranscripts(check, { settings }) {
 
 /** @param {string} id a problem's, which is that of its check unless several have found it */
 export function problemName(id) {
+  if (id.startsWith("rules.")) return t("problem.broken-rule", { name: describeCheck(id, "name") });
   return hasMessage(`problem.name.${id}`) ? t(`problem.name.${id}`) : describeCheck(id, "name");
 }
 

@@ -8,7 +8,7 @@ import { confirmed } from "../ui/confirm.js";
 import { rowAction } from "../ui/row-action.js";
 import { showSection } from "../ui/section.js";
 import { verdict } from "../ui/status.js";
-import { describeCheck, isAlarm, problemName } from "./checks.js";
+import { isAlarm, problemName } from "./checks.js";
 import { releaseTies } from "./repairs.js";
 
 /** @typedef {import("./repairs.js").Tie} Tie */
@@ -26,7 +26,7 @@ export function showResolved({ project }, earlier, verdicts, waiting) {
   const name = earlier?.version ?? "";
   showSection("resolved", gone.length > 0 ? [name, gone, waiting] : null, () => [
     element("h2", { id: "resolved-title" }, t("report.resolved", { name })),
-    element("ul", {}, gone.map((id) => element("li", {}, verdict("pass", describeCheck(id, "name"))))),
+    element("ul", {}, gone.map((id) => element("li", {}, verdict("pass", problemName(id))))),
     element("p", { class: "muted", hidden: waiting === 0 }, t("report.waiting", { count: waiting })),
     element("p", {}, element("a", { href: pageURL(project, "versions") }, t("report.see-changes"))),
   ]);

@@ -1,6 +1,6 @@
 // What the page says about a problem. The report's own sentences are the most precise, but exist only in English.
 
-import { formatPercent, formatRate } from "../i18n/format.js";
+import { formatList, formatPercent, formatRate } from "../i18n/format.js";
 import { language } from "../i18n/language.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { describeCheck, problemName } from "./checks.js";
@@ -14,8 +14,8 @@ const COMMAND_LINE_OPTION = /(^|[\s(])--[a-z]/;
 
 /** @type {(problem: Problem, report: Report) => string} one sentence with its figure */
 export function headingOf(problem, report) {
-  const { id, rows: count, of_rows: total, splits } = problem;
-  const name = forPage(problem.title) ?? problemName(id);
+  const { id, rows: count, of_rows: total, splits, columns = [] } = problem;
+  const name = columns.length > 0 ? `${problemName(id)} (${formatList(columns)})` : problemName(id);
   if (!count) return `${name}.`;
   if (!total) return t("problem.rows", { name, count });
   const place = placeOf(problem, report);

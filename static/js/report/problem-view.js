@@ -31,7 +31,7 @@ export function problemView(problem, report, findings, subject) {
   const { main, status, more } = subject.actions(problem, check, rows);
   const explanation = explanationOf(problem);
   const meaning = describeCheck(check.id, "meaning");
-  const names = others.map(({ id }) => describeCheck(id, "name"));
+  const names = others.map(({ id }) => problemName(id));
   const words = stack(
     explanation !== meaning && element("p", {}, meaning),
     explanation === meaning && NEEDS_SUMMARY.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),

@@ -23,6 +23,8 @@ import { headed } from "./reading.js";
  *   remark?: string, repaired?: {lines: Node[], solved: Problem[], added: number}}} Subject
  */
 
+const MAX_NAMED_COLUMNS = 3;
+
 /**
  * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
  *
@@ -82,7 +84,7 @@ export function reportBody(report, findings, subject) {
   const passed = report.checks.filter((check) =>
     check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
   const withRows = passed.filter(({ id }) => findings.checks[id]);
-  const noteOf = (/** @type {Check} */ check) => ({ ...problemOf(check), rows: findings.checks[check.id]?.rows ?? null });
+  const noteOf = (/** @type {Check} */ check) => minorNote(check, findings.checks[check.id]);
   // A few wrong labels are worth correcting, so they are not folded away with the rest.
   const doubts = withRows.filter((check) => hasTrait(check, "doubts_labels"));
   const problems = open.filter(({ severity }) => severity !== "minor");
@@ -104,6 +106,12 @@ export function reportBody(report, findings, subject) {
     notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
     element("div", { class: "folds" }, folds),
   ].filter(Boolean);
+}
+
+/** @type {(check: Check, rows?: Rows) => Problem} the rows that a passed check has flagged */
+function minorNote(check, rows) {
+  const columns = check.id === "stats.columns" ? Object.keys(rows?.columns ?? {}) : [];
+  return { ...problemOf(check), rows: rows?.rows ?? null, columns: columns.length <= MAX_NAMED_COLUMNS ? columns : [] };
 }
 
 /**

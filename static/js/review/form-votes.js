@@ -4,7 +4,7 @@ import {
 } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/question-shapes.js";
 import { actionButton, element } from "../dom.js";
-import { fieldValues } from "../fields/values.js";
+import { comparedFields, fieldTitle, fieldValues, itemTitle } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
@@ -17,6 +17,8 @@ import { answerGroups, groupAnswers } from "./answer-groups.js";
 
 /** A question can be about thousands of segments. */
 const ROWS_AT_ONCE = 50;
+/** The kinds whose answers take only a few words. */
+export const SHORT_KINDS = ["classification", "rating", "pairwise"];
 
 /** The answers to a task with a form, question by question. */
 export class FormVotes {
@@ -102,6 +104,43 @@ export class FormVotes {
   }
 
   /**
+   * Each comment with its author's vote, and with the option that "the first" meant to them.
+   *
+   * @param {Part} part
+   */
+  comments(part) {
+    return this.#asked(part).filter(({ answer }) => answer !== "").map(({ answer, values, shown_order: order }) => {
+      const vote = this.#shortAnswers(values);
+      const facts = [
+        vote && t("review.comment.vote", { vote }),
+        order?.length > 0 && t("review.comment.saw-first", { name: this.#optionTitle(order[0]) }),
+      ];
+      const captions = facts.filter(Boolean).map((fact) => element("p", { class: "caption" }, fact));
+      return element("div", { class: "comment-quote" }, said(answer, { tag: "p" }), captions);
+    });
+  }
+
+  /** @param {Values} values */
+  #shortAnswers(values) {
+    const fields = fieldValues(this.#form, this.#task);
+    /** @type {any[]} */
+    const questions = this.#form.questions;
+    const short = questions.filter(({ kind, each }) => SHORT_KINDS.includes(kind) && !each);
+    return short.filter((question) => valueAt(values, question) !== "").map((question) => {
+      const [part] = partsOf(this.#form, question, fields, values);
+      const text = answerText(questionAsProject(this.#project, question), valueAt(values, question), part);
+      return short.length > 1 ? `${text} (${partTitle(part)})` : text;
+    }).join(" · ");
+  }
+
+  /** @param {string} name an entry of `shown_order`: a field, a label, or an item such as "replies 1" */
+  #optionTitle(name) {
+    const [, list, number] = name.match(/^(.+) (\d+)$/) ?? [];
+    const isItem = comparedFields(this.#form).includes(list);
+    return isItem ? itemTitle(this.#form, list, Number(number) - 1) : fieldTitle(this.#form, name);
+  }
+
+  /**
    * The answers that `votes` lists, in its order.
    *
    * @param {Part} part
@@ -177,7 +216,7 @@ export class FormVotes {
       const [given, key] = [values, keys].map((all) => joined.flatMap((at) => valueAt(all, question, at) || []).join(" "));
       const moved = this.#withEndsOf(part, given, values);
       const answer = moved || given;
-      return [{ ...annotation, answer, key: moved || key || answer, suggestion: null }];
+      return [{ ...annotation, answer, values, key: moved || key || answer, suggestion: null }];
     });
   }
 

@@ -163,7 +163,7 @@ function compared(project, row, field, title) {
   if (row[field] === null) return field === "answer" && row.hidden && muted("tasks.hidden");
   const properties = { class: "differs", role: "img", "aria-label": t("tasks.differs"), title: t("tasks.differs") };
   const mark = element("span", properties, t("tasks.differs-sign"));
-  const text = excerpt(shortText(project, row[field].answer, row.chunk));
+  const text = excerpt(shortText(project, row[field].answer, row.chunk).replaceAll("\n", " · "));
   // A phone shows no headers.
   const header = element("span", { class: "muted if-phone", "aria-hidden": "true" }, title);
   return element("span", { class: "marked" }, header, row[field].differs && mark, text);

@@ -26,7 +26,8 @@ const fold = (name, title, content) => element("details", { dataset: { fold: nam
 /** The reader's own answer, which they can see without opening the task's answers. */
 export function ownAnswer(project, { own_answer: answer, chunk }) {
   if (answer === null) return null;
-  return section(t("tasks.panel.own-answer"), said(shortText(project, answer, chunk), { tag: "p" }));
+  const text = element("div", { class: "whole-answer" }, said(shortText(project, answer, chunk), { tag: "p" }));
+  return section(t("tasks.panel.own-answer"), text);
 }
 
 /** Says what opening the answers costs, before they are opened. */

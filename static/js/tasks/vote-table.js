@@ -4,12 +4,11 @@ import { isComment, partsOf, valueAt } from "../answers/forms.js";
 import { element } from "../dom.js";
 import { fieldValues, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { FormVotes } from "../review/form-votes.js";
+import { FormVotes, SHORT_KINDS } from "../review/form-votes.js";
 import { said } from "../ui/said.js";
 import { questionHeading, valueText } from "./columns.js";
 import { columnName } from "./data-names.js";
 
-const SHORT_KINDS = ["classification", "rating", "pairwise"];
 const MAX_COLUMNS = 3;
 
 /** @type {(project: any, task: any) => unknown[]} a table of the short answers, then the others, then the comments */

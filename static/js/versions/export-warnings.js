@@ -19,7 +19,9 @@ import { serverMessage } from "../i18n/server-messages.js";
  */
 export function exportWarnings({ truncated, skipped, caveats, warnings: sentences, removed_tags: removed }) {
   const warnings = (skipped ?? []).map(({ reason, rows }) =>
-    t("export.warning.skipped", { number: rows, reason: serverMessage(reason) }),
+    t(reason === "tie" ? "export.warning.ties" : "export.warning.skipped", {
+      number: rows, reason: serverMessage(reason),
+    }),
   );
   if (truncated) warnings.push(t("export.warning.truncated", { number: truncated }));
   const told = caveats?.map(({ reason, rows }) => t("export.warning.caveat", { rows, reason: serverMessage(reason) }));

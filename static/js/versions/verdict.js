@@ -3,7 +3,7 @@
 
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { MIN_EXAMPLES, describeCheck, isLeakageChecked, verdictsOf } from "../report/checks.js";
+import { MIN_EXAMPLES, describeCheck, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
 /** @param {"pass" | "warn" | "fail" | "skipped" | "small" | "unchecked" | "unmeasured" | "outdated"} name */
@@ -15,7 +15,7 @@ export function checkVerdict(name) {
 export function gateVerdict(gate, versionVerdict) {
   if (!gate || gate.verdict === "not checked") return checkVerdict("unmeasured");
   if (gate.verdict === "fail") return verdict("fail", t(gate.reason ? "gate.accepted" : "gate.stopped"));
-  if (gate.verdict === "pass" && versionVerdict === "fail") return verdict("warn", t("gate.version-flawed"));
+  if (versionVerdict === "fail") return verdict("warn", t("gate.version-flawed"));
   if (gate.verdict !== "warn" && gate.checks && !isLeakageChecked(verdictsOf(gate.checks))) {
     return checkVerdict("unchecked");
   }
@@ -58,7 +58,8 @@ export function gateFindings({ failures, checks }, reportURL) {
   const finding = (id) => {
     if (verdicts[id] === "skipped") return element("li", {}, t("gate.one-split"));
     const meaning = id in verdicts ? describeCheck(id, "meaning") : t("gate.not-run");
-    return element("li", {}, element("strong", {}, describeCheck(id, "name")), ": ", meaning);
+    const name = id in verdicts ? problemName(id) : describeCheck(id, "name");
+    return element("li", {}, element("strong", {}, name), ": ", meaning);
   };
   const text = t(failures.length > 0 ? "gate.repair" : "gate.read");
   const link = reportURL && element("li", {}, element("a", { href: reportURL, "aria-describedby": "blindness" }, text));
