@@ -115,3 +115,11 @@ def test_digits_pass_optional_texts_and_correct_the_last_choice(site, new_page, 
     page = open_form(new_page(site.base), "ann", team.id)
     send(page, f"1 1 2 {keys}")
     assert answers(team) == [{"safe": "yes", "score": 2} | comment]
+
+
+@pytest.mark.parametrize("keys, score, comment", [
+    ("1 n o 2", 1, "no2"), ("1 Shift+C 2", 1, "C2"), ("1 c o k Tab 2", 2, "ok")])
+def test_a_digit_belongs_to_a_comment_only_while_that_is_written(site, new_page, keys, score, comment):
+    team = FormTeam(site, [{"name": "score", "kind": "rating"}, COMMENT], [{"text": "Short"}])
+    send(open_form(new_page(site.base), "ann", team.id), f"{keys} Control+Enter")
+    assert answers(team) == [{"score": score, COMMENT["name"]: comment}]

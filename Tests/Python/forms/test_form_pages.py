@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.form_imports import EmptyForm, lines, zipped
-from support.form_pages import answer_form, answers, check_look, fill_form, open_form, press, slot
+from support.form_pages import answer_form, answers, check_look, fill_form, open_form, slot
 from support.forms import FormTeam, choice
 from support.pictures import encoded, scene
 from support.recordings import recording
@@ -61,8 +61,7 @@ def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
     is_swapped = "warm coat" in page.locator(".task-item").first.inner_text()
     page.expected.append("ERR_INTERNET_DISCONNECTED")
     page.context.set_offline(True)
-    press(page, "5 2 Tab")
-    page.keyboard.type("Top 1\n")
+    page.keyboard.type("52Top 1\n")
     expect(fields.locator("em")).to_have_text(str(other))
     expect(page.locator(".form-slot :checked:visible")).to_have_count(0)
     with page.expect_response("**/annotation"):

@@ -89,6 +89,11 @@ export class FormCursor {
   /** @param {string} digit */
   press(digit) {
     this.#isPointing = false;
+    // Once the focus has left an optional text, a digit corrects the choice before it.
+    if (this.#current?.isOptionalText && !this.#current.element.matches(":focus-within")) {
+      const earlier = this.slots.slice(0, this.slots.indexOf(this.#current));
+      this.#mark(earlier.findLast((slot) => slot.isOpen && !slot.isOptionalText) ?? this.#current);
+    }
     return Boolean(this.#current?.isOpen && this.#current.press(digit));
   }
 
@@ -137,6 +142,11 @@ export class FormCursor {
       event.preventDefault();
       this.goTo(this.#textAhead);
     }
+    // A letter starts the text and lands in it, so that a digit in that sentence cannot change the choice.
+    if (this.#textAhead && isLetter(event) && !keysOf("comment").includes(key)) {
+      event.stopPropagation();
+      this.goTo(this.#textAhead);
+    }
     if (key === "Enter" && keysOf("submit").includes(key) && !target.matches("button, a, summary")) {
       // At the last question, the key is left to the page, which submits.
       if (event.repeat || this.#advance()) event.preventDefault();
@@ -158,4 +168,13 @@ export class FormCursor {
     // A file that cannot be played says so in its place.
     audio.play().catch(() => {});
   }
+}
+
+/**
+ * On AZERTY keyboards, the keys of some digits write letters.
+ *
+ * @param {KeyboardEvent} event
+ */
+function isLetter({ key, code, ctrlKey, altKey, metaKey }) {
+  return /^\p{L}$/u.test(key) && !code.startsWith("Digit") && !ctrlKey && !altKey && !metaKey;
 }
