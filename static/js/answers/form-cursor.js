@@ -92,7 +92,7 @@ export class FormCursor {
     // Once the focus has left an optional text, a digit corrects the choice before it.
     if (this.#current?.isOptionalText && !this.#current.element.matches(":focus-within")) {
       const earlier = this.slots.slice(0, this.slots.indexOf(this.#current));
-      this.#mark(earlier.findLast((slot) => slot.isOpen && !slot.isOptionalText) ?? this.#current);
+      this.#mark(earlier.reverse().find((slot) => slot.isOpen && !slot.isOptionalText) ?? this.#current);
     }
     return Boolean(this.#current?.isOpen && this.#current.press(digit));
   }
