@@ -1,5 +1,8 @@
 """A dataset from elsewhere goes from its files to a report, to people, and back."""
 
+import json
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -192,3 +195,22 @@ def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     page.get_by_role("dialog").get_by_role("button", name="Delete the files").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Check a dataset")
     assert not list(site.data.glob("checks/*/files/one.csv"))
+
+
+def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, new_page):
+    added = {"problems", "traits", "reading", "copies", "first_values", "surplus"}
+    stripped = []
+
+    def as_released(route):
+        text = route.fetch().text()
+        stripped.append(route.request.url)
+        route.fulfill(json=json.loads(text, object_hook=lambda own: {key: own[key] for key in own if key not in added}))
+
+    page = new_page(site.base)
+    page.route(re.compile(r"(report|findings)\.json"), as_released)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
+    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text(TEST[0][1])
+    expect(page.locator("main")).not_to_contain_text(re.compile("undefined|NaN"))
+    assert len(stripped) >= 2
