@@ -10,6 +10,7 @@ from support.measure import measure
 from support.planted import completions, dataset, only_problem, problems
 from support.settings import orders, write_splits
 from support.shapes import turns
+from support.sound_datasets import WORDS, words
 
 ONLY = ("--checks", "integrity.examples")
 
@@ -111,3 +112,21 @@ def test_one_error_as_the_result_of_many_calls(tmp_path):
 
 def test_a_table_of_constants_is_no_minor_matter(tmp_path):
     assert problems(dataset(tmp_path, train=[{"a": 1, "b": 2}] * 300))
+
+
+def test_a_run_of_one_label_is_no_shift(tmp_path):
+    """Elsewhere, topic 0 stands three rows below a `b`, which makes the last rows look shifted."""
+    random = Random(1)
+
+    def row(topic, label):
+        own = WORDS[300 + 12 * topic:312 + 12 * topic]
+        return {"text": " ".join(words(random, 3, 5) + random.sample(own, 5)), "label": label}
+
+    rows = []
+    for _ in range(60):
+        rows += [row(1, "b"), row(2, "a"), row(2, "a"), row(0, "a")]
+        rows += [row(topic, "ab"[topic == 1]) for topic in random.choices([1, 2, 3, 4], k=random.randint(8, 20))]
+    rows += [row(0, "b") for _ in range(40)]
+    assert measure(dataset(tmp_path, train=rows), "--checks", "labels.alignment")["verdict"] == "pass"
+    shifted = [own | {"label": other["label"]} for own, other in zip(rows, rows[1:], strict=False)]
+    assert measure(dataset(tmp_path, train=shifted), "--checks", "labels.alignment")["verdict"] == "fail"
