@@ -37,13 +37,11 @@ let package = Package(
             "quorum",
             uses: [
                 "ActiveLearning", "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures",
-                "BoundedMemory",
-                "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader",
-                "Diarisation", "Documents", "DurableFiles", "Exporter", "FileHashing", "Importer", "LabelServer",
-                "LabelServices",
-                "LabelStore", "LabelWorker", "LoopbackAudio", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing",
-                "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO",
-                "TextAlignment", "Transcripts", "VectorSources", .argumentParser, .logging, .yams,
+                "BatchPrediction", "BoundedMemory", "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator",
+                "DataMeasures", "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer",
+                "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient",
+                "OTLPTracing", "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity",
+                "TableIO", "Transcripts", "VectorSources", .argumentParser, .logging, .yams,
             ]),
 
         // The HTTP API and the pages.
@@ -51,11 +49,10 @@ let package = Package(
             "LabelServer",
             uses: [
                 "ActiveLearning", "CArchive", "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter",
-                "FileHashing", "LabelServices",
-                "LabelStore", "LabelStudioXML", "LabelWorker", "MediaStorage", "ModelClient", "OTLPTracing",
-                "OutboundHTTP", "Publishing", "QuorumCore", "SemanticSimilarity", "Statistics", "TableIO",
-                "TextSimilarity", .crypto, .httpClient, .httpTypes, .hummingbird, .jwtKit, .logging, .nioCore,
-                .nioFileSystem, .nioHTTP1, .serviceLifecycle,
+                "FileHashing", "LabelServices", "LabelStore", "LabelStudioXML", "LabelWorker", "MediaStorage",
+                "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "QuorumCore", "SemanticSimilarity",
+                "Statistics", "TableIO", "TextSimilarity", "Transcripts", .crypto, .httpClient, .httpTypes,
+                .hummingbird, .jwtKit, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
             ]),
 
         // These connect a module to FFmpeg or Hummingbird, so that the module itself builds without them.
@@ -63,9 +60,16 @@ let package = Package(
             "Adapters/AudioImport",
             uses: [
                 "AudioChunker", "CoreAlgorithms", "DurableFiles", "FileHashing", "Importer", "LabelServices",
-                "LabelStore", "LabelWorker", "MediaStorage", "QuorumCore",
+                "LabelStore", "LabelWorker", "MediaStorage", "QuorumCore", "TextAlignment",
             ]),
         .module("Adapters/AudioMeasures", uses: ["AudioChunker", "DataMeasures", "DatasetReader"]),
+        .module(
+            "Adapters/BatchPrediction",
+            uses: [
+                "AudioChunker", "Consensus", "CoreAlgorithms", "DatasetReader", "DurableFiles", "Exporter",
+                "FileHashing", "Importer", "LabelServices", "LabelStore", "LabelWorker", "LoopbackAudio",
+                "MediaStorage", "ModelClient", "Publishing", "QuorumCore", "TableIO", "TextAlignment", "Transcripts",
+            ]),
         .module("Adapters/LoopbackAudio", uses: ["LabelServices", .httpTypes, .hummingbird, .logging, .nioCore]),
         .module("Adapters/PictureDecoder", uses: ["CLibAV", "DatasetReader", "PictureAnalysis"], isComputeHeavy: true),
 
@@ -82,8 +86,9 @@ let package = Package(
             "Service/LabelWorker",
             uses: [
                 "AudioChunker", "DatasetReader", "DurableFiles", "Exporter", "FileHashing", "LabelServices",
-                "LabelStore", "MediaStorage", "ModelClient", "OutboundHTTP", "Publishing", "QuorumCore", "TableIO",
-                .crypto, .httpClient, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle, .subprocess,
+                "LabelStore", "MediaStorage", "ModelClient", "ModelRuntime", "OutboundHTTP", "Publishing", "QuorumCore",
+                "TableIO", .crypto, .httpClient, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
+                .subprocess,
                 .tracing, .unixSignals,
             ]),
         .module(
@@ -114,9 +119,9 @@ let package = Package(
         .module(
             "Exporter",
             uses: [
-                "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib", "DurableFiles",
-                "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics", "TableIO", "Tar",
-                "TextAlignment", .crypto,
+                "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib", "Documents",
+                "DurableFiles", "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics", "TableIO",
+                "Tar", "TextAlignment", "Transcripts", .crypto,
             ]),
 
         // Dataset checks and their report.
@@ -133,7 +138,7 @@ let package = Package(
         .module(
             "AudioChunker",
             uses: [
-                "CICU", "CLibAV", "CMatrix", "CSndfile", "CSystemCalls", "Documents", "DurableFiles", "FileHashing",
+                "CLibAV", "CMatrix", "CSndfile", "CSystemCalls", "Documents", "DurableFiles", "FileHashing",
                 "QuorumCore", "TableIO", "Transcripts",
             ],
             isComputeHeavy: true),
@@ -150,7 +155,7 @@ let package = Package(
             "Models/ModelClient",
             uses: [
                 "AudioFeatures", "Consensus", "DatasetReader", "LabelStudioXML", "ModelRuntime", "OutboundHTTP",
-                "QuorumCore", "Transcripts", .crypto, .httpClient, .nioCore, .nioHTTP1,
+                "QuorumCore", "TextAlignment", "Transcripts", .crypto, .httpClient, .nioCore, .nioHTTP1,
             ],
             embeds: [
                 "Whisper/transcribe.py", "Whisper/whisper_folder.py", "Whisper/whisper_model.py",

@@ -257,6 +257,20 @@ CREATE TABLE audit_head (
     sequence INTEGER NOT NULL,
     hash TEXT NOT NULL
 );
+
+-- A file that was uploaded only to get its captions, and its cues.
+CREATE TABLE caption_file (
+    job INTEGER PRIMARY KEY REFERENCES job (id),
+    uploader INTEGER NOT NULL REFERENCES account (id),
+    filename TEXT NOT NULL,
+    sha256 TEXT,
+    model TEXT NOT NULL,
+    language TEXT,
+    detected_language TEXT,
+    cue_count INTEGER,
+    cues TEXT
+);
+CREATE INDEX caption_file_sha256 ON caption_file (sha256) WHERE sha256 IS NOT NULL;
 CREATE TRIGGER text_change_chunk AFTER UPDATE OF text, option_a, option_b, metadata ON chunk BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.chunk = NEW.id; END;
 
 -- What a task asks about: a part of a recording or a text, or a row of a table.
@@ -429,7 +443,7 @@ CREATE INDEX erasure_project ON erasure (project, id);
 
 -- Files that an erasure has yet to delete.
 CREATE TABLE erasure_file (
-    kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'manifests', 'result')),
+    kind TEXT NOT NULL CHECK (kind IN ('blob', 'media', 'manifests', 'result', 'model')),
     name TEXT NOT NULL,
     PRIMARY KEY (kind, name)
 );
@@ -583,11 +597,11 @@ CREATE TABLE invitation (
 );
 CREATE INDEX invitation_project ON invitation (project, id);
 
--- Background work: chunking a source, or measuring or exporting a version.
+-- Background work: chunking a source, captioning a file, or measuring, exporting or training on a version.
 CREATE TABLE job (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
-    kind TEXT NOT NULL CHECK (kind IN ('chunk', 'measure', 'export')),
+    kind TEXT NOT NULL CHECK (kind IN ('chunk', 'measure', 'export', 'train', 'caption')),
     source INTEGER REFERENCES source (id),
     version INTEGER REFERENCES version (id),
     format TEXT,
@@ -607,7 +621,7 @@ CREATE TABLE job (
     verdict TEXT,
     gate TEXT,
     CHECK ((kind = 'chunk') = (source IS NOT NULL)),
-    CHECK ((kind <> 'chunk') = (version IS NOT NULL))
+    CHECK ((kind IN ('chunk', 'caption')) = (version IS NULL))
 );
 CREATE INDEX job_project ON job (project, id);
 CREATE INDEX job_source ON job (source) WHERE source IS NOT NULL;
@@ -753,7 +767,8 @@ CREATE TABLE model_run (
     retry_at INTEGER,
     created_at INTEGER NOT NULL,
     finished_at INTEGER,
-    downloaded REAL
+    downloaded REAL,
+    silent INTEGER NOT NULL DEFAULT 0
 );
 CREATE INDEX model_run_leased ON model_run (project) WHERE leased_until IS NOT NULL;
 CREATE INDEX model_run_project ON model_run (project, id);
@@ -1081,9 +1096,12 @@ CREATE TABLE source (
     waits_for TEXT CHECK (waits_for IN ('recording', 'timed_words')),
     omits_private INTEGER NOT NULL DEFAULT 0,
     audio_stream INTEGER CHECK (audio_stream >= 0),
+    detected_language TEXT,
+    last_outdated_prediction INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, sha256)
 );
 CREATE INDEX source_content ON source (sha256);
+CREATE INDEX source_other_language ON source (project, language, detected_language) WHERE detected_language <> language;
 CREATE INDEX source_waiting ON source (project) WHERE waits_for = 'timed_words';
 
 -- The names of a table's other columns, for filters.
@@ -1225,7 +1243,7 @@ CREATE TABLE task_action (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
     expert INTEGER NOT NULL REFERENCES account (id),
-    action TEXT NOT NULL CHECK (action IN ('discard', 'label', 'more_votes', 'serve_again')),
+    action TEXT NOT NULL CHECK (action IN ('discard', 'label', 'more_votes', 'serve_again', 'replace_spelling')),
     label TEXT NOT NULL,
     votes INTEGER CHECK (votes > 0),
     note TEXT NOT NULL,
@@ -1307,6 +1325,24 @@ CREATE TABLE text_segment (
     pages INTEGER CHECK (pages > 0),
     revision INTEGER NOT NULL DEFAULT 0,
     UNIQUE (project, number)
+);
+
+-- The settings and the result of a job that trains a speech model.
+CREATE TABLE training (
+    job INTEGER PRIMARY KEY REFERENCES job (id),
+    base_model TEXT NOT NULL,
+    epochs INTEGER NOT NULL CHECK (epochs > 0),
+    max_steps INTEGER CHECK (max_steps > 0),
+    learning_rate REAL NOT NULL CHECK (learning_rate >= 0),
+    train_clips INTEGER NOT NULL,
+    train_seconds REAL NOT NULL,
+    test_clips INTEGER NOT NULL,
+    test_seconds REAL NOT NULL,
+    estimated_seconds INTEGER NOT NULL,
+    megabytes INTEGER,
+    result TEXT,
+    result_without_quotes TEXT,
+    removed TEXT CHECK (removed IN ('deleted', 'erased'))
 );
 
 -- Labels from people, by the model whose prediction the task had. Triggers keep it.

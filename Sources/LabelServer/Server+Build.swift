@@ -89,6 +89,7 @@ func buildControllers(
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
     }
     let erasedFiles = ErasedFileSweep(blobs)
+    let speechModels = SpeechModels(settings.work, store: store, media: media)
 
     let controllers: [any Controller] = [
         HealthController(store: store),
@@ -130,8 +131,16 @@ func buildControllers(
         AcceptanceController(store: store),
         QualityController(service: QualityService(store: store)),
         ModelController(
-            store: store.models, models: ModelService(settings.work, store: store, onRunQueued: onJobQueued),
+            store: store.models,
+            models: ModelService(settings.work, store: store, local: speechModels, onRunQueued: onJobQueued),
             files: mediaFiles),
+        TrainingController(
+            store: store, media: media, fileSweep: erasedFiles,
+            trainings: TrainingService(
+                settings: settings.work, store: store, models: speechModels, onJobQueued: onJobQueued)),
+        CaptionController(
+            store: store.captions, fileSweep: erasedFiles,
+            captions: CaptionService(settings: settings.work, models: speechModels, uploads: uploads)),
         RetrainingController(store: store),
         SampleController(store: store.models),
         ClassifierController(store: store),
@@ -148,7 +157,7 @@ func buildControllers(
         AcceptedProblemController(store: store, versions: versions, media: mediaFiles.media),
         DataCheckController(
             checks: DataCheckService(settings.work, imports: imports, store: store, data: data, logger: logger)),
-        ExportController(store: store, versions: versions, whisperModels: settings.work.whisperModels),
+        ExportController(store: store, versions: versions, aligners: speechModels),
         ArchiveController(versions: versions, media: mediaFiles.media),
         ResultController(versions: versions, files: mediaFiles),
         WebhookController(webhooks: store.webhooks, allowsPrivate: settings.work.allowsPrivateWebhooks),

@@ -17,6 +17,7 @@ import Testing
         DELETE /api/v1/identities/:identity: user
         DELETE /api/v1/projects/:project/acceptances/:acceptance: curate, manage
         DELETE /api/v1/projects/:project/allocations/:allocation/end: people, manage
+        DELETE /api/v1/projects/:project/captions/:job: curate, manage
         DELETE /api/v1/projects/:project/classifier: curate, manage
         DELETE /api/v1/projects/:project/flags/:flag/resolution: adjudicate, annotate
         DELETE /api/v1/projects/:project/group-acts/:act: adjudicate, annotate
@@ -33,6 +34,7 @@ import Testing
         DELETE /api/v1/projects/:project/split-ties/:tie: curate, manage
         DELETE /api/v1/projects/:project/tags/:tag: curate, manage
         DELETE /api/v1/projects/:project/task-actions/:action: adjudicate, annotate
+        DELETE /api/v1/projects/:project/trainings/:job/model: curate, manage
         DELETE /api/v1/projects/:project/uploads/:upload: curate, manage
         DELETE /api/v1/projects/:project/versions/:version/accepted-problems/:decision: curate, manage
         DELETE /api/v1/projects/:project/webhooks/:webhook: curate, manage
@@ -58,6 +60,9 @@ import Testing
         GET /api/v1/projects/:project/adjudication: adjudicate, annotate read
         GET /api/v1/projects/:project/adjudications: adjudicate, annotate read
         GET /api/v1/projects/:project/allocations: people, read
+        GET /api/v1/projects/:project/caption-archive: curate, read
+        GET /api/v1/projects/:project/captions/:job/file: curate, read
+        GET /api/v1/projects/:project/captions: curate, read
         GET /api/v1/projects/:project/classifier: results, read
         GET /api/v1/projects/:project/counts: results, read
         GET /api/v1/projects/:project/desk: label, annotate read
@@ -107,6 +112,10 @@ import Testing
         GET /api/v1/projects/:project/tasks-left: label, annotate read
         GET /api/v1/projects/:project/tasks: results, read
         GET /api/v1/projects/:project/timeline: results, read
+        GET /api/v1/projects/:project/training-plan: curate, read
+        GET /api/v1/projects/:project/trainings/:job/model: curate, read
+        GET /api/v1/projects/:project/trainings/:job: curate, read
+        GET /api/v1/projects/:project/trainings: curate, read
         GET /api/v1/projects/:project/transcription-aids: see, annotate read
         GET /api/v1/projects/:project/uploads/:upload: curate, manage
         GET /api/v1/projects/:project/version-jobs: results, read
@@ -178,6 +187,7 @@ import Testing
         POST /api/v1/projects/:project/annotations/:annotation/return: adjudicate, annotate
         POST /api/v1/projects/:project/assignments/release: label, annotate
         POST /api/v1/projects/:project/assignments: label, annotate
+        POST /api/v1/projects/:project/captions: curate, manage
         POST /api/v1/projects/:project/copies: admin, manage
         POST /api/v1/projects/:project/deletion: people, manage
         POST /api/v1/projects/:project/erasures: people, manage
@@ -202,10 +212,12 @@ import Testing
         POST /api/v1/projects/:project/offers: curate, manage
         POST /api/v1/projects/:project/source-language: curate, manage
         POST /api/v1/projects/:project/sources: curate, manage
+        POST /api/v1/projects/:project/spelling-preview: adjudicate, annotate
         POST /api/v1/projects/:project/split-ties: curate, manage
         POST /api/v1/projects/:project/spot-checks/leases: adjudicate, annotate
         POST /api/v1/projects/:project/storage/retention/fields: curate, manage
         POST /api/v1/projects/:project/task-actions: adjudicate, annotate
+        POST /api/v1/projects/:project/trainings: curate, manage
         POST /api/v1/projects/:project/uploads: curate, manage
         POST /api/v1/projects/:project/versions/:version/accepted-problems: curate, manage
         POST /api/v1/projects/:project/versions/:version/evaluation: results, read

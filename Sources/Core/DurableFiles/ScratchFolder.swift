@@ -37,6 +37,11 @@ package final class ScratchFolder: Sendable {
     /// Whether a folder exists and nobody uses it.
     package static func isAbandoned(_ path: String) -> Bool { (try? lock(path)).map { close($0) } != nil }
 
+    /// Unlocks the folder and leaves it for whoever takes it over.
+    package func keep() {
+        if let descriptor = lock.withLock({ $0.take() }) { close(descriptor) }
+    }
+
     /// Deletes the folder now.
     package func remove() {
         guard let descriptor = lock.withLock({ $0.take() }) else { return }

@@ -13,6 +13,8 @@ struct EvaluatedRows {
     private static let usualSlices = SpeakerColumns.all + RoleNames.languages
     /// More numbers than this are divided into quarters.
     private static let maxNumbers = 10
+    /// With fewer, a two-sided permutation test cannot give a p-value below 0.05.
+    private static let minTestableGroups = 6
 
     let split: Dataset.Split
     let rows: [Int]
@@ -26,11 +28,13 @@ struct EvaluatedRows {
     init(
         _ rows: [Int], of split: Dataset.Split, groupColumns: [String], details: [String: EvaluationOptions.RowDetails]
     ) {
-        let (ids, metadata) = (split.table["id"], split.table["metadata"])
+        let ids = split.table["id"]
+        let metadata = split.table["metadata"]
         self.details = rows.map { row in ids?.text(row).flatMap { details[$0] } }
         fields = zip(rows, self.details).map { row, own in (own?.fields ?? metadata?.text(row)).flatMap { JSONTree($0) }
         }
-        (self.rows, self.split) = (rows, split)
+        self.rows = rows
+        self.split = split
         groupColumn = groupColumns.first { Set(cells($0) ?? []).count > 1 }
         groups = groupColumn.flatMap(cells) ?? rows.map { _ in nil }
     }
@@ -40,6 +44,10 @@ struct EvaluatedRows {
         let grouped = Dictionary(grouping: members) { groups[$0] }
         return grouped.flatMap { $0.key == nil || grouped.count == 1 ? $0.value.map { [$0] } : [$0.value] }
             .sorted { $0[0] < $1[0] }
+    }
+
+    func hasTooFewGroups(among members: [Int]) -> Bool {
+        Set(members.map { groups[$0] }).count < Self.minTestableGroups
     }
 
     func slices(chosen: [String], roles: ColumnRoles) throws -> [Slice] {

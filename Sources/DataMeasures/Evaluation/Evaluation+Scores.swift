@@ -1,4 +1,5 @@
 internal import CoreAlgorithms
+internal import QuorumCore
 internal import Scoring
 internal import Statistics
 
@@ -10,9 +11,7 @@ extension Evaluation {
         case newGroups = "new_groups"
     }
 
-    enum Outcome: String {
-        case better, worse, unclear
-    }
+    typealias Outcome = TrainingResult.Outcome
 
     struct Score: Sendable {
         let subset: Subset
@@ -47,11 +46,25 @@ extension Evaluation {
     /// The models that slices and examples are about: all but the baseline, or the only one.
     var candidates: Range<Int> { min(1, models.count - 1)..<models.count }
 
+    /// Whether transcripts are compared clip by clip, because no difference between so few groups is significant.
+    func comparesClips(_ members: [Int]) -> Bool {
+        let hasInputText = roles.text.map { $0.column != truth.column.name } ?? false
+        let areTranscripts = truth.kind == .text && (roles.audio != nil || !hasInputText)
+        return areTranscripts && models.count > 1 && !roles.groups.isEmpty && evaluated.hasTooFewGroups(among: members)
+    }
+
+    /// What intervals and tests draw.
+    func units(of members: [Int]) -> [[Int]] {
+        comparesClips(members) ? members.map { [$0] } : evaluated.units(of: members)
+    }
+
     func score(_ subset: Subset) -> [Score] {
         let members = members(of: subset)
         guard !members.isEmpty else { return [] }
-        let (units, metrics) = (evaluated.units(of: members), truth.metrics)
-        let (names, answers) = (models.map(\.name), models.map(\.scored))
+        let units = units(of: members)
+        let metrics = truth.metrics
+        let names = models.map(\.name)
+        let answers = models.map(\.scored)
         return parallelMap(metrics.count, threads: settings.threads) { index -> [Score] in
             let tallies = answers.map { $0[metrics[index]].merging(units) }
             let estimates = tallies.map { $0.bootstrap() }
@@ -85,15 +98,15 @@ extension Evaluation {
     }
 
     /// The members in which a model makes the most errors beyond those of the baseline.
-    func worst(of members: some Sequence<Int>, model: Int) -> [Int] {
+    func worst(of members: some Sequence<Int>, model: Int, baseline: Int = 0) -> [Int] {
         func added(_ member: Int) -> Int {
-            models[model].scored.errors[member] - (model == 0 ? 0 : models[0].scored.errors[member])
+            models[model].scored.errors[member] - (model == baseline ? 0 : models[baseline].scored.errors[member])
         }
         return Array(members.filter { added($0) > 0 }.sorted { added($0) > added($1) }.prefix(settings.exampleLimit))
     }
 
     /// Empty if the subset would only repeat another.
-    private func members(of subset: Subset) -> [Int] {
+    func members(of subset: Subset) -> [Int] {
         let rows = evaluated.rows
         let clean = rows.indices.filter { !leaks.copies.contains(rows[$0]) }
         switch subset {

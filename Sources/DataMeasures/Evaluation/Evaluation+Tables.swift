@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import Scoring
 internal import TableIO
 
@@ -8,19 +9,21 @@ extension Evaluation {
         "'\(truth.column.name)' in \(Wording.count(evaluated.rows.count, "row")) of \(evaluated.split.name)"
     }
 
-    /// A sentence for each model with and without the leaked rows, and one about slices.
+    /// A sentence for each model with and without the leaked rows, one about terms and one about slices.
     var conclusions: [String] {
         let decisive = scores.filter {
             $0.metric == truth.decisiveMetric && $0.subset != .leaked && ($0.change != nil || models.count == 1)
         }
-        let sentences = decisive.map { score in
+        var sentences = decisive.map { score in
             let start = (score.subset == .all ? "" : score.subset.title + ": ") + score.model
             let value = "\(score.metric.title) \(score.metric.text(score.estimate.value))"
             guard let change = score.change, let outcome = score.outcome else { return "\(start): \(value)" }
             let relation = outcome == .unclear ? "does not clearly differ from" : "is \(outcome.rawValue) than"
-            return
-                "\(start) \(relation) \(models[0].name) (\(value), \(score.metric.points(change.estimate.value))\(score.metric.isShare ? " points" : ""))"
+            let scope = comparesClips(members(of: score.subset)) ? " on these recordings" : ""
+            let points = score.metric.points(change.estimate.value) + (score.metric.isShare ? " points" : "")
+            return "\(start) \(relation) \(models[0].name)\(scope) (\(value), \(points))"
         }
+        if let termConclusion { sentences.append(termConclusion) }
         guard models.count > 1, !slices.isEmpty else { return sentences }
         return sentences + [
             "\(slices.count(where: \.isWorse)) of \(Wording.count(slices.count, "slice")) with at least "
@@ -67,7 +70,8 @@ extension Evaluation {
 
     /// A table of indices into the evaluated rows.
     func exampleTable(_ model: Int) -> FindingTable<Int> {
-        let (split, rows) = (evaluated.split, evaluated.rows)
+        let split = evaluated.split
+        let rows = evaluated.rows
         func column(_ key: String, _ heading: String, _ cell: @escaping (Int) -> String?) -> FindingColumn<Int> {
             .text(key, heading: heading) { cell(rows[$0]).map(Excerpt.of) }
         }

@@ -12,7 +12,9 @@ extension Evaluation {
         /// Fails if there are no rows.
         init?<Row>(_ title: String, _ table: FindingTable<Row>, _ rows: some Collection<Row>) {
             guard !rows.isEmpty else { return nil }
-            (self.title, headings, self.rows) = (title, table.headings, rows.map(table.cells))
+            self.title = title
+            headings = table.headings
+            self.rows = rows.map(table.cells)
         }
 
         var html: HTML { .table(title: title, columns: headings, rows: rows) }
@@ -25,6 +27,7 @@ extension Evaluation {
             .text("matched_by") { models[$0].match.method }, .count("missing") { models[$0].match.missing },
             .count("surplus") { models[$0].match.surplus.count },
             .count("for_other_splits") { models[$0].match.elsewhere },
+            .json("terms") { termTable.values(terms[$0]) },
             .json("examples") { exampleTable($0).values(worst(of: evaluated.rows.indices, model: $0)) },
         ]
         let value: ReportValue = [
@@ -32,7 +35,7 @@ extension Evaluation {
             "split": .text(evaluated.split.name), "rows": .integer(evaluated.rows.count),
             "target": .text(truth.column.name), "kind": .text(truth.kind.rawValue),
             "metric": .text(truth.decisiveMetric.rawValue),
-            "group": ReportValue(evaluated.groupColumn), "conclusions": .list(conclusions.map(ReportValue.text)),
+            "group": ReportValue(groupColumn), "conclusions": .list(conclusions.map(ReportValue.text)),
             "warnings": .list(warnings.map { .text($0.encoded) }), "notes": .list(notes.map(ReportValue.text)),
             "models": modelTable.values(models.indices), "scores": scoreTable.values(scores),
             "slices": sliceTable.values(slices), "leakage": checkTable.values(leaks.checks),

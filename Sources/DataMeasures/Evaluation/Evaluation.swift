@@ -26,6 +26,7 @@ package struct Evaluation {
     let settings: MeasureSettings
     private(set) var scores: [Score] = []
     private(set) var slices: [SliceScore] = []
+    private(set) var terms: [[TermScore]] = []
 
     package init(
         _ data: Dataset, predictions: [ModelPredictions], options: EvaluationOptions, settings: MeasureSettings
@@ -66,7 +67,8 @@ package struct Evaluation {
         let ownNames = files.map { $0.model ?? $0.path.split(separator: "/").suffix(1).joined() }
         let names = [options.names, ownNames].first { Set($0).count == files.count } ?? files.map(\.path)
         models = try files.indices.map { number in
-            let (file, match) = (files[number], matches[number])
+            let file = files[number]
+            let match = matches[number]
             return Model(
                 name: names[number], path: file.path, column: file.answers.name, match: match,
                 scored: try truth.score(rows.map { match.answers[$0] ?? "" }, rows: rows, path: file.path))
@@ -75,9 +77,13 @@ package struct Evaluation {
         evaluated = EvaluatedRows(rows, of: split, groupColumns: groups, details: options.details)
         let parts = try evaluated.slices(chosen: options.slices, roles: data.roles)
         leaks = try SplitLeaks(data, split: index, settings: settings)
-        (self.truth, self.roles, self.options, self.settings) = (truth, data.roles, options, settings)
+        self.truth = truth
+        roles = data.roles
+        self.options = options
+        self.settings = settings
         scores = Subset.allCases.flatMap(score)
         slices = score(parts)
+        terms = scoreTerms()
     }
 
     private static func split(named name: String?, of data: Dataset) throws -> Int {
@@ -91,11 +97,14 @@ package struct Evaluation {
             "there is no split '\(name ?? "test")'; choose among \(names.joined(separator: ", "))")
     }
 
+    /// The column whose groups intervals and tests draw, or nil if they draw rows.
+    var groupColumn: String? { comparesClips(Array(evaluated.rows.indices)) ? nil : evaluated.groupColumn }
+
     var unitCount: Int { evaluated.units(of: Array(evaluated.rows.indices)).count }
 
     /// How the inputs were read.
     var notes: [String] {
-        let units = evaluated.groupColumn.map { "the \(Wording.count(unitCount, "group")) of '\($0)'" } ?? "single rows"
+        let units = groupColumn.map { "the \(Wording.count(unitCount, "group")) of '\($0)'" } ?? "single rows"
         let sources = models.map { model in
             "\(model.name): '\(model.column)', matched by \(model.match.method)"
                 + (model.match.elsewhere > 0 ? "; \(Wording.count(model.match.elsewhere)) are for other splits" : "")
@@ -137,7 +146,7 @@ package struct Evaluation {
                     "\(model.name) makes no error; if '\(model.column)' is the truth, use \(option: .prediction)")
             }
         }
-        if let column = evaluated.groupColumn, unitCount < min(Self.minGroups, evaluated.rows.count) {
+        if let column = groupColumn, unitCount < min(Self.minGroups, evaluated.rows.count) {
             warnings.append(
                 "'\(column)' has only \(unitCount) groups, so the intervals are too narrow and the tests weak; if only "
                     + "these groups matter, add \(option: .ignoreGroups)")

@@ -21,7 +21,9 @@ package struct EvaluationOptions: Sendable {
         let isPredicted: Bool
 
         package init(otherID: String?, fields: String, isPredicted: Bool) {
-            (self.otherID, self.fields, self.isPredicted) = (otherID, fields, isPredicted)
+            self.otherID = otherID
+            self.fields = fields
+            self.isPredicted = isPredicted
         }
     }
 
@@ -36,6 +38,8 @@ package struct EvaluationOptions: Sendable {
     package var names: [String] = []
     package var missing = Missing.refuse
     package var slices: [String] = []
+    /// Names and terms to count in transcripts.
+    package var terms: [String] = []
     package var normalisation = TextNormalisation.default
     package var exactLabels = false
     package var ignoresGroups = false

@@ -35,13 +35,19 @@ struct ArchiveController: Controller {
             throw DomainError.notFound(
                 "The export does not exist yet or is incomplete; POST to …/exports to create it.")
         }
+        return archive.response(to: request)
+    }
+}
+
+extension ExportArchive {
+    func response(to request: Request) -> Response {
         let headers: HTTPFields = [
             .contentType: type.mediaType, .cacheControl: "no-store",
-            .contentDisposition: "attachment; filename=\"\(archive.fileName)\"",
+            .contentDisposition: "attachment; filename=\"\(fileName)\"",
         ]
         // With a declared length, a client can tell that a download was cut short, as by an erasure.
-        let body = ResponseBody(contentLength: Int(archive.length)) { [method = request.method] writer in
-            if method != .head { try await archive.write { try await writer.write($0) } }
+        let body = ResponseBody(contentLength: Int(length)) { [method = request.method] writer in
+            if method != .head { try await write { try await writer.write($0) } }
             try await writer.finish(nil)
         }
         return Response(status: .ok, headers: headers, body: body)

@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import LabelStore
+import LabelWorker
 import ModelClient
 import QuorumCore
 
@@ -10,8 +11,7 @@ struct ExportController: Controller {
     let tag = APITag.versions
     let store: LabelStore
     let versions: VersionService
-    /// The folder of tuned models.
-    let whisperModels: String?
+    let aligners: SpeechModels
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -25,7 +25,7 @@ struct ExportController: Controller {
             let history = try await store.models.modelHistory(of: context.project, until: .now)
             return ExportOptionsJSON(
                 project, media: media, models: history.models.map(\.name),
-                aligners: LocalWhisper.offered(in: whisperModels).map(\.name))
+                aligners: try await aligners.names(in: context.project))
         }
 
         Endpoint(
@@ -35,7 +35,7 @@ struct ExportController: Controller {
             body: .json(ExportRequest.self),
             response: .json(JobJSON.self, status: .accepted)
         ) { _, context, request in
-            if let name = request.align, LocalWhisper.named(name, in: whisperModels) == nil {
+            if let name = request.align, try await !aligners.names(in: context.project).contains(name) {
                 throw DomainError.invalid("align", LocalWhisper.absence(of: name))
             }
             let (job, version) = try await versions.export(

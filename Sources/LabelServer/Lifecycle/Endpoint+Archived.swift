@@ -7,7 +7,7 @@ extension Endpoint {
         "set_archived", "copy_project", "delete_project",
         // Erasing data and revoking access cannot wait.
         "erase_data", "delete_source", "delete_upload", "remove_member", "update_member", "revoke_invitation",
-        "delete_webhook", "disconnect_model", "cancel_model_run",
+        "delete_webhook", "disconnect_model", "cancel_model_run", "delete_trained_model", "delete_captions",
         // The store refuses these itself, and keeps the answer as late.
         "submit_answer", "correct_answer",
         // Frozen versions can still be measured and exported.

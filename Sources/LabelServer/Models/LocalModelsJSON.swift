@@ -1,5 +1,6 @@
-import DatasetReader
 import LabelServices
+import LabelStore
+import LabelWorker
 import ModelClient
 import QuorumCore
 
@@ -17,23 +18,29 @@ struct LocalModelsJSON: Codable, Sendable, NamedSchema {
         let englishOnly: Bool
         /// Whether it is the one to start with.
         let recommended: Bool
+        /// The training that made it, or null.
+        @Nullable var training: JobID?
     }
 
-    /// The speech recognisers, smallest first, and then the tuned ones that the operator has configured.
+    /// The speech recognisers, smallest first, then the operator's tuned ones, and then the project's own.
     let models: [Model]
     /// The command that the server's operator must run first, or null if nothing is missing.
     @Nullable var installCommand: String?
 }
 
 extension LocalModelsJSON {
-    static func ofThisMachine(folder: String?) async throws -> LocalModelsJSON {
-        let models = LocalWhisper.offered(in: folder).map {
-            Model(name: $0.name, megabytes: $0.megabytes, englishOnly: $0.isEnglishOnly, recommended: $0.isRecommended)
+    init(_ local: SpeechModels, in project: ProjectID) async throws {
+        let shared = local.shared.map {
+            Model(
+                name: $0.name, megabytes: $0.megabytes, englishOnly: $0.isEnglishOnly, recommended: $0.isRecommended,
+                training: nil)
         }
-        do {
-            return LocalModelsJSON(models: models, installCommand: try await LocalWhisper.installCommand())
-        } catch let error as DatasetError {
-            throw DomainError(.conflict, error.explanation)
+        let trained = try await local.trained(in: project).map { training in
+            Model(
+                name: training.model ?? "", megabytes: training.megabytes ?? 0,
+                englishOnly: shared.contains { $0.name == training.settings.baseModel && $0.englishOnly },
+                recommended: false, training: training.job.id)
         }
+        self.init(models: shared + trained, installCommand: try await PythonExtra.models.missingCommand())
     }
 }

@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
+import Transcripts
 
 /// A project's model and its runs.
 struct ModelController: Controller {
@@ -52,8 +53,8 @@ struct ModelController: Controller {
             summary: "List the models that Quorum can run itself",
             access: .member(.curate, scopes: [.manage]),
             response: .json(LocalModelsJSON.self)
-        ) { _, _ in
-            try await LocalModelsJSON.ofThisMachine(folder: models.whisperModels)
+        ) { _, context in
+            try await LocalModelsJSON(models.local, in: context.project)
         }
 
         Endpoint(
@@ -164,7 +165,11 @@ struct ModelController: Controller {
     private func status(for member: MemberContext) async throws -> (ModelStatusJSON, EntityTag) {
         let model = try await store.model(of: member.project)
         let spending = try await store.modelSpending(in: member.project)
-        let status = ModelStatusJSON(model.map { ModelJSON($0, for: member.role) }, spending: spending)
+        let mismatches = try await store.languageMismatches(
+            in: member.project, limit: 100, where: WhisperLanguage.contradicts)
+        let status = ModelStatusJSON(
+            model.map { ModelJSON($0, for: member.role) }, spending: spending, mismatches: mismatches,
+            detected: try await store.detectedLanguages(in: member.project))
         return (status, try etag(of: model, for: member))
     }
 

@@ -51,7 +51,7 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
 
 extension ModelDraft {
     /// - Throws: `DomainError` that names the invalid field.
-    func settings(for question: ModelQuestion, whisperModels: String?) throws -> ModelSettings {
+    func settings(for question: ModelQuestion, localModels: [String]) throws -> ModelSettings {
         if let objection = question.objection(to: api) { throw DomainError.invalid("api", objection) }
         guard question.protocols.contains(api) else {
             let choices = question.protocols.map(\.rawValue).joined(separator: " or ")
@@ -59,7 +59,7 @@ extension ModelDraft {
         }
         var settings = try ModelSettings(
             api: api, url: FieldRules.trimmed(url ?? ""), name: FieldRules.name(name, field: "name", maxLength: 120))
-        guard !settings.url.isEmpty || settings.localModel(in: whisperModels) != nil else {
+        guard !settings.url.isEmpty || settings.isLocal && localModels.contains(settings.name) else {
             throw DomainError.invalid("url", "Enter the address of the model's server; Quorum cannot run this model.")
         }
         settings.version = try FieldRules.optionalName(version, field: "version", maxLength: 60)

@@ -10,20 +10,21 @@ import QuorumCore
 struct ModelService: Sendable {
     private static let maxKeyLength = 8192
 
-    /// The folder of tuned models.
-    let whisperModels: String?
+    let local: SpeechModels
     private let store: LabelStore
     private let keys: ModelKeys
     private let allowsPrivate: Bool
     private let publicURL: String?
     private let onRunQueued: @Sendable () -> Void
 
-    init(_ settings: WorkerSettings, store: LabelStore, onRunQueued: @escaping @Sendable () -> Void) {
+    init(
+        _ settings: WorkerSettings, store: LabelStore, local: SpeechModels, onRunQueued: @escaping @Sendable () -> Void
+    ) {
         self.store = store
         self.onRunQueued = onRunQueued
         keys = ModelKeys(settings)
         allowsPrivate = settings.allowsPrivateModels
-        whisperModels = settings.whisperModels
+        self.local = local
         publicURL = settings.publicURL
     }
 
@@ -33,7 +34,8 @@ struct ModelService: Sendable {
         _ draft: ModelDraft, replacing current: ConnectedModel?, requestOrigin: String?, by manager: MemberContext
     ) async throws {
         let project = try await store.projects.project(manager.project)
-        let settings = try draft.settings(for: ModelQuestion(of: project), whisperModels: whisperModels)
+        let settings = try await draft.settings(
+            for: ModelQuestion(of: project), localModels: local.names(in: project.id))
         let url = try await server(of: settings)
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),
@@ -48,10 +50,11 @@ struct ModelService: Sendable {
     /// - Throws: `DomainError` that names the invalid field.
     func problem(with draft: ModelDraft, by manager: MemberContext) async throws -> ModelProblem? {
         let project = try await store.projects.project(manager.project)
-        let settings = try draft.settings(for: ModelQuestion(of: project), whisperModels: whisperModels)
+        let settings = try await draft.settings(
+            for: ModelQuestion(of: project), localModels: local.names(in: project.id))
         guard let url = try await server(of: settings) else {
             // A download takes too long for a trial.
-            return try await LocalModelsJSON.ofThisMachine(folder: nil).installCommand.map {
+            return try await PythonExtra.models.missingCommand().map {
                 ModelProblem(.internalError, detail: "packages are missing; install them with: \($0)")
             }
         }

@@ -4,7 +4,7 @@ import QuorumCore
 
 /// The validated name and details of an uploaded file.
 struct UploadMetadata: Sendable {
-    private static let maxFilenameLength = 255
+    static let maxFilenameLength = 255
     static let maxDetailLength = 200
 
     /// The values of `cut`. `segments` and `speakers` are for a transcript, which cuts its recording.

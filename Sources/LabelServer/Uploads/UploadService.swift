@@ -22,17 +22,24 @@ struct UploadService: Sendable {
         try await store.sources.validateUpload(
             filename: metadata.filename, details: metadata.details, bytes: declaredLength, to: project)
 
-        return try await data.withScratchFolder(for: "upload") { folder in
-            let upload = try await ReceivedFile(bytes, at: folder + "/file", limit: limit, durably: true)
+        return try await keep(bytes) { upload in
             var new = NewSource(
                 project: project, filename: metadata.filename, sha256: upload.sha256, bytes: upload.bytes,
                 details: metadata.details, cutting: metadata.cutting)
             new.companion = metadata.companion
-            let source = try await blobs.add(upload.path, sha256: upload.sha256) { [new] in
-                try await store.sources.addSource(new, by: user.id, at: .now)
-            }
+            return try await store.sources.addSource(new, by: user.id, at: .now)
+        }
+    }
+
+    /// Stores a file, and calls `enqueue` to record it together with the job that processes it.
+    func keep<Value: Sendable>(
+        _ bytes: ByteStream, enqueue: (ReceivedFile) async throws -> Value
+    ) async throws -> Value {
+        try await data.withScratchFolder(for: "upload") { folder in
+            let upload = try await ReceivedFile(bytes, at: folder + "/file", limit: limit, durably: true)
+            let value = try await blobs.add(upload.path, sha256: upload.sha256) { try await enqueue(upload) }
             onJobQueued()
-            return source
+            return value
         }
     }
 

@@ -2,7 +2,7 @@ import Exporter
 import LabelServices
 import QuorumCore
 
-/// A background job that chunks an uploaded file, or measures or exports a version.
+/// A background job that chunks or captions an uploaded file, or measures, exports or trains on a version.
 struct JobJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Job"
 
@@ -55,7 +55,7 @@ struct JobJSON: Codable, Sendable, NamedSchema {
         exportName = job.exportName
         options = job.options.flatMap { try? ExportRequest(storedJSON: $0) }
         verdict = job.verdict.flatMap { GateResult.Verdict(rawValue: $0) }
-        gate = job.kind == .export ? job.gate.flatMap { try? GateResult(storedJSON: $0) } : nil
+        gate = job.kind != .measure ? job.gate.flatMap { try? GateResult(storedJSON: $0) } : nil
         checks = job.kind == .measure ? job.gate.flatMap { try? [String: String](storedJSON: $0) } : nil
     }
 }
@@ -69,7 +69,7 @@ extension Job {
         guard state == .done else { return nil }
         let path = Endpoint.basePath + "projects/\(project)/versions/\(version.name)"
         switch kind {
-        case .chunk: return nil
+        case .chunk, .train, .caption: return nil
         case .measure: return path + "/report.html"
         case .export: return exportName.map { "\(path)/exports/\($0)/" }
         }

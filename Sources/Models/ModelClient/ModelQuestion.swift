@@ -79,7 +79,7 @@ extension Form {
     }
 
     /// The question that a recogniser answers.
-    var mainTranscription: QuestionSettings? {
+    package var mainTranscription: QuestionSettings? {
         questions.first { $0.kind == .transcription && $0.each == nil && $0.on == fields.first?.name }
     }
 }

@@ -3,7 +3,33 @@ import Foundation
 import QuorumCore
 
 /// Finds the Python that runs models.
-enum PythonInterpreters {
+package enum PythonInterpreters {
+    /// Variables with the credentials of the database, the storage, the trace collector and other models.
+    private static let withheldPrefixes = ["QUORUM_", "AWS_", "PG", "OTEL_"]
+
+    /// The variables that a model's process gets.
+    package static var environment: [String: String] {
+        var variables = ProcessInfo.processInfo.environment.filter {
+            !withheldPrefixes.contains(where: $0.key.hasPrefix)
+        }
+        if let checkout {
+            let paths = [variables["PYTHONPATH"] ?? "", checkout + "/clients/python"]
+            variables["PYTHONPATH"] = paths.filter { !$0.isEmpty }.joined(separator: ":")
+        }
+        return variables
+    }
+
+    /// The repository, if this program runs where it was built.
+    private static var checkout: String? {
+        let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().path
+        return program.firstMatch(of: /^(.*)\/\.build\/(?!.*\/_native\/)/).map { String($0.1) }
+    }
+
+    /// The command that installs an extra of the Python package.
+    package static func installCommand(extra: String) throws -> String {
+        ShellWord.quoted(try candidates().first ?? "python3") + " -m pip install 'quorum-data[\(extra)]'"
+    }
+
     /// `QUORUM_PYTHON`, which the wheel sets to its own. Otherwise `python3` on the PATH, and that of the checkout.
     static func candidates() throws -> [String] {
         if let chosen = ProcessInfo.processInfo.environment["QUORUM_PYTHON"], !chosen.isEmpty {
@@ -12,9 +38,7 @@ enum PythonInterpreters {
             }
             return [path]
         }
-        let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().path
-        let ofCheckout = program.ranges(of: "/.build/").last.map { "\(program[..<$0.lowerBound])/.venv/bin/python" }
-        return ["python3", ofCheckout].compactMap { $0.flatMap(executable) }
+        return ["python3", checkout.map { $0 + "/.venv/bin/python" }].compactMap { $0.flatMap(executable) }
     }
 
     private static func executable(_ name: String) -> String? {

@@ -30,10 +30,8 @@ package struct PythonModel: Sendable {
         let error: String?
     }
 
-    /// Variables with the credentials of the database, the storage and other models.
-    private static let withheldPrefixes = ["QUORUM_", "AWS_", "PG"]
-
     private let name: String
+    private let interpreter: String
     private let child: LineProcess
 
     /// Loads a model with the first Python that has the packages.
@@ -55,9 +53,14 @@ package struct PythonModel: Sendable {
         return model
     }
 
+    /// The path of the first Python that has the packages.
+    package static func interpreter(with packages: [String]) async throws -> String? {
+        try await start("Python", needing: packages, threads: nil).map { URL(filePath: $0.interpreter).path }
+    }
+
     /// The command that installs the packages, or nil if they are there.
     package static func commandToInstall(_ packages: [String]) async throws -> String? {
-        try await start("Python", needing: packages, threads: nil) == nil ? installCommand() : nil
+        try await interpreter(with: packages) == nil ? installCommand() : nil
     }
 
     package func reply<Reply: Decodable>(to request: some Encodable) async throws -> Reply {
@@ -66,19 +69,16 @@ package struct PythonModel: Sendable {
     }
 
     private static func installCommand() throws -> String {
-        ShellWord.quoted(try PythonInterpreters.candidates().first ?? "python3")
-            + " -m pip install 'quorum-data[models]'"
+        try PythonInterpreters.installCommand(extra: "models")
     }
 
     private static func start(_ name: String, needing packages: [String], threads: Int?) async throws -> PythonModel? {
         let arguments = ["-c", String(decoding: PackageResources.host_py, as: UTF8.self), name] + packages
-        var environment = ProcessInfo.processInfo.environment.filter {
-            !withheldPrefixes.contains(where: $0.key.hasPrefix)
-        }
+        var environment = PythonInterpreters.environment
         environment["OMP_NUM_THREADS"] = environment["OMP_NUM_THREADS"] ?? threads.map { "\($0)" }
         for python in try PythonInterpreters.candidates() {
             guard let child = try? LineProcess(python, arguments: arguments, environment: environment) else { continue }
-            let model = PythonModel(name: name, child: child)
+            let model = PythonModel(name: name, interpreter: python, child: child)
             let status: Status = try await model.next()
             if status.hasRuntime == true { return model }
         }

@@ -1,17 +1,23 @@
 package import LabelStore
 package import Logging
 package import MediaStorage
+import QuorumCore
 package import ServiceLifecycle
 
 /// The services that run beside a server's requests, or by themselves in a worker.
 package struct BackgroundWork: Sendable {
     package let services: [any Service]
-    private let jobs: JobRunner
+    private let jobs: [JobRunner]
     private let modelRuns: ModelRunner
 
     package init(_ settings: WorkerSettings, store: LabelStore, media: any MediaStore, logger: Logger) {
         let blobs = BlobStore(data: DataDirectory(path: settings.data), media: media, store: store)
-        jobs = JobRunner(settings: settings, blobs: blobs, logger: logger)
+        // A model can run for hours, so its jobs have slots of their own.
+        let queues: [(kinds: [JobKind], slots: Int)] = [
+            ([.chunk, .measure, .export], settings.workers), ([.caption], 1),
+            ([.train], settings.allowsTraining ? 1 : 0),
+        ]
+        jobs = queues.map { JobRunner($0.kinds, slots: $0.slots, settings: settings, blobs: blobs, logger: logger) }
         modelRuns = ModelRunner(settings: settings, store: store, media: media, logger: logger)
         let webhooks = WebhookSender(
             store: store, client: WebhookClient(allowsPrivate: settings.allowsPrivateWebhooks), logger: logger)
@@ -22,19 +28,22 @@ package struct BackgroundWork: Sendable {
             Housekeeping(tasks: [TextIndexing(store: store)], interval: settings.housekeepingInterval, logger: logger),
         ]
         let trainer = ClassifierTrainer(settings: settings, store: store.models, logger: logger)
-        services = settings.workers > 0 ? [jobs, modelRuns, trainer] + maintenance + [webhooks] : maintenance
+        let runners: [any Service] = jobs + [modelRuns, trainer]
+        services = settings.workers > 0 ? runners + maintenance + [webhooks] : maintenance
     }
 
     /// Looks for new jobs and model runs now, instead of at the next poll.
     package func wake() {
-        jobs.wake()
+        for runner in jobs { runner.wake() }
         modelRuns.wake()
     }
 
     /// Assembles the maintenance tasks. A server without workers only maintains its data folder, the revocation log and the
     /// ownership marker.
     private static func housekeeping(_ settings: WorkerSettings, blobs: BlobStore, logger: Logger) -> Housekeeping {
-        let (store, data, media) = (blobs.store, blobs.data, blobs.media)
+        let store = blobs.store
+        let data = blobs.data
+        let media = blobs.media
         let isWorker = settings.workers > 0
         // Every process runs these, because it may be the only one that uses its data folder.
         var tasks: [any MaintenanceTask] = [
@@ -47,6 +56,7 @@ package struct BackgroundWork: Sendable {
                 Chore.removeExpiredLinks(in: store), Chore.applyRetention(in: store),
                 Chore.removeUnfinishedVersions(in: store), Chore.purgeProjects(in: store), ErasedFileSweep(blobs),
                 Chore.abortTransfers(to: media), Chore.removeAbandonedActions(in: store),
+                Chore.removeExpiredCaptions(in: store),
             ]
         }
         tasks.append(Chore.scrub(store))

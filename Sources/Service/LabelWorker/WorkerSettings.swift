@@ -33,6 +33,8 @@ package struct WorkerSettings: Sendable {
     package var allowsPrivateModels = false
     /// The folder of the tuned Whisper models that projects may use, if any.
     package var whisperModels: String?
+    /// Whether this process accepts and runs training jobs.
+    package var allowsTraining = true
     /// Encrypts the keys of models, or nil to use a file in the data folder.
     package var secretKey: String?
     /// The URL at which others reach the server, if the operator has stated it.

@@ -24,6 +24,8 @@ package struct LabelStore: Sendable {
     package var statistics: StatisticsStore { StatisticsStore(database: database) }
     package var versions: VersionStore { VersionStore(database: database) }
     package var jobs: JobStore { JobStore(database: database) }
+    package var trainings: TrainingStore { TrainingStore(database: database) }
+    package var captions: CaptionStore { CaptionStore(database: database) }
     package var models: ModelStore { ModelStore(database: database) }
     package var webhooks: WebhookStore { WebhookStore(database: database) }
     package var erasure: ErasureStore { ErasureStore(database: database) }

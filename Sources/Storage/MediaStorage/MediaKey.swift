@@ -2,8 +2,8 @@ package import QuorumCore
 
 /// Builds and recognises storage keys.
 package enum MediaKey {
-    /// The top-level prefixes of uploads, chunks, reports and exports.
-    package static let dataPrefixes = [blobs, media, reports, exports]
+    /// The top-level prefixes of uploads, chunks, reports, exports and trained models.
+    package static let dataPrefixes = [blobs, media, reports, exports, models]
 
     /// The marker that records which deployment owns the files.
     package static let owner = "owner.json"
@@ -18,6 +18,7 @@ package enum MediaKey {
     package static let media = "media/"
     package static let reports = "reports/"
     package static let exports = "exports/"
+    package static let models = "models/"
 
     /// An upload, by its SHA-256.
     package static func blob(_ sha256: String) -> String { "\(blobs)\(sha256.prefix(2))/\(sha256)" }
@@ -33,6 +34,7 @@ package enum MediaKey {
     ///
     /// - `blobs/XX/SHA256`
     /// - `media/SOURCE/JOB-ATTEMPT/FILE`
+    /// - `models/JOB/ATTEMPT/FILE`
     /// - `reports/DIGEST/FILE`
     /// - `exports/DIGEST/FORMAT/PATH`, unless the path looks like that of another deployment's file
     package static func isManaged(_ key: String) -> Bool {
@@ -43,6 +45,7 @@ package enum MediaKey {
         case media:
             let attempt = parts[2].split(separator: "-", omittingEmptySubsequences: false)
             return parts.count == 4 && isNumber(parts[1]) && attempt.count == 2 && attempt.allSatisfy(isNumber)
+        case models: return parts.count == 4 && isNumber(parts[1]) && isNumber(parts[2])
         case reports: return parts.count == 3 && isDigest(parts[1])
         case exports:
             let isNested = parts.dropFirst(3).dropLast().contains { (dataPrefixes + [revocations]).contains("\($0)/") }
@@ -70,6 +73,8 @@ package enum MediaKey {
     package static func newChunkFolder(of source: SourceID) -> String {
         "\(source)/0-\(UInt64.random(in: 0...UInt64.max))"
     }
+    /// The folder of the model that the current attempt at a training job stores.
+    package static func model(of job: Job) -> String { "\(models)\(job.id)/\(job.attempt)" }
     /// The report of a dataset version.
     package static func report(_ digest: String) -> String { reports + digest }
     /// The prefix of all exports of a version.

@@ -50,6 +50,9 @@ struct EvaluateCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("A further column to compare the models by; may be repeated.", valueName: "column"))
     var slice: [String] = []
 
+    @Option(help: "A name or term to score in transcripts; may be repeated (default: the project's glossary).")
+    var term: [String] = []
+
     @Option(help: ArgumentHelp("What to ignore in texts, as in quorum consensus; or none.", valueName: "list"))
     var normalise = "case,punctuation,space"
 
@@ -74,7 +77,8 @@ struct EvaluateCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await CommandFailure.reporting(json: json == StandardOutput.name) {
-            var (data, files) = (self.data, predictions)
+            var data = self.data
+            var files = predictions
             // If options name the data, every operand is a file of predictions.
             if let first = data.file, data.frozen.isSpecified || !data.splits.files.isEmpty {
                 files.insert(first, at: 0)
@@ -123,9 +127,15 @@ struct EvaluateCommand: AsyncParsableCommand {
             throw CommandFailure("usage", "--normalise: '\(normalise)' is unknown; give none, or some of \(known)")
         }
         var options = EvaluationOptions()
-        (options.split, options.kind, options.names) = (on, kind, name)
-        (options.missing, options.slices, options.normalisation) = (missing, slice, normalisation)
-        (options.exactLabels, options.ignoresGroups) = (data.exactLabels, ignoreGroups)
+        options.split = on
+        options.kind = kind
+        options.names = name
+        options.missing = missing
+        options.slices = slice
+        options.terms = term
+        options.normalisation = normalisation
+        options.exactLabels = data.exactLabels
+        options.ignoresGroups = ignoreGroups
         options.question = question
         return options
     }

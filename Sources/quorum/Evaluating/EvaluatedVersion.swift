@@ -9,6 +9,10 @@ struct EvaluatedVersion {
     /// The predictions of the models that were asked for, in that order.
     private(set) var held: [ModelPredictions] = []
     private let examples: [ExampleDetails]
+    private let glossary: [String]
+
+    /// The task of each example, by its ID.
+    var tasks: [String: TaskID] { Dictionary(examples.map { ($0.key, $0.task) }) { first, _ in first } }
 
     static func load(_ frozen: FrozenVersionOptions, models: [String]) async throws -> Self {
         let (folder, project, name) = try frozen.location()
@@ -16,7 +20,8 @@ struct EvaluatedVersion {
             let version = try await store.version(name, ofProject: project)
             var loaded = Self(
                 examples: try await ExampleDetails.load(
-                    version, of: store.versions.project(of: version.id), from: store))
+                    version, of: store.versions.project(of: version.id), from: store),
+                glossary: try await store.projects.transcriptionAids(of: version.project).glossary)
             if !models.isEmpty { try await checkLabels(of: version, in: store) }
             for model in models {
                 try loaded.add(await store.versions.predictions(by: model, for: version), by: model)
@@ -30,6 +35,7 @@ struct EvaluatedVersion {
     ) throws -> Evaluation {
         var options = options
         options.testOrigin = input.testOrigin
+        if options.terms.isEmpty { options.terms = glossary }
         for example in examples {
             options.details[example.key] = .init(
                 otherID: example.item, fields: example.fields, isPredicted: example.isAccepted)

@@ -12,7 +12,7 @@ import TableIO
 struct EvaluationCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "evaluation", abstract: "Used by the server to compare models on a version.",
-        shouldDisplay: false, subcommands: [Read.self, Score.self])
+        shouldDisplay: false, subcommands: [Read.self, Score.self, ScoreTraining.self])
 
     struct Read: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -72,7 +72,8 @@ struct EvaluationCommand: ParsableCommand {
                 func rank(_ model: ModelPredictions) -> Int { request.models.firstIndex(of: model.origin) ?? .max }
                 let models = (version.held + uploaded).sorted { rank($0) < rank($1) }
                 var options = EvaluationOptions()
-                (options.slices, options.ignoresGroups) = (request.slices, request.ignoresGroups)
+                options.slices = request.slices
+                options.ignoresGroups = request.ignoresGroups
                 options.question = request.question
                 options.kind = request.kind.flatMap { .init(rawValue: $0.rawValue) }
                 options.missing = .init(rawValue: request.missing.rawValue) ?? .refuse
@@ -87,6 +88,35 @@ struct EvaluationCommand: ParsableCommand {
                     let evaluation = try version.evaluate(models, on: input, options: options, settings: settings)
                     try recordings?.checkComplete()
                     try AtomicFile.write(evaluation.json(), to: folder.result)
+                }
+            }
+        }
+    }
+
+    struct ScoreTraining: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "training", abstract: "Compare the transcripts of a trained model with those of its base.")
+
+        @Argument var before: String
+        @Argument var after: String
+        @Option var question: String?
+        @OptionGroup var frozen: FrozenVersionOptions
+
+        func run() async throws {
+            try await CommandFailure.reporting(json: true) {
+                let version = try await EvaluatedVersion.load(frozen, models: [])
+                let models = try [before, after].map { try ModelPredictions(path: $0, column: "prediction") }
+                var options = EvaluationOptions()
+                options.kind = .text
+                options.question = question
+                // Clips that are too long for Whisper have no transcript.
+                options.missing = .skip
+                try await frozen.withInput { input, recordings, _ in
+                    let audio: any AudioReading = recordings ?? AudioFileReader()
+                    let settings = MeasureSettings(threads: 1, exampleLimit: 5, audio: audio)
+                    let evaluation = try version.evaluate(models, on: input, options: options, settings: settings)
+                    try recordings?.checkComplete()
+                    print(try evaluation.trainingResult(tasks: version.tasks).storedJSON())
                 }
             }
         }

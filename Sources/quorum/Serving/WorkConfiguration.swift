@@ -23,6 +23,7 @@ struct WorkConfiguration {
     let privateWebhooks: Setting<Bool>
     let privateModels: Setting<Bool>
     let whisperModels: Setting<String?>
+    let noTraining: Setting<Bool>
     let secretKey: Setting<String?>
     let logLevel: Setting<Logger.Level>
     let traces: TraceConfiguration
@@ -49,6 +50,7 @@ struct WorkConfiguration {
             throw ValidationError(
                 "\(source.location(of: .whisperModels, option: options.whisperModels)): \(folder) is not a folder.")
         }
+        noTraining = try source.flag(options.noTraining, .noTraining)
         secretKey = source.optional(nil, .secretKey)
         if let secret = secretKey.value, secret.utf8.count < Self.minSecretLength {
             throw ValidationError(
@@ -70,6 +72,7 @@ struct WorkConfiguration {
         settings.allowsPrivateWebhooks = privateWebhooks.value
         settings.allowsPrivateModels = privateModels.value
         settings.whisperModels = whisperModels.value
+        settings.allowsTraining = !noTraining.value
         settings.secretKey = secretKey.value
         settings.openLineage = OpenLineageSettings(environment: source.environment)
         return settings
@@ -93,7 +96,7 @@ struct WorkConfiguration {
                 SettingLine(.mediaPublic, mediaPublic, absent: "none"), SettingLine(.workers, workers),
                 SettingLine(.jobLease, jobLease), SettingLine(.strayLife, strayLife),
                 SettingLine(.privateWebhooks, privateWebhooks), SettingLine(.privateModels, privateModels),
-                SettingLine(.whisperModels, whisperModels, absent: "none"),
+                SettingLine(.whisperModels, whisperModels, absent: "none"), SettingLine(.noTraining, noTraining),
                 SettingLine(
                     SettingName.secretKey.rawValue, secretKey.value == nil ? "in the data folder" : "…",
                     secretKey.origin),

@@ -32,6 +32,9 @@ struct WorkOptions: ParsableArguments {
             "Offer the tuned Whisper model in this folder, or those in its subfolders.", valueName: "folder"))
     var whisperModels: String?
 
+    @Flag(help: "Neither accept nor run jobs that train a speech model.")
+    var noTraining = false
+
     @Option(
         help: ArgumentHelp(
             "The log level: debug, info, notice, warning or error (default: notice).", valueName: "level"))

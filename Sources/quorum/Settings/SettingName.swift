@@ -19,6 +19,7 @@ enum SettingName: String, CaseIterable {
     case privateWebhooks = "private-webhooks"
     case privateModels = "private-models"
     case whisperModels = "whisper-models"
+    case noTraining = "no-training"
     /// Encrypts the keys of models. It has no option, because other users can read a command line.
     case secretKey = "secret-key"
     case publicURL = "public-url"

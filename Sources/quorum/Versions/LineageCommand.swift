@@ -80,6 +80,7 @@ struct LineageCommand: AsyncParsableCommand {
                     + "(\(splits.joined(separator: ", ")))")
             if match.exports.isEmpty { print("    not in any export") }
             for found in match.exports { print("    " + found.export.summary(matches: found.count)) }
+            for model in match.models { print("    learned by the model \(model)") }
         }
     }
 }

@@ -136,3 +136,25 @@ def test_rows_in_another_order_are_matched_or_refused():
         assert values(frame, table)["accuracy"] == 0.75
     with pytest.raises(Exception, match="another order"):
         values(frame, reverse[["id", "predicted_intent"]].rename(columns={"id": "example"}))
+
+
+@pytest.mark.parametrize(("recordings", "improved", "outcome"), [(4, 30, "better"), (4, 3, "unclear"), (6, 20, "unclear")])
+def test_few_recordings_are_compared_by_their_clips(recordings, improved, outcome):
+    texts = sentences(60)
+    test = pd.DataFrame({"text": texts, "recording": [f"talk {row * recordings // 60}" for row in range(60)]})
+    base = [text + " um" for text in texts]
+    models = {"base": base, "tuned": texts[:improved] + base[improved:]}
+    result = quorum_data.evaluate(test, models, group="recording", kind="text").to_dict()
+    assert result["scores"][1]["outcome"] == outcome
+    assert ("on these recordings" in result["conclusions"][0]) == (recordings < 6)
+
+
+def test_terms_count_only_where_they_were_said():
+    test = pd.DataFrame({"text": ["Siobhán dips it in celadon.", "Celadon is green in New York", "我住在北京"]})
+    heard = ["siobhán dips it in sell it on", "salad is green in new old york celadon", "我住在北京"]
+    terms = ["Siobhán", "celadon", "Celadon", "New York", "北京", "dip", "?"]
+    result = quorum_data.evaluate(test, heard, kind="text", term=terms).to_dict()
+    assert [(term["term"], term["right"], term["count"], term["heard_as"]) for term in result["models"][0]["terms"]] == [
+        ("celadon", 0, 2, "salad"), ("Siobhán", 1, 1, None), ("New York", 0, 1, "new old york celadon"),
+        ("北京", 1, 1, None)]
+    assert "model 2 of 5" in result["conclusions"][-1]

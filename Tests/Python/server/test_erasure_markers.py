@@ -201,6 +201,22 @@ def ask_for_offer(service: Deployment) -> str:
     return root
 
 
+def plant_speech_results(service: Deployment, root: str) -> None:
+    """What a training and a caption job store. test_training.py and test_caption_jobs.py run the real ones."""
+    project = root.rpartition("/")[2]
+    add_job = f"INSERT INTO job (project, state, created_at, kind, version) SELECT {project}, 'done', 0,"
+    service.sql(f"{add_job} 'train', MAX(id) FROM version WHERE project = {project}")
+    service.sql(f"""
+        INSERT INTO training (job, base_model, result, epochs, learning_rate, train_clips, train_seconds, test_clips,
+                              test_seconds, estimated_seconds)
+        SELECT id, '{PROJECT}', '{SPEAKER}', 1, 0, 1, 1, 1, 1, 1 FROM job WHERE kind = 'train'""")
+    service.sql(f"{add_job} 'caption', NULL")
+    service.sql(f"""
+        INSERT INTO caption_file (job, uploader, model, filename, language, detected_language, cues)
+        SELECT id, {service.ids["lead"]}, '{PROJECT}', '{SPEAKER}', '{SPEAKER}', '{SPEAKER}', '{SPEAKER}'
+        FROM job WHERE kind = 'caption'""")
+
+
 def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> list[str]:
     talks, notes = transcribe(service, model_url), classify(service, webhook_url)
     pairs = service.project(f"{PROJECT} pairs", kind="pairwise", labels=[])
@@ -212,6 +228,7 @@ def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> l
     cues = f"WEBVTT\n\n00:00.000 --> 00:01.200\n<v {SPEAKER}>Hello\n\n00:01.800 --> 00:03.000\n<v Other>Good day\n"
     service.upload(call, cues.encode(), "shared.vtt")
     service.call("POST", f"{talks}/versions", {})
+    plant_speech_results(service, talks)
     service.call("POST", f"{talks}/source-language", {"language": f"y-{SPEAKER}", "q": f"{SPEAKER}.wav"})
     ends = {"lowest": f"not {PROJECT}", "highest": PROJECT}
     ratings = service.project(f"{PROJECT} ratings", kind="rating", labels=[], scale_ends=ends)

@@ -53,7 +53,7 @@ def test_an_archived_project_refuses_every_write_but_exports_and_erasures(site):
         "put archival", "post copies", "post deletion", "post erasures", "delete sources/{source}",
         "delete uploads/{upload}", "delete members/{user}", "put members/{user}", "delete invitations/{invitation}",
         "delete webhooks/{webhook}", "post versions/{version}/report", "post versions/{version}/exports",
-        "post versions/{version}/evaluation",
+        "post versions/{version}/evaluation", "delete trainings/{job}/model", "delete captions/{job}",
         "delete jobs/{job}", "post lookups/text", "post lookups/recording", "delete model", "delete model/runs/{run}"}
     with refusal(409, "is archived"):
         site.lead.call("POST", f"/api/v1/assignments/{lease}/annotation", {"answer": "glad"})

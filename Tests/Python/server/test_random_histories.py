@@ -24,6 +24,7 @@ NOT_DRAWN = {
     "complete_login": NEEDS_PROVIDER,
     "connect_identity": NEEDS_PROVIDER,
     "disconnect_identity": NEEDS_PROVIDER,
+    "delete_trained_model": "A finished training takes minutes; see test_training.py.",
 }
 
 

@@ -9,12 +9,12 @@ import soundfile
 SOUNDS = Path("/usr/share/asterisk/sounds/en_US_f_Allison")
 
 
-def recording(words: list[str], seed: int) -> bytes:
+def recording(words: list[str], seed: int, voice: Path = SOUNDS) -> bytes:
     """A WAV file of words with pauses of faint noise, 8 kHz as the words were recorded."""
     noise = numpy.random.default_rng(seed)
     parts = []
     for word in words:
-        samples, rate = soundfile.read(SOUNDS / f"{word}.wav", dtype="int16")
+        samples, rate = soundfile.read(voice / f"{word}.wav", dtype="int16")
         assert rate == 8000
         parts += [samples, noise.integers(-6, 7, size=4800, dtype="int16")]
     target = io.BytesIO()

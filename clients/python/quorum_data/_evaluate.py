@@ -27,7 +27,9 @@ class Evaluation(Generic[FrameT]):
     """
 
     def __init__(self, document: dict[str, Any], html: str, adapter: Adapter) -> None:
-        self._document, self._html, self._adapter = document, html, adapter
+        self._document = document
+        self._html = html
+        self._adapter = adapter
 
     @property
     def scores(self) -> FrameT:
@@ -94,6 +96,7 @@ def evaluate(
     prediction: str | None = None,
     missing: Literal["refuse", "empty", "skip"] = "refuse",
     slice: Columns | None = None,
+    term: str | Sequence[str] | None = None,
     normalise: str | Sequence[str] | None = None,
     ignore_groups: bool = False,
     reference: References | None = None,
@@ -124,6 +127,7 @@ def evaluate(
         prediction: The column with the predictions. By default it is found by name.
         missing: Whether to refuse rows without a prediction, score them as empty answers, or skip them.
         slice: Further columns to compare the models by.
+        term: Names and terms to score in transcripts.
         normalise: What to ignore in texts, or `"none"`. The default is case, punctuation and space.
         ignore_groups: Treat rows as independent.
 
@@ -142,6 +146,7 @@ def evaluate(
         add_references(command, reference)
         command.add_operands([_file(command, f"model-{number}", each) for number, each in enumerate(models.values())])
         command.add_options(name=list(models), on=on, kind=kind, prediction=prediction, missing=missing, config=config)
+        command.add_options(term=[term] if isinstance(term, str) else list(term or []))
         command.add_options(slice=list(map(column_name, column_list(slice))), normalise=comma_separated(normalise))
         command.add_options(question=question)
         command.add_flags(ignore_groups=ignore_groups, exact_labels=exact_labels, thorough=thorough)

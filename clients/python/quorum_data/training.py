@@ -5,14 +5,15 @@ It needs `quorum-data[training]`.
 
 import json
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import torch
-from torch.utils.data import DataLoader
+from torch.utils.data import DataLoader, Sampler
 from transformers import HfArgumentParser, Trainer, TrainingArguments, set_seed
+from transformers.trainer_utils import get_last_checkpoint
 
 Row = dict[str, Any]
 Batch = dict[str, Any]
@@ -48,29 +49,44 @@ class CollatorWithIds:
         return {**self.collate(rows), "ids": [str(row["id"]) for row in rows]}
 
 
-class ExactLoader(DataLoader[Row]):
+class ExactBatches(Sampler[list[int]]):
     """Shuffles the examples and gives every rank the same number of batches.
 
     `DistributedSampler` evens out the ranks by repeating or dropping examples. This makes batches smaller instead.
     """
 
-    def __init__(self, data: Any, collate: Callable[[list[Row]], Batch], options: TrainingArguments) -> None:
+    def __init__(self, examples: int, options: TrainingArguments) -> None:
         self.options = options
-        self.examples = len(data)
+        self.examples = examples
+        self.epoch = 0
         steps = math.ceil(self.examples / (options.train_batch_size * options.world_size))
         self.batch_count = steps * options.world_size
         if self.batch_count > self.examples:
             raise ValueError(f"{self.examples} examples leave a rank idle; use larger batches or fewer ranks")
-        self.batches: list[list[int]] = []
-        self.set_epoch(0)
+
+    def set_epoch(self, epoch: int) -> None:
+        self.epoch = epoch
+
+    def __len__(self) -> int:
+        return int(self.batch_count // self.options.world_size)
+
+    def __iter__(self) -> Iterator[list[int]]:
+        order = torch.randperm(self.examples, generator=torch.Generator().manual_seed(self.options.seed + self.epoch))
+        for batch in order.tensor_split(self.batch_count)[self.options.process_index :: self.options.world_size]:
+            yield batch.tolist()
+
+
+class ExactLoader(DataLoader[Row]):
+    """Loads `ExactBatches`. When the trainer resumes within an epoch, it builds another loader around them."""
+
+    def __init__(self, data: Any, collate: Callable[[list[Row]], Batch], options: TrainingArguments) -> None:
+        self.batches = ExactBatches(len(data), options)
         super().__init__(
             data, batch_sampler=self.batches, collate_fn=collate, num_workers=options.dataloader_num_workers
         )
 
     def set_epoch(self, epoch: int) -> None:
-        order = torch.randperm(self.examples, generator=torch.Generator().manual_seed(self.options.seed + epoch))
-        batches = order.tensor_split(self.batch_count)[self.options.process_index :: self.options.world_size]
-        self.batches[:] = [batch.tolist() for batch in batches]
+        self.batches.set_epoch(epoch)
 
 
 class ExportTrainer(Trainer):
@@ -94,9 +110,19 @@ class ExportTrainer(Trainer):
     def run(self) -> None:
         """Trains, saves the model, and reports the validation loss if the export has that split."""
         self.step_log.parent.mkdir(parents=True, exist_ok=True)
-        if not self.args.resume_from_checkpoint:
-            self.step_log.unlink(missing_ok=True)
+        self._forget_unsaved_steps()
         self.train(self.args.resume_from_checkpoint)
         self.save_model()
         if self.eval_dataset is not None:
             self.log_metrics("eval", self.evaluate())
+
+    def _forget_unsaved_steps(self) -> None:
+        """The steps after the checkpoint are taken again. A killed process may also have left half a line."""
+        kept = []
+        checkpoint = self.args.resume_from_checkpoint
+        if checkpoint and self.step_log.exists():
+            folder = get_last_checkpoint(self.args.output_dir) if checkpoint is True else checkpoint
+            saved = json.loads(Path(folder, "trainer_state.json").read_bytes())["global_step"]
+            lines = self.step_log.read_text().splitlines(keepends=True)
+            kept = [line for line in lines if line.endswith("\n") and json.loads(line)["step"] < saved]
+        self.step_log.write_text("".join(kept))

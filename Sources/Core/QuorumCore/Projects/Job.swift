@@ -1,6 +1,6 @@
 /// A kind of background job. Each job runs in a separate process.
 public enum JobKind: String, Sendable, Codable, CaseIterable {
-    case chunk, measure, export
+    case chunk, measure, export, train, caption
 }
 
 public enum JobState: String, Sendable, Codable, CaseIterable {
@@ -9,7 +9,7 @@ public enum JobState: String, Sendable, Codable, CaseIterable {
 
 /// The current step of a running job.
 public enum JobStage: String, Sendable, Codable, CaseIterable {
-    case cutting, measuring, writing, storing
+    case cutting, measuring, writing, storing, training, testing, transcribing
 }
 
 /// A background job. Jobs are stored in the database, so they survive a restart.
@@ -19,7 +19,7 @@ public struct Job: Sendable, Hashable {
     public let kind: JobKind
     /// The source of a `chunk` job.
     public let source: SourceID?
-    /// The version of a `measure` or `export` job.
+    /// The version of a `measure`, `export` or `train` job.
     public let version: VersionID?
     /// The export format, for `export`.
     public let format: String?

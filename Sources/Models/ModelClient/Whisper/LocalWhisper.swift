@@ -1,18 +1,26 @@
 import Foundation
-import ModelRuntime
 package import QuorumCore
 
 /// A model that Quorum runs itself: one of a fixed list that it downloads, or a tuned one in a folder.
 ///
 /// Requests name a model and never give a path, so nobody can make a server fetch or read another.
 package struct LocalWhisper: Sendable, Hashable {
+    /// The dimensions of the encoder.
+    package struct Shape: Sendable, Hashable {
+        package let width: Int
+        package let layers: Int
+        package var melBins = 80
+    }
+
     package static let all = [
-        LocalWhisper("tiny", megabytes: 155), LocalWhisper("tiny.en", megabytes: 155),
-        LocalWhisper("base", megabytes: 295), LocalWhisper("small", megabytes: 971, isRecommended: true),
-        LocalWhisper("large-v3-turbo", megabytes: 1622),
+        LocalWhisper("tiny", megabytes: 155, Shape(width: 384, layers: 4)),
+        LocalWhisper("tiny.en", megabytes: 155, Shape(width: 384, layers: 4)),
+        LocalWhisper("base", megabytes: 295, Shape(width: 512, layers: 6)),
+        LocalWhisper("small", megabytes: 971, Shape(width: 768, layers: 12), isRecommended: true),
+        LocalWhisper("large-v3-turbo", megabytes: 1622, Shape(width: 1280, layers: 32, melBins: 128)),
     ]
     package static let names = all.map(\.name).joined(separator: ", ")
-    static let packages = ["scipy", "torch", "transformers"]
+    package static let packages = ["scipy", "torch", "transformers"]
 
     /// The name on Hugging Face, or that of its folder.
     package let name: String
@@ -20,16 +28,19 @@ package struct LocalWhisper: Sendable, Hashable {
     package let megabytes: Int
     package let isRecommended: Bool
     package let isEnglishOnly: Bool
+    package let shape: Shape
     /// The name on Hugging Face, or the absolute path of its folder.
-    let location: String
+    package let location: String
     /// When a tuned model was saved. Training again into the same folder makes another model.
-    let version: String?
+    package var version: String?
 
-    private init(_ size: String, megabytes: Int, isRecommended: Bool = false) {
+    private init(_ size: String, megabytes: Int, _ shape: Shape, isRecommended: Bool = false) {
         name = "openai/whisper-\(size)"
         self.megabytes = megabytes
         self.isRecommended = isRecommended
-        (isEnglishOnly, location, version) = (size.hasSuffix(".en"), name, nil)
+        self.shape = shape
+        isEnglishOnly = size.hasSuffix(".en")
+        location = name
     }
 
     /// - Parameter folder: Where the operator keeps tuned models, if anywhere.
@@ -49,9 +60,6 @@ package struct LocalWhisper: Sendable, Hashable {
     package static func absence(of name: String) -> Message {
         "Quorum has no model \"\(name)\" on this machine; choose another, or ask the server's operator to add it."
     }
-
-    /// The command that this machine still needs to run these models, if any.
-    package static func installCommand() async throws -> String? { try await PythonModel.commandToInstall(packages) }
 }
 
 extension LocalWhisper {
@@ -65,7 +73,7 @@ extension LocalWhisper {
         func settings(_ file: String) -> JSONTree? {
             (try? String(contentsOf: folder.appending(path: file), encoding: .utf8)).flatMap { JSONTree($0) }
         }
-        guard settings("config.json")?["model_type"]?.text == "whisper",
+        guard let config = settings("config.json"), config["model_type"]?.text == "whisper",
             let generation = settings("generation_config.json")
         else {
             throw FolderError(
@@ -84,16 +92,19 @@ extension LocalWhisper {
         guard files.contains("tokenizer.json") || files.contains("vocab.json") else {
             throw FolderError(description: "\(path): it has no tokenizer; save the model's processor there too")
         }
-        (name, location) = (folder.lastPathComponent, folder.path)
+        func dimension(_ key: String) -> Int { config[key].flatMap { Int($0.json) } ?? 1 }
+        shape = Shape(
+            width: dimension("d_model"), layers: dimension("encoder_layers"), melBins: dimension("num_mel_bins"))
+        name = folder.lastPathComponent
+        location = folder.path
         megabytes = Int(weights.compactMap { $0[.size] as? UInt64 }.reduce(0, +) / 1_000_000)
-        (isRecommended, isEnglishOnly) = (false, generation["is_multilingual"] == .bool(false))
+        isRecommended = false
+        isEnglishOnly = generation["is_multilingual"] == .bool(false)
         version = Timestamp(milliseconds: Int64(saved.timeIntervalSince1970) * 1000).iso8601
     }
 }
 
 extension ModelSettings {
-    /// The model that Quorum runs itself, because the settings have its name and no address.
-    package func localModel(in folder: String?) -> LocalWhisper? {
-        url.isEmpty && api == .transcriptions ? .named(name, in: folder) : nil
-    }
+    /// Whether they name a model for Quorum to run itself.
+    package var isLocal: Bool { url.isEmpty && api == .transcriptions }
 }

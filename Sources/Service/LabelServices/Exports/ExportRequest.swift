@@ -68,6 +68,20 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
 
     package init(format: String) { self.format = format }
 
+    /// The export on which Whisper is trained. Its gate looks only for shared sound, because a model of one's own
+    /// voice is tested on that voice.
+    package init(forWhisperWith melBins: Int, question: String?, reason: String?) {
+        format = "parquet"
+        features = "whisper-\(melBins)"
+        failOn = "leakage.audio:fail"
+        self.question = question
+        self.reason = reason
+    }
+
+    var defaultGateRules: String {
+        ExportFormat(rawValue: format)?.defaultGateRules(acceptsFindings: reason != nil) ?? GateResult.defaultRules
+    }
+
     var hasOptions: Bool { self != ExportRequest(format: format) }
 
     /// The same request as arguments of `quorum export`. Each field is the option of that name, and a list repeats it.
@@ -83,6 +97,6 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     /// Whether an existing export's gate result fits this request: the rules are the same, and any failures were
     /// accepted for the same reason.
     package func isSatisfied(by gate: GateResult) -> Bool {
-        gate.failOn == (failOn ?? GateResult.defaultRules) && (gate.failures.isEmpty || gate.reason == reason)
+        gate.failOn == (failOn ?? defaultGateRules) && (gate.failures.isEmpty || gate.reason == reason)
     }
 }

@@ -28,6 +28,17 @@ package struct LineageJSON: Codable, Sendable, NamedSchema {
         let splits: [String: Int]
         /// The version's exports.
         let exports: [Export]
+        /// The trained models that have learned from matching examples.
+        let models: [Model]
+    }
+
+    struct Model: Codable, Sendable, NamedSchema {
+        static let schemaName = "ModelMatch"
+
+        /// The model's name.
+        let name: String
+        /// The number of matching examples in its training split.
+        let matches: Int
     }
 
     struct Export: Codable, Sendable, NamedSchema {
@@ -54,7 +65,7 @@ package struct LineageJSON: Codable, Sendable, NamedSchema {
             let exports = try match.exports.map { Export(export: try FinishedExportJSON($0.export), matches: $0.count) }
             return Version(
                 name: match.version.name, digest: match.version.digest, matches: match.count, splits: splits,
-                exports: exports)
+                exports: exports, models: match.models.map { Model(name: $0, matches: match.splits[.train] ?? 0) })
         }
     }
 }

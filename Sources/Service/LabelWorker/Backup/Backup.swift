@@ -6,8 +6,8 @@ package import LabelStore
 import MediaStorage
 import QuorumCore
 
-/// A backup of a data folder: a snapshot of the database and the uploads and chunks it references, each with its
-/// SHA-256. Files in remote storage are checked for existence but not copied.
+/// A backup of a data folder: a snapshot of the database and the uploads, chunks and models it references, each with
+/// its SHA-256. Files in remote storage are checked for existence but not copied.
 package struct Backup: Codable, Sendable {
     package struct File: Codable, Sendable {
         /// Relative to the backup folder.
@@ -28,7 +28,7 @@ package struct Backup: Codable, Sendable {
     private static let manifestName = "backup.json"
     private static let databaseName = "quorum.sqlite"
     /// The folders that cannot be regenerated.
-    private static let folders = [MediaKey.blobs, MediaKey.media].map { String($0.dropLast()) }
+    private static let folders = [MediaKey.blobs, MediaKey.media, MediaKey.models].map { String($0.dropLast()) }
 
     /// Backs up a data folder, which may be in use.
     ///

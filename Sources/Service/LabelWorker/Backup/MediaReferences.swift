@@ -13,12 +13,13 @@ struct MediaReferences {
     /// the other folders are left over from failed attempts.
     private var recordingFolders: [Substring: Set<Substring>] = [:]
     private var versionDigests: Set<Substring> = []
+    private var modelFolders: Set<Substring> = []
 
     private static let pageSize = 10_000
 
     init(_ store: LabelStore, keepingKeys: Bool = false) async throws {
         let uploads = try await store.sources.uploadsInUse()
-        blobKeys = Set(uploads.map(MediaKey.blob))
+        blobKeys = Set(try await (uploads + store.captions.uploads()).map(MediaKey.blob))
         if keepingKeys { files = uploads.map { (MediaKey.blob($0), $0, nil) } }
         var last: ChunkID?
         repeat {
@@ -31,6 +32,7 @@ struct MediaReferences {
             }
             last = page.last?.chunk
         } while last != nil
+        modelFolders = Set(try await store.trainings.withFiles().map { Substring(MediaKey.model(of: $0.job)) })
         sources = try await store.sources.sourcesWithMedia()
         versionDigests = Set(try await store.sources.versionDigests().map { Substring($0) })
     }
@@ -47,6 +49,7 @@ struct MediaReferences {
             // Texts and sources that are still being chunked have no recordings, so accept any folder.
             guard let folders = recordingFolders[parts[1]] else { return true }
             return folders.contains(Self.folder(parts.dropFirst()))
+        case MediaKey.models: return modelFolders.contains(Self.folder(parts))
         default: return versionDigests.contains(parts[1])
         }
     }

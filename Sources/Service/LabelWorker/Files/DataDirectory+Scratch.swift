@@ -20,12 +20,24 @@ extension DataDirectory {
     /// Calls `body` with a folder that holds whatever a killed attempt at the job left, and removes it afterwards.
     ///
     /// If an earlier attempt still uses that folder, `body` gets a new one.
-    func withScratchFolder<Value>(resuming job: JobID, _ body: (String) async throws -> Value) async throws -> Value {
+    ///
+    /// - Parameter willResume: Says whether to keep the folder after `body` has thrown this error.
+    func withScratchFolder<Value>(
+        resuming job: JobID, _ body: (String) async throws -> Value,
+        keepingIf willResume: (any Error) async -> Bool = { _ in false }
+    ) async throws -> Value {
         let folder = try await blocking {
             try (try? ScratchFolder(at: "\(temporary)/\(Self.resumablePrefix)\(job)"))
                 ?? ScratchFolder(in: temporary, purpose: "job-\(job)")
         }
-        return try await use(folder, body)
+        return try await use(folder) { path in
+            do {
+                return try await body(path)
+            } catch {
+                if await willResume(error) { folder.keep() }
+                throw error
+            }
+        }
     }
 
     /// The job that may resume the folder with this name, if any.

@@ -20,6 +20,10 @@ struct Chore: MaintenanceTask {
         Self(name: "remove expired links") { try await store.accounts.removeExpiredLinks(at: .now) }
     }
 
+    static func removeExpiredCaptions(in store: LabelStore) -> Self {
+        Self(name: "remove expired captions") { try await store.captions.removeExpired(at: .now) }
+    }
+
     /// Erases data that has outlived its project's retention rules.
     static func applyRetention(in store: LabelStore) -> Self {
         Self(name: "apply retention rules") { _ = try await store.erasure.applyRetention(at: .now) }

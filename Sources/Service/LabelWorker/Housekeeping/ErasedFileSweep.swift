@@ -43,6 +43,7 @@ package struct ErasedFileSweep: MaintenanceTask {
                 keys += page.map(\.key).filter { key in names.contains { key.hasSuffix("/" + $0) } }
             }
             for key in keys { try await media.remove(key) }
+        case .model(let job): try await removeAll(MediaKey.models + job + "/")
         case .result(let digest):
             try await removeAll(MediaKey.report(digest) + "/")
             try await removeAll(MediaKey.exports(digest) + "/")

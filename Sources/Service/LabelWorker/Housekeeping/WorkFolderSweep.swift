@@ -11,9 +11,12 @@ struct WorkFolderSweep: MaintenanceTask {
 
     func run() async throws {
         try await StagedFiles(data: data).removeOutdated { try await store.erasure.lastErasureTime(in: $0) }
-        // A job whose worker died counts as running until it is taken over, or an erasure ends it.
+        // A job whose worker died counts as running until it is taken over, or an erasure ends it. An erasure also
+        // ends a queued training, which keeps its folder over a restart.
         try await data.removeAbandonedFolders { job in
-            try await store.jobs.unfinishedJobs().contains { $0.id == job && $0.state == .running }
+            try await store.jobs.unfinishedJobs().contains {
+                $0.id == job && ($0.state == .running || $0.kind == .train)
+            }
         }
     }
 }

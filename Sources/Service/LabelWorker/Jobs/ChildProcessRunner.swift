@@ -37,7 +37,7 @@ package enum ChildArguments {
     }
 }
 
-/// Runs this program's subcommands as child processes.
+/// Runs this program's subcommands, or those of a Python module, as child processes.
 package struct ChildProcessRunner: Sendable {
     package struct Result: Sendable {
         let status: TerminationStatus
@@ -57,8 +57,11 @@ package struct ChildProcessRunner: Sendable {
 
     package let executable: String
     package let data: DataDirectory
+    /// The module to run, if `executable` is Python.
+    private let module: String?
 
-    package init(executable: String, data: DataDirectory) {
+    package init(executable: String, module: String? = nil, data: DataDirectory) {
+        self.module = module
         self.executable = executable
         self.data = data
     }
@@ -73,8 +76,10 @@ package struct ChildProcessRunner: Sendable {
         _ arguments: [String], in folder: String, secrets: [String: String] = [:],
         onProgress: @escaping @Sendable (Double) -> Void = { _ in }
     ) async throws -> Result {
-        let arguments = try await blocking { try ChildArguments.hide(arguments, in: folder) }
-        let (outputPath, errorPath) = ("\(folder)/output", "\(folder)/errors")
+        let command = try await blocking { try ChildArguments.hide(arguments, in: folder) }
+        let arguments = (module.map { ["-m", $0] } ?? []) + command
+        let outputPath = "\(folder)/output"
+        let errorPath = "\(folder)/errors"
         let outputFile = try Self.create(outputPath)
         let errorFile = try Self.create(errorPath)
         let progress = Task { await ChildProgress(path: errorPath).follow(onProgress) }
@@ -83,6 +88,8 @@ package struct ChildProcessRunner: Sendable {
         options.teardownSequence = [.gracefulShutDown(allowedDurationToNextStep: Self.shutdownGracePeriod)]
         let outcome = try await Subprocess.run(
             .path(FilePath(executable)), arguments: Arguments(arguments), environment: Self.environment(with: secrets),
+            // Python imports from its working directory.
+            workingDirectory: module == nil ? nil : FilePath(folder),
             platformOptions: options, input: .none,
             output: .fileDescriptor(outputFile, closeAfterSpawningProcess: true),
             error: .fileDescriptor(errorFile, closeAfterSpawningProcess: true))
@@ -92,6 +99,11 @@ package struct ChildProcessRunner: Sendable {
                 status: outcome.terminationStatus, output: try Self.tail(of: outputPath),
                 errorOutput: try Self.tail(of: errorPath))
         }
+    }
+
+    /// All that the command which ran in `folder` wrote to standard output.
+    static func wholeOutput(in folder: String) throws -> Data {
+        try Data(contentsOf: URL(filePath: "\(folder)/output"))
     }
 
     /// A minimal environment, so that the server's secrets never reach a decoder: what the loader and the C library

@@ -34,7 +34,8 @@ struct ChildProgress: Sendable {
 
     static func lastFraction(in text: String) -> Double? {
         for line in text.split(separator: "\n").reversed() where line.hasPrefix("progress ") {
-            guard let fraction = Double(line.dropFirst("progress ".count)), (0...1).contains(fraction) else { continue }
+            let number = line.dropFirst("progress ".count).prefix { $0 != " " }
+            guard let fraction = Double(number), (0...1).contains(fraction) else { continue }
             return fraction
         }
         return nil

@@ -12,17 +12,19 @@ import Tracing
 /// Any number of runners can share a database. Shutdown returns the running jobs to the queue. If a runner dies,
 /// another takes over its jobs when their leases expire.
 struct JobRunner: Service {
+    private let kinds: [JobKind]
     private let settings: WorkerSettings
     private let blobs: BlobStore
     private let logger: Logger
     private let poller: WorkPoller
     private var store: LabelStore { blobs.store }
 
-    init(settings: WorkerSettings, blobs: BlobStore, logger: Logger) {
+    init(_ kinds: [JobKind], slots: Int, settings: WorkerSettings, blobs: BlobStore, logger: Logger) {
+        self.kinds = kinds
         self.settings = settings
         self.blobs = blobs
         self.logger = logger
-        poller = WorkPoller(maxConcurrent: settings.workers)
+        poller = WorkPoller(maxConcurrent: slots)
     }
 
     /// Looks for queued jobs now.
@@ -30,7 +32,7 @@ struct JobRunner: Service {
 
     func run() async throws {
         await poller.run(logger: logger) {
-            try await store.jobs.claimJob(by: Self.name, for: settings.jobLease, at: .now)
+            try await store.jobs.claimJob(of: kinds, by: Self.name, for: settings.jobLease, at: .now)
         } perform: {
             await perform($0)
         }
@@ -73,7 +75,8 @@ struct JobRunner: Service {
 
     /// - Throws: `JobFailure` for a permanent failure. Any other error leads to a retry.
     private func dispatch(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
-        let (data, media) = (blobs.data, blobs.media)
+        let data = blobs.data
+        let media = blobs.media
         let runner = ChildProcessRunner(executable: settings.executable, data: data)
         let chunkHandler = ChunkJobHandler(store: store, data: data, media: media, runner: runner, settings: settings)
         let versionHandler = VersionJobHandler(
@@ -82,6 +85,12 @@ struct JobRunner: Service {
         case .chunk: try await chunkHandler.perform(claim, onProgress: onProgress, logger: logger)
         case .measure: try await versionHandler.measure(claim, onProgress: onProgress, logger: logger)
         case .export: try await versionHandler.export(claim, onProgress: onProgress, logger: logger)
+        case .train:
+            try await TrainingJobHandler(versions: versionHandler, claim: claim, onProgress: onProgress, logger: logger)
+                .perform()
+        case .caption:
+            try await CaptionJobHandler(blobs: blobs, runner: runner, settings: settings)
+                .perform(claim, onProgress: onProgress, logger: logger)
         }
     }
 

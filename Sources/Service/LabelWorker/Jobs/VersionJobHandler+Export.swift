@@ -40,7 +40,7 @@ extension VersionJobHandler {
             warn: { logger.warning("Lineage event lost", metadata: ["reason": "\($0)"]) })
         try await lineage.track(identity) {
             let manifest = try await write(
-                request, of: version, in: project, to: prefix, claim: claim, onProgress: onProgress, logger: logger)
+                request, of: version, to: prefix, claim: claim, onProgress: onProgress, logger: logger)
             return Publication(manifest: manifest, locations: [ExportLocation("\(media.name)/\(prefix)")])
         }
     }
@@ -48,13 +48,16 @@ extension VersionJobHandler {
     private func align(
         _ version: DatasetVersion, for request: ExportRequest, with name: String, onProgress: JobProgressHandler
     ) async throws {
-        guard let model = LocalWhisper.named(name, in: settings.whisperModels),
-            let format = ExportFormat(rawValue: request.format)
-        else { throw JobFailure(LocalWhisper.absence(of: name)) }
-        let aligner = WhisperAligner(model, audio: StoredAudio(settings, media: media, quorumURL: nil, token: Secret()))
+        guard let format = ExportFormat(rawValue: request.format) else {
+            throw JobFailure("The job has no format; export again.")
+        }
+        let audio = StoredAudio(settings, media: media, quorumURL: nil, token: Secret())
         do {
-            try await aligner.addWordTimes(to: version, format: format, question: request.question, in: store) {
-                onProgress(.measuring, $0)
+            try await SpeechModels(settings, store: store, media: media).withModel(name, of: version.project) { model in
+                try await WhisperAligner(model, audio: audio)
+                    .addWordTimes(to: version, format: format, question: request.question, in: store) {
+                        onProgress(.measuring, $0)
+                    }
             }
         } catch let error as DatasetError {
             throw JobFailure(error.explanation)
@@ -65,7 +68,7 @@ extension VersionJobHandler {
 
     /// Runs `quorum export` and stores its files.
     private func write(
-        _ request: ExportRequest, of version: DatasetVersion, in project: Project, to prefix: String, claim: JobClaim,
+        _ request: ExportRequest, of version: DatasetVersion, to prefix: String, claim: JobClaim,
         onProgress: @escaping JobProgressHandler, logger: Logger
     ) async throws -> Manifest {
         let job = claim.job
@@ -73,23 +76,36 @@ extension VersionJobHandler {
             let output = folder + "/export"
             // A killed attempt may have finished writing, and the command does not overwrite a folder.
             try? await blocking { try FileManager.default.removeItem(atPath: output) }
-            let arguments =
-                try ["export", "--out=\(output)", "--record-as=\(prefix)", "--json", "--progress"]
-                + versionArguments(project, version) + request.arguments()
-            let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-                try await runner.run(arguments, in: logs, secrets: settings.secrets) { onProgress(.writing, $0) }
+            try await runExport(request, of: claim, to: output, recordedAs: prefix, logger: logger) {
+                onProgress(.writing, $0)
             }
-            if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {
-                try await record(gate, of: claim)
-                throw JobFailure(stoppedBy: gate, version: version)
-            }
-            guard result.isSuccess else { throw failure(result, version, logger) }
             onProgress(.storing, 1)
             let manifest = try await blocking { try ExportInventory(folder: output).manifest }
             try await replaceExport(at: prefix, with: output, of: version, by: job.id)
             if let gate = manifest.gate { try await record(gate, of: claim) }
             return manifest
         }
+    }
+
+    /// Writes the job's version to a new folder.
+    ///
+    /// - Parameter destination: What lineage calls the export.
+    func runExport(
+        _ request: ExportRequest, of claim: JobClaim, to output: String, recordedAs destination: String, logger: Logger,
+        onProgress: @escaping @Sendable (Double) -> Void
+    ) async throws {
+        let (version, project) = try await versionAndProject(of: claim.job)
+        let arguments =
+            try ["export", "--out=\(output)", "--record-as=\(destination)", "--json", "--progress"]
+            + versionArguments(project, version) + request.arguments()
+        let result = try await data.withScratchFolder(for: "job-\(claim.job.id)") { logs in
+            try await runner.run(arguments, in: logs, secrets: settings.secrets, onProgress: onProgress)
+        }
+        if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {
+            try await record(gate, of: claim)
+            throw claim.job.kind == .train ? JobFailure.sharedSound : JobFailure(stoppedBy: gate, version: version)
+        }
+        guard result.isSuccess else { throw failure(result, version, logger) }
     }
 
     private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion, by job: JobID)
@@ -110,9 +126,11 @@ extension VersionJobHandler {
         guard let manifest = try? Manifest(json: json), (manifest.version.erased ?? 0) == version.erasedCount else {
             return nil
         }
-        // The usual way to write a format with styles, RTTM's names and EAF's links have changed between releases.
+        // Formats with styles, RTTM's names and estimated word times have changed between releases.
         let hasStyles = ExportStyle.allCases.contains { $0.formats.contains(manifest.format) }
-        if hasStyles || ["rttm", "eaf"].contains(manifest.format.rawValue), manifest.generator != Manifest.generatorName
+        let usesWordTimes = manifest.format.usesWordTimes(with: manifest.options ?? ExportOptions())
+        if hasStyles || usesWordTimes || manifest.format.rawValue == "rttm",
+            manifest.generator != Manifest.generatorName
         {
             return nil
         }
@@ -120,7 +138,7 @@ extension VersionJobHandler {
             let tags = try await store.projects.transcriptionAids(of: version.project).allTags
             guard manifest.projectTags == tags else { return nil }
         }
-        if manifest.format.usesWordTimes(with: manifest.options ?? ExportOptions()) {
+        if usesWordTimes {
             guard try await manifest.timingRevision == store.sources.timingRevision(of: version.id) else { return nil }
         }
         let accepted = try await store.versions.acceptedProblems(of: version.id).map { GateResult.Accepted($0) }

@@ -74,7 +74,21 @@ struct ModelRunner: Service {
 
     /// - Returns: The problem that stopped the run, or nil if it is done.
     private func perform(_ claim: ModelRunClaim, token: Secret) async throws -> ModelProblem? {
-        let (model, project) = (claim.model, claim.project)
+        guard claim.model.settings.url.isEmpty else { return try await perform(claim, token: token, localModel: nil) }
+        do {
+            return try await SpeechModels(settings, store: store, media: media)
+                .withModel(claim.model.settings.name, of: claim.project.id) {
+                    try await perform(claim, token: token, localModel: $0)
+                }
+        } catch let failure as JobFailure {
+            throw ModelError(.internalError, detail: failure.description)
+        }
+    }
+
+    private func perform(_ claim: ModelRunClaim, token: Secret, localModel: LocalWhisper?) async throws -> ModelProblem?
+    {
+        let model = claim.model
+        let project = claim.project
         var key: String?
         if let stored = model.key {
             let origin = try OutboundURL(model.settings.url, allowsPrivate: true).origin
@@ -85,13 +99,15 @@ struct ModelRunner: Service {
         if let objection = question.objection(to: model.settings.api) {
             throw ModelError(.rejected, detail: objection.text)
         }
-        let localModel = model.settings.localModel(in: settings.whisperModels)
-        if localModel == nil, model.settings.url.isEmpty {
-            throw ModelError(.internalError, detail: LocalWhisper.absence(of: model.settings.name).text)
+        let audio = StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token)
+        var prompted = model.settings
+        if let localModel, prompted.prompt == nil {
+            prompted.prompt = localModel.prompt(
+                forGlossary: try await store.projects.transcriptionAids(of: project.id).glossary)
         }
-        let predictor = model.settings.predictor(
+        let predictor = prompted.predictor(
             for: question,
-            key: key, audio: StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token),
+            key: key, audio: audio,
             allowsPrivate: settings.allowsPrivateModels, localModel: localModel,
             onDownload: { try await store.models.report(downloaded: $0, of: claim) })
         let version = try await PredictionLoop.prepare(predictor, policy: Self.retryPolicy) { problem, delay in
@@ -100,7 +116,8 @@ struct ModelRunner: Service {
         let queue = try await WaitingTasks(
             of: claim, model: model.settings.predictionName(reportedVersion: version), store: store)
         return try await PredictionLoop(
-            predictor, settings: model.settings, policy: Self.retryPolicy, queue: queue,
+            predictor, settings: model.settings, policy: Self.retryPolicy,
+            queue: queue.preparingSpeech(for: question, api: model.settings.api, audio: audio),
             spent: store.models.modelSpending(in: project.id).cost
         ).run()
     }

@@ -2,21 +2,21 @@ internal import Exporter
 package import MediaStorage
 package import NIOCore
 
-/// An export as one uncompressed file. Members are sorted and carry no time or owner, so the bytes are reproducible.
+/// An export or another folder as one uncompressed file. Members are sorted and carry no time or owner, so the bytes are reproducible.
 package struct ExportArchive: Sendable {
-    private typealias Member = (path: String, bytes: Int64)
+    package typealias Member = (path: String, bytes: Int64)
 
-    private let type: ArchiveType
+    package let type: ArchiveType
     /// The archive's only top-level folder.
     private let root: String
     private let members: [Member]
-    private let open: @Sendable (_ path: String) async throws -> MediaContent
+    private let read: @Sendable (Member, _ body: (ByteBuffer) async throws -> Void) async throws -> Void
 
     init(_ export: LocalExport, as type: ArchiveType) {
         self.type = type
         root = export.manifest.slug
         members = export.files.map { (path: $0.path, bytes: $0.bytes) }.sorted { $0.path < $1.path }
-        open = { .file(path: "\(export.folder)/\($0)") }
+        read = { try await MediaContent.file(path: "\(export.folder)/\($0.path)").read(length: $0.bytes, $1) }
     }
 
     /// The archive of a stored export; nil if there is no complete export under `prefix`, which ends in a slash.
@@ -30,10 +30,25 @@ package struct ExportArchive: Sendable {
         let paths = try await manifest.paths(given: sizes.keys) { try await media.bytes(of: prefix + $0) }
         let members = paths.sorted().compactMap { path in sizes[path].map { (path: path, bytes: $0) } }
         guard members.count == paths.count else { return nil }
+        self.init(manifest.slug, members: members, under: prefix, in: media, as: type)
+    }
+
+    /// The archive of stored files, whose paths follow `prefix`.
+    package init(
+        _ root: String, members: [Member], under prefix: String, in media: any MediaStore, as type: ArchiveType
+    ) {
         self.type = type
+        self.root = root
         self.members = members
-        root = manifest.slug
-        open = { try await media.content(of: prefix + $0) }
+        read = { try await media.content(of: prefix + $0.path).read(length: $0.bytes, $1) }
+    }
+
+    /// The archive of texts, by their paths.
+    package init(_ root: String, texts: [String: String], as type: ArchiveType) {
+        self.type = type
+        self.root = root
+        members = texts.map { (path: $0.key, bytes: Int64($0.value.utf8.count)) }.sorted { $0.path < $1.path }
+        read = { member, body in try await body(ByteBuffer(string: texts[member.path] ?? "")) }
     }
 
     /// A name for the download. It needs no escaping in a header.
@@ -59,7 +74,7 @@ package struct ExportArchive: Sendable {
             let name = "\(root)/\(member.path)"
             try await output(ByteBuffer(bytes: framing.beginMember(name: name, size: member.bytes)))
             var remaining = member.bytes
-            try await open(member.path).read(length: member.bytes) { buffer in
+            try await read(member) { buffer in
                 remaining -= Int64(buffer.readableBytes)
                 guard remaining >= 0 else { throw Self.changed(member) }
                 buffer.withUnsafeReadableBytes { framing.update(with: $0) }

@@ -52,7 +52,7 @@ protocol ChunkContextReading: StoreTransaction {}
 protocol PredictionWriting: ProjectReading {}
 
 /// Locking, ending and requeueing jobs.
-protocol JobEnding: AuditLogging, WebhookEnqueuing {}
+protocol JobEnding: RuleApplying, WebhookEnqueuing {}
 
 /// Finding the exports that contain erased data, and recording what they lost.
 protocol ExportTracing: StoreTransaction {}

@@ -35,4 +35,6 @@ package enum ErasedFile: Sendable, Hashable {
     case manifests(String)
     /// The reports and exports of a version, by its digest.
     case result(String)
+    /// A trained model, by the ID of its job.
+    case model(String)
 }

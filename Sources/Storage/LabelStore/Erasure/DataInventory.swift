@@ -41,6 +41,7 @@ package enum DataInventory {
         ("media/*", .item, data, "deleted"),
         ("reports/*", .versionDetail, any, "deleted if the version changes"),
         ("exports/*", .versionDetail, any, "deleted if the version changes"),
+        ("models/*", .item, data, "deleted if the model learned from the erased data"),
         ("uploads/*", .item, any, "deleted"),
         ("checks/*", .item, any, "deleted with its uploader, or when its project loses data"),
         ("tmp/staged-*", .item, any, "deleted"),

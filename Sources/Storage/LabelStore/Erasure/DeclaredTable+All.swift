@@ -83,6 +83,16 @@ extension DeclaredTable {
             .redact(["source.failed"], with: .source, subjects: "SELECT 'source ' || id FROM source WHERE id = $1"),
             .redact(["user.created"], with: .user, subjects: "SELECT 'user ' || id FROM account WHERE id = $1")),
         DeclaredTable(
+            "training",
+            [.versionDetail: "result", .setting: "base_model", .nothingPersonal: "result_without_quotes removed"],
+            .set("result = NULL", with: .results, where: "job IN (SELECT j.id FROM job j WHERE j.version = $1)")),
+        // Nobody has said who speaks in these files, so they all go when their project loses data.
+        DeclaredTable(
+            "caption_file",
+            [.item: "filename language detected_language cues", .setting: "model", .nothingPersonal: "sha256"],
+            .delete(with: .tasks, where: "(SELECT j.project FROM job j WHERE j.id = job) = \(erasedProject)"),
+            .delete(with: .user, where: "uploader = $1")),
+        DeclaredTable(
             "job",
             [
                 .versionDetail: "options gate failure",
@@ -353,7 +363,8 @@ extension DeclaredTable {
         DeclaredTable(
             "source",
             [
-                .fileDetail: "filename failure warnings group_name language licence consent import_model import_author",
+                .fileDetail: "filename failure warnings group_name language detected_language licence consent "
+                    + "import_model import_author",
                 .nothingPersonal: "sha256 kind state origin cutting import_as import_cut waits_for",
             ],
             .delete(with: .source, where: "id = $1"),

@@ -151,6 +151,7 @@ extension ErasedFile {
         case "blob": self = .blob(name)
         case "media": self = name.hasSuffix(".flac") ? .chunk(name) : .media(name)
         case "manifests": self = .manifests(name)
+        case "model": self = .model(name)
         default: self = .result(name)
         }
     }
@@ -161,6 +162,7 @@ extension ErasedFile {
         case .media(let key), .chunk(let key): ("media", key)
         case .manifests(let key): ("manifests", key)
         case .result(let digest): ("result", digest)
+        case .model(let job): ("model", job)
         }
     }
 }

@@ -44,6 +44,7 @@ extension ErasureStore.Transaction {
         let name: String = try fetchOne("SELECT name FROM account WHERE id = $1", user)
         try redactMentions(of: PersonName(name), .user, user, at: at)
         try removeResults(withCommentsOf: user, at: at)
+        try cancelCaptionJobs(where: "id IN (SELECT f.job FROM caption_file f WHERE f.uploader = $1)", user, at: at)
         let redacted = try applyRules(of: .user, to: user, at: at)
         audit("user.erased", "user \(user)", by: nil, at: at)
         return UserErasure(user: user, events: redacted, answers: try answerCount(of: user))

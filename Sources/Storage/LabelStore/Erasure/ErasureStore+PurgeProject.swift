@@ -85,6 +85,8 @@ extension ErasureStore.Transaction {
         try run("UPDATE project SET purge_stage = 'begun' WHERE id = $1", id)
         try run("INSERT INTO erasure (project, kind, created_at) VALUES ($1, 'source', $2)", id, at)
         try applyRules(of: .project, to: id, at: at)
+        try removeModels(where: "j.project = $1", id, at: at)
+        try cancelCaptionJobs(where: "project = $1", id, at: at)
         for row in try all("SELECT digest FROM version WHERE project = $1 AND unfinished = 0", id) {
             try scheduleDeletion(of: .result(row.decode()))
         }

@@ -80,6 +80,8 @@ extension ErasureStore.Transaction {
         let tasks = DeclaredTable.markedTasks
         _ = try all("SELECT t.id FROM task t WHERE t.id IN (\(tasks)) \(dialect.forUpdate)", erasure)
         try recordLosses(where: "c.erasure = $1", erasure, under: erasure)
+        try removeModels(trainedOn: "c.erasure = $1", erasure, at: at)
+        try cancelCaptionJobs(where: "project = (SELECT e.project FROM erasure e WHERE e.id = $1)", erasure, at: at)
         try countDeletedTasks(
             where: "c.erasure = $1", erasure, in: fetchOne("SELECT project FROM erasure WHERE id = $1", erasure))
         for row in try all("SELECT DISTINCT e.version FROM version_example e WHERE e.task IN (\(tasks))", erasure) {

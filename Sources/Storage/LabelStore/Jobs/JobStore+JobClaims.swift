@@ -6,9 +6,11 @@ extension JobStore {
     /// - Parameters:
     ///   - worker: The worker's name, shown to operators.
     ///   - lease: How long the claim lasts unless it is renewed.
-    package func claimJob(by worker: String, for lease: Duration, at: Timestamp) async throws(StoreError) -> JobClaim? {
+    package func claimJob(
+        of kinds: [JobKind] = JobKind.allCases, by worker: String, for lease: Duration, at: Timestamp
+    ) async throws(StoreError) -> JobClaim? {
         try await write { (db) throws(StoreError) in
-            while let (id, state, attempts) = try db.dueJob(at: at) {
+            while let (id, state, attempts) = try db.dueJob(of: kinds, at: at) {
                 let hasWorkerDied = state == .running
                 if hasWorkerDied, attempts >= JobRules.maxAttempts {
                     let reason: Message = "The worker died on attempt \(attempts); the server's log may say why."
@@ -69,7 +71,7 @@ extension JobStore {
     @discardableResult
     package func finish(_ claim: JobClaim, failure: Message?, at: Timestamp) async throws(StoreError) -> Bool {
         try await write { (db) throws(StoreError) in
-            // `completeChunking` marks its job as done itself.
+            // A job that stores its result in the database is marked as done with it.
             if failure == nil, try db.isDone(claim) { return true }
             guard try db.lockJob(claim) else { return false }
             try db.endJob(claim.job.id, as: failure == nil ? .done : .failed, because: failure, at: at)
@@ -141,6 +143,7 @@ extension JobEnding {
             WHERE id = $1
             """, id, state.rawValue, reason?.stored, at)
         let job = try job(id)
+        if job.kind == .caption { try releaseUpload(of: id) }
         if state == .done || state == .failed {
             try enqueueWebhookEvent(
                 state == .done ? .jobDone : .jobFailed, in: job.project,
@@ -156,14 +159,21 @@ extension JobStore.Transaction {
         try exists("SELECT 1 FROM job WHERE id = $1 AND attempt = $2 AND state = 'done'", claim.job.id, claim.attempt)
     }
 
-    /// Locks and returns the oldest job that is due. Jobs that write the same export run one after the other.
-    /// The jobs of deleted projects wait, and so does chunking in archived ones.
-    fileprivate func dueJob(at: Timestamp) throws(StoreError) -> (id: JobID, state: JobState, attempts: Int)? {
+    /// Locks and returns the oldest job that is due. Jobs that write the same export run one after the other,
+    /// and so do all trainings. The jobs of deleted projects wait, and so does chunking in archived ones.
+    fileprivate func dueJob(of kinds: [JobKind], at: Timestamp) throws(StoreError) -> (
+        id: JobID, state: JobState, attempts: Int
+    )? {
         // A due time more than `maxDelay` ahead means that the clock was set back, so that job is due too.
         try first(
             """
             SELECT id, state, attempt FROM job
             WHERE state IN ('queued', 'running') AND (due_at <= $1 OR due_at > $2)
+              AND kind IN (\(kinds.map { "'\($0.rawValue)'" }.joined(separator: ", ")))
+              AND (kind <> 'train' OR state = 'running' OR NOT EXISTS (
+                  SELECT 1 FROM job other JOIN project p ON p.id = other.project AND p.deleted_at IS NULL
+                  WHERE other.kind = 'train' AND other.state IN ('queued', 'running')
+                    AND (other.id < job.id OR other.state = 'running')))
               AND EXISTS (
                   SELECT 1 FROM project p WHERE p.id = job.project AND p.deleted_at IS NULL
                     AND (p.archived_at IS NULL OR job.kind <> 'chunk'))

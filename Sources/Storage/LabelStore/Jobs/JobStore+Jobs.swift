@@ -22,14 +22,9 @@ extension JobStore {
             {
                 return try row.decode(Job.self)
             }
-            let id: JobID = try db.fetchOne(
-                """
-                INSERT INTO job (project, kind, version, format, export_name, options, state, created_at)
-                VALUES ($1, $2, $3, $4, $5, $6, 'queued', $7) RETURNING id
-                """, project, kind.rawValue, version, format, name, options, at)
-            db.audit(
-                "job.queued", "job \(id)", detail: [kind.rawValue, name ?? ""].joined(separator: " "), by: admin, at: at
-            )
+            let id = try db.insertJob(
+                kind, project: project, version: version, format: format, exportName: name, options: options,
+                by: admin, at: at)
             if reason != nil { db.audit("export.accepted", "job \(id)", by: admin, at: at) }
             return try db.job(id)
         }
@@ -83,7 +78,7 @@ extension JobStore {
         try await readAll(
             """
             SELECT \(Job.columns) FROM job j WHERE j.id IN (
-                SELECT MAX(l.id) FROM version v JOIN job l ON l.version = v.id WHERE v.project = $1
+                SELECT MAX(l.id) FROM version v JOIN job l ON l.version = v.id WHERE v.project = $1 AND l.kind <> 'train'
                 GROUP BY l.version, l.export_name, l.state = 'done')
             ORDER BY j.id DESC
             """, project)
@@ -119,6 +114,19 @@ extension JobStore {
 }
 
 extension JobEnding {
+    func insertJob(
+        _ kind: JobKind, project: ProjectID, version: VersionID?, format: String? = nil, exportName: String? = nil,
+        options: String? = nil, by user: UserID, at: Timestamp
+    ) throws(StoreError) -> JobID {
+        let id: JobID = try fetchOne(
+            """
+            INSERT INTO job (project, kind, version, format, export_name, options, state, created_at)
+            VALUES ($1, $2, $3, $4, $5, $6, 'queued', $7) RETURNING id
+            """, project, kind.rawValue, version, format, exportName, options, at)
+        audit("job.queued", "job \(id)", detail: "\(kind.rawValue) \(exportName ?? "")", by: user, at: at)
+        return id
+    }
+
     func job(_ id: JobID) throws(StoreError) -> Job {
         try fetchOne(
             "SELECT \(Job.columns) FROM job j WHERE j.id = $1", id, or: StoreError(.notFound, "There is no job \(id)."))

@@ -40,6 +40,9 @@ enum Schema {
         sql(v84AcceptedProblems),
         sql(v85OfferChoices),
         sql(v86TaskNumbers),
+        Migration { (db) throws(StoreError) in try v87Training(db) },
+        Migration { (db) throws(StoreError) in try v88SpellingActions(db) },
+        sql(v89DetectedLanguages),
     ]
 
     /// A migration that only runs statements.

@@ -72,7 +72,7 @@ extension ReviewStore {
     }
 
     /// Records that a user has seen the answers or the label of each of these tasks, which are from one project.
-    func recordViewing(of tasks: [TaskID], by viewer: Viewer) async throws(StoreError) {
+    package func recordViewing(of tasks: [TaskID], by viewer: Viewer) async throws(StoreError) {
         guard !tasks.isEmpty else { return }
         try await recordViewing(
             of: read { (db) throws(StoreError) in try db.questionsWithAnswers(in: tasks) }, by: viewer)

@@ -52,6 +52,7 @@ extension SourceStore {
             """
             SELECT 1 FROM source WHERE sha256 = $1 AND state <> 'failed' AND origin = 'upload'
             AND media_erased_at IS NULL AND blob_erased_at IS NULL
+            UNION ALL SELECT 1 FROM caption_file WHERE sha256 = $1
             UNION ALL SELECT 1 FROM chunk_file WHERE sha256 = $1 LIMIT 1
             """, sha256)
     }

@@ -90,6 +90,16 @@ struct SettledTasks {
         positions.sort { ($0.source, $0.ordinal) < ($1.source, $1.ordinal) }
     }
 
+    /// About this share of the tasks, from the end. It consists of whole files if some are near that size.
+    func tail(share: Double) -> Set<TaskID> {
+        let wanted = max(1, Int((share * Double(count)).rounded()))
+        let sizesOfWholeFiles = positions.indices.dropFirst()
+            .filter { positions[$0].source != positions[$0 - 1].source }.map { count - $0 }
+        let size = sizesOfWholeFiles.filter { wanted <= 2 * $0 && $0 <= 2 * wanted }
+            .min { abs($0 - wanted) < abs($1 - wanted) }
+        return Set(positions.suffix(size ?? wanted).map(\.task))
+    }
+
     /// The names of the groups, in each spelling that the database has.
     var storedGroupNames: [String] {
         (Array(groups.keys) + otherSpellings.map { String(decoding: $0, as: UTF8.self) }.filter { groups[$0] != nil })

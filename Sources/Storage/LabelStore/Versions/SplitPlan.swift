@@ -12,6 +12,15 @@ struct SplitPlan {
     let groups: [String: Split]
     /// The groups whose examples were imported with different splits, and keep them.
     private let divided: Set<String>
+    /// The examples that are in the test split whatever their group's is.
+    private var heldOut: Set<TaskID> = []
+
+    /// Trains on everything but the given tasks.
+    init(groups: some Sequence<String>, testing tasks: Set<TaskID>) {
+        self.groups = Dictionary(uniqueKeysWithValues: groups.map { ($0, .train) })
+        divided = []
+        heldOut = tasks
+    }
 
     /// A group with imported splits gets the earliest of them, and the ratios divide the other groups.
     ///
@@ -53,12 +62,20 @@ struct SplitPlan {
         divided = Set(imported.filter { $0.value.count > 1 && leaders[$0.key] == nil }.keys)
     }
 
-    func split(of task: SettledTask) -> Split { split(in: task.group, imported: task.importedSplit) }
+    /// Whether the test split is within a factor of two of its ratio.
+    func isNear(_ ratios: SplitRatios, sizes: [String: Int]) -> Bool {
+        let wanted = ratios.test * Double(sizes.values.reduce(0, +))
+        let tested = sizes.filter { groups[$0.key] == .test }.values.reduce(0, +)
+        return (wanted / 2...wanted * 2).contains(Double(tested))
+    }
 
-    func split(of example: UnsplitExample) -> Split { split(in: example.group, imported: example.imported) }
+    func split(of task: SettledTask) -> Split {
+        split(of: UnsplitExample(task: task.label.task, group: task.group, imported: task.importedSplit))
+    }
 
-    private func split(in group: String, imported: Split?) -> Split {
-        (divided.contains(group) ? imported : nil) ?? groups[group] ?? .train
+    func split(of example: UnsplitExample) -> Split {
+        if heldOut.contains(example.task) { return .test }
+        return (divided.contains(example.group) ? example.imported : nil) ?? groups[example.group] ?? .train
     }
 
     /// The split of an example that does not follow its group.

@@ -18,16 +18,17 @@ extension VersionStore {
     ///   - keepingSplits: Whether examples keep the splits that they were imported with (see `SplitPlan`).
     ///   - filter: Selects the tasks, if not all are wanted. The version records it.
     ///   - duplicateSearch: Finds the texts to keep in one split.
+    ///   - dividingGroups: Whether to divide groups if whole ones leave too little for training or testing.
     /// - Throws: `.conflict` if no task is settled.
     package func freeze(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false, keepingSplits: Bool = false,
-        matching filter: VersionFilter? = nil, duplicateSearch: SplitPreview.DuplicateSearch? = nil, by admin: UserID,
-        at: Timestamp
+        matching filter: VersionFilter? = nil, duplicateSearch: SplitPreview.DuplicateSearch? = nil,
+        dividingGroups: Bool = false, by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> DatasetVersion {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin,
-            at: at, duplicateSearch: duplicateSearch)
+            at: at, duplicateSearch: duplicateSearch, mayDivideGroups: dividingGroups)
         let start = ContinuousClock.now
         for _ in 0..<maxAttempts {
             try await OperationStore(database: database).finish(in: project, at: at)
@@ -114,6 +115,7 @@ struct FreezeRequest: Sendable {
     let admin: UserID
     let at: Timestamp
     var duplicateSearch: SplitPreview.DuplicateSearch?
+    var mayDivideGroups = false
 }
 
 private enum CopiedVersion: Sendable {

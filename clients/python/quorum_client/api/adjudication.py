@@ -11,6 +11,8 @@ from .schemas import (
     LabelHistory,
     LeasedSpotCheck,
     Outcome,
+    Spelling,
+    SpellingPreview,
     SpotCheck,
     SpotCheckResults,
     Task,
@@ -70,6 +72,7 @@ class ActOnTasksRequest(_ActOnTasksRequestRequired, total=False):
     filter: TaskFilter | None
     label: str | int | list[str] | list[ActOnTasksRequestLabelItem] | dict[str, Any] | None
     note: str | None
+    spelling: Spelling | None
     tasks: list[int] | None
     votes: int | None
 
@@ -175,6 +178,15 @@ class AdjudicationAPI(Resource):
         response = self._transport.request("GET", f"/api/v1/projects/{project}/adjudications", query={"limit": limit})
         return cast(ListAdjudicationsResponse, response.body)
 
+    def preview_spelling(self, project: int, body: Spelling) -> SpellingPreview:
+        """Show what replacing a spelling in all transcripts would change.
+
+        `POST /api/v1/projects/{project}/spelling-preview`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/spelling-preview", body)
+        return cast(SpellingPreview, response.body)
+
     def get_spot_check_results(self, project: int) -> SpotCheckResults:
         """Get the error rate that spot checks found.
 
@@ -213,7 +225,7 @@ class AdjudicationAPI(Resource):
         return cast(ListTaskActionsResponse, response.body)
 
     def act_on_tasks(self, project: int, body: ActOnTasksRequest) -> TaskAction:
-        """Discard or label tasks, ask for more answers, or serve skipped ones again.
+        """Discard or label tasks, replace a spelling, ask for more answers, or serve skipped ones again.
 
         `POST /api/v1/projects/{project}/task-actions`
         Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.

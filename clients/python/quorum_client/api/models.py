@@ -2,12 +2,13 @@
 """The Models API: methods, with their request and response types."""
 
 from collections.abc import Iterator
-from typing import Literal, TypedDict, cast
+from typing import BinaryIO, Literal, TypedDict, cast
 from urllib.parse import quote
 
 from ..transport import Headers, Resource, Tagged
 from .schemas import (
     Acceptance,
+    CaptionFile,
     ClassifierFeatures,
     ClassifierStatus,
     LocalModels,
@@ -21,7 +22,13 @@ from .schemas import (
     RandomSampleUnit,
     Retraining,
     SampleStatus,
+    Training,
+    TrainingPlan,
 )
+
+
+class ListCaptionsResponse(TypedDict):
+    captions: list[CaptionFile]
 
 
 class StartClassifierRequest(TypedDict, total=False):
@@ -156,6 +163,18 @@ class DrawSampleRequest(TypedDict, total=False):
     unit: RandomSampleUnit | None
 
 
+class ListTrainingsResponse(TypedDict):
+    trainings: list[Training]
+
+
+class StartTrainingRequest(TypedDict, total=False):
+    base_model: str | None
+    epochs: int | None
+    learning_rate: float | None
+    max_steps: int | None
+    reason: str | None
+
+
 class ModelsAPI(Resource):
     def get_model_audio(self, task: int, *, token: str | None = None) -> Iterator[bytes]:
         """Download a task's audio with the token that a Label Studio backend is sent.
@@ -172,6 +191,68 @@ class ModelsAPI(Resource):
         No authentication is required.
         """
         return self._transport.stream("GET", f"/api/v1/model-audio/{task}/{quote(file)}", query={"token": token})
+
+    def download_caption_archive(
+        self, project: int, *, format: Literal["srt", "vtt", "txt"] | None = None
+    ) -> Iterator[bytes]:
+        """Download all finished captions as a zip archive.
+
+        `GET /api/v1/projects/{project}/caption-archive`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        return self._transport.stream("GET", f"/api/v1/projects/{project}/caption-archive", query={"format": format})
+
+    def list_captions(self, project: int) -> ListCaptionsResponse:
+        """List the files that were uploaded for captions, oldest first.
+
+        `GET /api/v1/projects/{project}/captions`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/captions")
+        return cast(ListCaptionsResponse, response.body)
+
+    def caption_file(
+        self,
+        project: int,
+        body: bytes | BinaryIO,
+        *,
+        filename: str,
+        model: str | None = None,
+        language: str | None = None,
+    ) -> CaptionFile:
+        """Upload a recording or video, and start a job that writes its captions.
+
+        `POST /api/v1/projects/{project}/captions`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request(
+            "POST",
+            f"/api/v1/projects/{project}/captions",
+            body,
+            query={"filename": filename, "model": model, "language": language},
+            headers={"Content-Type": "application/octet-stream"},
+        )
+        return cast(CaptionFile, response.body)
+
+    def delete_captions(self, project: int, job: int) -> Headers:
+        """Delete a file's captions, or cancel them.
+
+        `DELETE /api/v1/projects/{project}/captions/{job}`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/captions/{job}").headers
+
+    def download_captions(
+        self, project: int, job: int, *, format: Literal["srt", "vtt", "txt"] | None = None
+    ) -> Iterator[bytes]:
+        """Download a file's captions under its own name.
+
+        `GET /api/v1/projects/{project}/captions/{job}/file`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        return self._transport.stream(
+            "GET", f"/api/v1/projects/{project}/captions/{job}/file", query={"format": format}
+        )
 
     def get_classifier(self, project: int) -> ClassifierStatus:
         """Get the built-in model and its learning curve.
@@ -388,6 +469,60 @@ class ModelsAPI(Resource):
         Project members with one of these roles: manager, owner. API tokens need the scope manage.
         """
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/sample").headers
+
+    def get_training_plan(self, project: int, *, base_model: str | None = None) -> TrainingPlan:
+        """Find out whether a speech model can be trained, and how long that takes.
+
+        `GET /api/v1/projects/{project}/training-plan`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET", f"/api/v1/projects/{project}/training-plan", query={"base_model": base_model}
+        )
+        return cast(TrainingPlan, response.body)
+
+    def list_trainings(self, project: int) -> ListTrainingsResponse:
+        """List a project's trainings, newest first.
+
+        `GET /api/v1/projects/{project}/trainings`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/trainings")
+        return cast(ListTrainingsResponse, response.body)
+
+    def start_training(self, project: int, body: StartTrainingRequest) -> Training:
+        """Freeze a version, and start a job that trains and tests Whisper on it.
+
+        `POST /api/v1/projects/{project}/trainings`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request("POST", f"/api/v1/projects/{project}/trainings", body)
+        return cast(Training, response.body)
+
+    def get_training(self, project: int, job: int) -> Training:
+        """Get a training's progress or result.
+
+        `GET /api/v1/projects/{project}/trainings/{job}`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/trainings/{job}")
+        return cast(Training, response.body)
+
+    def download_trained_model(self, project: int, job: int) -> Iterator[bytes]:
+        """Download a trained model as a zip archive.
+
+        `GET /api/v1/projects/{project}/trainings/{job}/model`
+        Project members with one of these roles: manager, owner. API tokens need the scope read.
+        """
+        return self._transport.stream("GET", f"/api/v1/projects/{project}/trainings/{job}/model")
+
+    def delete_trained_model(self, project: int, job: int) -> Headers:
+        """Delete a trained model, and disconnect it if it is in use.
+
+        `DELETE /api/v1/projects/{project}/trainings/{job}/model`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        return self._transport.request("DELETE", f"/api/v1/projects/{project}/trainings/{job}/model").headers
 
     def iter_model_failures(self, project: int) -> Iterator[ModelFailure]:
         """Yield all failures of `list_model_failures`, fetching pages as needed."""

@@ -68,7 +68,7 @@ GroupState = Literal["proposed", "confirmed", "settled", "dissolved"]
 GroupActAction = Literal["confirm", "remove", "split", "merge", "settle", "dissolve"]
 SpotCheckOrigin = Literal["quorum", "expert", "prediction", "gold"]
 MemberRole = Literal["viewer", "annotator", "reviewer", "manager", "owner"]
-JobKind = Literal["chunk", "measure", "export"]
+JobKind = Literal["chunk", "measure", "export", "train", "caption"]
 JobState = Literal["queued", "running", "done", "failed", "cancelled"]
 ModelApi = Literal["transcriptions", "chat", "label-studio"]
 ModelProblemCode = Literal[
@@ -116,8 +116,9 @@ SampleGapReason = Literal["undecided", "withheld", "discarded", "replaced", "exp
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
-TaskActionAction = Literal["discard", "label", "more_votes", "serve_again"]
+TaskActionAction = Literal["discard", "label", "more_votes", "serve_again", "replace_spelling"]
 TaskActionState = Literal["selecting", "applying", "applied", "undoing", "undone"]
+TrainingResultOutcome = Literal["better", "worse", "unclear"]
 UnchangedTasksReason = Literal[
     "not_found",
     "gold",
@@ -134,6 +135,8 @@ UnchangedTasksReason = Literal[
     "not_open",
     "not_skipped",
     "changed_since",
+    "no_match",
+    "labeled_by_model",
 ]
 UncountedAnswerReason = Literal["late", "corrected", "withdrawn", "returned"]
 UserRole = Literal["admin", "member"]
@@ -284,6 +287,100 @@ class AuditEvent(TypedDict):
     name: str | None
     sequence: int
     subject: str
+
+
+class GateChecksItem(TypedDict):
+    id: str
+    summary: str
+    verdict: GateVerdict
+
+
+class GateFailuresItem(TypedDict):
+    check: str
+    examples: list[str]
+    summary: str
+
+
+class GateAcceptedItem(TypedDict):
+    problem: str
+    reason: str
+    summary: str
+
+
+class _GateRequired(TypedDict):
+    checks: list[GateChecksItem]
+    fail_on: str
+    failures: list[GateFailuresItem]
+    verdict: GateVerdict
+
+
+class Gate(_GateRequired, total=False):
+    accepted: list[GateAcceptedItem] | None
+    reason: str | None
+
+
+class _ExportVersionRequestRequired(TypedDict):
+    format: ExportVersionRequestFormat
+
+
+class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
+    align: str | None
+    columns: (
+        list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "word-times", "imported", "all"]]
+        | None
+    )
+    corrected: bool | None
+    creator: str | None
+    dtype: Literal["float32", "float16"] | None
+    fail_on: str | None
+    features: Literal["whisper-80", "whisper-128", "wav2vec2"] | None
+    groups: list[str] | None
+    languages: list[str] | None
+    licence: str | None
+    max_cue_seconds: float | None
+    max_line_length: int | None
+    max_lines: int | None
+    min_agreement: float | None
+    min_support: int | None
+    omit_too_long: bool | None
+    question: str | None
+    reason: str | None
+    shard_size: int | None
+    since_model: str | None
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]] | None
+    tags: Literal["keep", "empty", "omit"] | None
+    url: str | None
+
+
+class Job(TypedDict):
+    id: int
+    attempt: int
+    checks: dict[str, str] | None
+    created_at: str
+    export_name: str | None
+    failure: str | None
+    format: str | None
+    gate: Gate | None
+    kind: JobKind
+    options: ExportVersionRequest | None
+    progress: float
+    result: str | None
+    source: int | None
+    stage: Literal["cutting", "measuring", "writing", "storing", "training", "testing", "transcribing"] | None
+    state: JobState
+    verdict: GateVerdict | None
+    version: str | None
+
+
+class CaptionFile(TypedDict):
+    id: int
+    cues: int | None
+    detected_language: str | None
+    filename: str
+    job: Job
+    language: str | None
+    model: str
+    name: str
 
 
 class ExampleState(TypedDict):
@@ -566,6 +663,11 @@ class Desk(TypedDict):
     remarks: list[DeskRemarksItem]
 
 
+class DetectedLanguage(TypedDict):
+    language: str
+    recordings: int
+
+
 class Erasure(TypedDict):
     id: int
     answers: int
@@ -631,39 +733,6 @@ class ExportOptions(TypedDict):
     features: list[Literal["whisper-80", "whisper-128", "wav2vec2"]]
     formats: list[ExportOptionsFormatsItem]
     models: list[str]
-
-
-class _ExportVersionRequestRequired(TypedDict):
-    format: ExportVersionRequestFormat
-
-
-class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
-    align: str | None
-    columns: (
-        list[Literal["soft-labels", "weight", "annotators", "normalized", "speaker", "word-times", "imported", "all"]]
-        | None
-    )
-    corrected: bool | None
-    creator: str | None
-    dtype: Literal["float32", "float16"] | None
-    fail_on: str | None
-    features: Literal["whisper-80", "whisper-128", "wav2vec2"] | None
-    groups: list[str] | None
-    languages: list[str] | None
-    licence: str | None
-    max_cue_seconds: float | None
-    max_line_length: int | None
-    max_lines: int | None
-    min_agreement: float | None
-    min_support: int | None
-    omit_too_long: bool | None
-    question: str | None
-    reason: str | None
-    shard_size: int | None
-    since_model: str | None
-    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]] | None
-    tags: Literal["keep", "empty", "omit"] | None
-    url: str | None
 
 
 class FlagComment(TypedDict):
@@ -771,36 +840,6 @@ class FormFile(_FormFileRequired, total=False):
     guidelines: str | None
     name: str | None
     policy: str | None
-
-
-class GateChecksItem(TypedDict):
-    id: str
-    summary: str
-    verdict: GateVerdict
-
-
-class GateFailuresItem(TypedDict):
-    check: str
-    examples: list[str]
-    summary: str
-
-
-class GateAcceptedItem(TypedDict):
-    problem: str
-    reason: str
-    summary: str
-
-
-class _GateRequired(TypedDict):
-    checks: list[GateChecksItem]
-    fail_on: str
-    failures: list[GateFailuresItem]
-    verdict: GateVerdict
-
-
-class Gate(_GateRequired, total=False):
-    accepted: list[GateAcceptedItem] | None
-    reason: str | None
 
 
 class Group(TypedDict):
@@ -931,26 +970,6 @@ class Invitation(_InvitationRequired, total=False):
     uses_left: int | None
 
 
-class Job(TypedDict):
-    id: int
-    attempt: int
-    checks: dict[str, str] | None
-    created_at: str
-    export_name: str | None
-    failure: str | None
-    format: str | None
-    gate: Gate | None
-    kind: JobKind
-    options: ExportVersionRequest | None
-    progress: float
-    result: str | None
-    source: int | None
-    stage: Literal["cutting", "measuring", "writing", "storing"] | None
-    state: JobState
-    verdict: GateVerdict | None
-    version: str | None
-
-
 class JoinRequest(TypedDict):
     created_at: str
     name: str
@@ -982,6 +1001,13 @@ class LabelHistory(TypedDict):
     decisions: list[LabelHistoryDecisionsItem]
     label: HistoricLabel | None
     spot_check: SpotCheck | None
+
+
+class LanguageMismatch(TypedDict):
+    detected: str
+    filename: str
+    source: int
+    stated: str
 
 
 class LateSuggestionSuggestionWordsItem(TypedDict):
@@ -1075,10 +1101,16 @@ class SourceMatch(TypedDict):
     sha256: str
 
 
+class ModelMatch(TypedDict):
+    matches: int
+    name: str
+
+
 class VersionMatch(TypedDict):
     digest: str
     exports: list[ExportMatch]
     matches: int
+    models: list[ModelMatch]
     name: str
     splits: dict[str, int]
 
@@ -1094,6 +1126,7 @@ class LocalModel(TypedDict):
     megabytes: int
     name: str
     recommended: bool
+    training: int | None
 
 
 class LocalModels(TypedDict):
@@ -1336,12 +1369,15 @@ class ModelRun(TypedDict):
     predicted: int
     problem: ModelProblem | None
     retry_at: str | None
+    silent: int
     state: JobState
     tasks: int | None
     usage: ModelUsage
 
 
 class ModelStatus(TypedDict):
+    detected_languages: list[DetectedLanguage]
+    language_mismatches: list[LanguageMismatch]
     model: Model | None
     predictions: int
     usage: ModelUsage
@@ -1758,6 +1794,28 @@ class Source(_SourceRequired, total=False):
     stream: int | None
 
 
+class _SpellingRequired(TypedDict):
+    find: str
+    replacement: str
+
+
+class Spelling(_SpellingRequired, total=False):
+    match_case: bool | None
+
+
+class SpellingExample(TypedDict):
+    after: str
+    before: str
+    task: int
+
+
+class SpellingPreview(TypedDict):
+    changed: int
+    examples: list[SpellingExample]
+    labeled_by_model: int
+    withheld: int
+
+
 class SplitMove(TypedDict):
     after: SplitMoveAfter
     before: SplitMoveAfter
@@ -1943,6 +2001,72 @@ class _TokenRequired(TypedDict):
 
 class Token(_TokenRequired, total=False):
     token: str | None
+
+
+class TrainingResultImprovedItem(TypedDict):
+    after: str
+    before: str
+    task: int
+    truth: str
+
+
+class _TrainingResultTermsItemRequired(TypedDict):
+    after: int
+    before: int
+    count: int
+    term: str
+
+
+class TrainingResultTermsItem(_TrainingResultTermsItemRequired, total=False):
+    heard_as: str | None
+
+
+class TrainingResultWorsenedItem(TypedDict):
+    after: str
+    before: str
+    task: int
+    truth: str
+
+
+class TrainingResult(TypedDict):
+    clips: int
+    errors_after: int
+    errors_before: int
+    fixed_words: int
+    improved: list[TrainingResultImprovedItem]
+    leaked_clips: int
+    only_these_recordings: bool
+    outcome: TrainingResultOutcome
+    spoiled_words: int
+    terms: list[TrainingResultTermsItem]
+    words: int
+    worsened: list[TrainingResultWorsenedItem]
+
+
+class Training(TypedDict):
+    id: int
+    base_model: str
+    estimated_seconds: int
+    job: Job
+    long_clips: int
+    megabytes: int | None
+    model: str | None
+    remaining_seconds: int | None
+    removed: Literal["deleted", "erased"] | None
+    result: TrainingResult | None
+    test_seconds: float
+    train_seconds: float
+
+
+class TrainingPlan(TypedDict):
+    base_model: str
+    clips: int
+    estimated_seconds: int
+    install_command: str | None
+    min_clips: int
+    obstacle: Literal["turned_off", "not_speech", "too_little", "not_installed"] | None
+    seconds: float
+    uses_gpu: bool
 
 
 class TranscriptionAids(TypedDict):

@@ -8,6 +8,7 @@ from typing import Any
 
 import torch
 from transformers import WhisperForConditionalGeneration, WhisperProcessor, logging
+from transformers.models.whisper.tokenization_whisper import TO_LANGUAGE_CODE
 
 from ._export import Export
 
@@ -26,7 +27,9 @@ class Whisper:
             self.processor = WhisperProcessor.from_pretrained(name)
         except OSError as error:
             sys.exit(f"error: cannot load the model {name}: {error}")
-        self.name, self._export, self._override = name, export, language
+        self.name = name
+        self._export = export
+        self._override = language
         self.config = self.model.generation_config
         self.is_multilingual: bool = getattr(self.config, "is_multilingual", False)
         tokens = self.config.lang_to_id if self.is_multilingual else {}
@@ -64,11 +67,17 @@ class Whisper:
         # The choice is saved with the model, so that scoring and further training use the token that it has learned.
         stand_ins = self.config.stand_in_languages = getattr(self.config, "stand_in_languages", {})
         key = stated or "und"
-        if key not in stand_ins:
-            stand_ins[key] = getattr(self.config, "language", None) or self._detect(clips).most_common(1)[0][0]
+        saved = self._code(stand_ins.get(key)) or self._code(getattr(self.config, "language", None))
+        stand_ins[key] = saved or self._detect(clips).most_common(1)[0][0]
         reason = f"in {stated}, which Whisper lacks" if stated else "without a language"
         print(f"{self.name}: using {stand_ins[key]} for the clips {reason}; --language chooses another")
         return str(stand_ins[key])
+
+    def _code(self, language: object) -> str | None:
+        """transformers saves a language as it was given: as `hi`, `Hindi` or `<|hi|>`."""
+        name = str(language).lower().strip("<|>")
+        code = TO_LANGUAGE_CODE.get(name, name)
+        return code if code in self._known else None
 
     def warn_of_other_languages(self, clips: Any) -> None:
         """A wrong language trains without any error, and gives a model that writes captions in the wrong one."""

@@ -8,6 +8,7 @@ import json
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -36,7 +37,8 @@ def main(arguments: list[str]) -> None:
         for number, name in enumerate(options.models):
             _warn_if_trained_on(clips, name)
             path = Path(folder, f"{number}.jsonl")
-            _write_transcripts(Whisper(name, export, options.language), clips, path)
+            whisper = Whisper(name, export, options.language)
+            write_transcripts(whisper, clips, whisper.languages(clips), path)
             command += [str(path), f"--name={name}"]
         sys.stdout.flush()
         sys.exit(subprocess.run([*command, *others], check=False).returncode)
@@ -48,10 +50,12 @@ def _warn_if_trained_on(clips: Any, name: str) -> None:
         print(f"warning: {name} was trained on {len(seen)} of these clips, so its score is too good", file=sys.stderr)
 
 
-def _write_transcripts(whisper: Whisper, clips: Any, path: Path) -> None:
+def write_transcripts(
+    whisper: Whisper, clips: Any, languages: dict[str, str], path: Path, on_clip: Callable[[], None] = lambda: None
+) -> None:
     whisper.model.to("cuda" if torch.cuda.is_available() else "cpu")
-    languages = whisper.languages(clips)
     with path.open("w") as file:
         for clip in clips:
             text = whisper.transcribe(clip, languages[clip["id"]])
             print(json.dumps({"id": clip["id"], "prediction": text}), file=file)
+            on_clip()

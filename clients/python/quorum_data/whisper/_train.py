@@ -1,6 +1,7 @@
 """Fine-tunes Whisper on the log-mel features of an export, without decoding any audio."""
 
 import sys
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -8,15 +9,17 @@ from typing import Any
 import torch
 from datasets import concatenate_datasets
 from torch.nn.utils.rnn import pad_sequence
+from transformers import TrainerCallback
 
 from ..training import Batch, ExportTrainer, Row, argument_parser
 from ._export import MAX_SECONDS, Export
 from ._model import LANGUAGE_HELP, Whisper
 
 
-def main(arguments: list[str]) -> None:
+def main(arguments: list[str], callbacks: Sequence[TrainerCallback] = ()) -> None:
     parser = argument_parser("openai/whisper-small")
-    parser.prog, parser.description = "python -m quorum_data.whisper train", __doc__
+    parser.prog = "python -m quorum_data.whisper train"
+    parser.description = __doc__
     parser.add_argument("--language", help=LANGUAGE_HELP)
     parser.add_argument("--splits", default="train", help="the splits to train on, separated by commas")
     options, inputs = parser.parse_args_into_dataclasses(arguments)
@@ -34,7 +37,7 @@ def main(arguments: list[str]) -> None:
     print(f"Training on {len(training)} of the export's {len(export.languages)} clips (split: {', '.join(splits)})")
     ExportTrainer(
         whisper.model, options, data_collator=partial(_collate, labels), processing_class=whisper.processor,
-        train_dataset=training, eval_dataset=validation or None,
+        train_dataset=training, eval_dataset=validation or None, callbacks=list(callbacks),
     ).run()
     if options.should_save:
         whisper.save_converter_files(Path(options.output_dir))
@@ -68,7 +71,8 @@ def _configure_generation(whisper: Whisper, languages: set[str], labels: dict[st
     config = whisper.config
     if whisper.is_multilingual:
         config.language = min(languages) if len(languages) == 1 else None
-        config.task, config.forced_decoder_ids = "transcribe", None
+        config.task = "transcribe"
+        config.forced_decoder_ids = None
     # By default, Whisper is barred from writing brackets, quotation marks and other symbols.
     written = {token for tokens in labels.values() for token in tokens if token < config.eos_token_id}
     config.suppress_tokens = [token for token in config.suppress_tokens or [] if token not in written]

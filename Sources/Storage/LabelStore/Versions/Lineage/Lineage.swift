@@ -18,6 +18,8 @@ package struct Lineage: Sendable {
         /// The number of the subject's examples in each split.
         package let splits: [Split: Int]
         package let exports: [ExportMatch]
+        /// The names of the trained models that have learned from the subject's examples.
+        package let models: [String]
 
         package var count: Int { splits.values.reduce(0, +) }
     }

@@ -31,13 +31,15 @@ extension VersionStore {
                 splits[version, default: [:]][split, default: 0] += 1
             }
         }
+        let trainings = try await TrainingStore(database: database).all(in: project)
         var matches: [Lineage.VersionMatch] = []
         for version in frozen {
             guard let examples = ordinals[version.id], let counts = splits[version.id] else { continue }
             let exports = try await read { (db) throws(StoreError) in
                 try db.exports(of: version.id, containing: examples)
             }
-            matches.append(Lineage.VersionMatch(version: version, splits: counts, exports: exports))
+            let models = trainings.filter { $0.job.version == version.id && counts[.train] != nil }.compactMap(\.model)
+            matches.append(Lineage.VersionMatch(version: version, splits: counts, exports: exports, models: models))
         }
         return Lineage(sources: traced.sources, versions: matches)
     }

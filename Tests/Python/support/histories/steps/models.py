@@ -75,3 +75,16 @@ def start_and_stop_classifier(history: History):
     manager = history.member(*MANAGERS)
     history.get(manager, "start_classifier", {"features": "words"})
     history.call(manager, "stop_classifier")
+
+
+@step(0.5)
+def start_training(history: History):
+    """It freezes a version. The job is cancelled, because it would take minutes."""
+    training = history.get(history.member(*MANAGERS), "start_training", {}, waits=False)
+    history.call(history.admin, "cancel_job", job=training["id"])
+
+
+@step(0.3, "caption_file", "delete_captions")
+def caption_file(history: History):
+    file = history.get(history.member(*MANAGERS), "caption_file", b"No sound.", filename="talk.mp4", waits=False)
+    history.call(history.admin, "delete_captions", job=file["id"])

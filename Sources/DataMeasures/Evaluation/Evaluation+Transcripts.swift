@@ -1,0 +1,79 @@
+internal import DatasetReader
+package import QuorumCore
+internal import Scoring
+internal import TableIO
+
+/// What only an evaluation of transcripts has.
+extension Evaluation {
+    /// Compares the second model with the first, without the rows that leaked from training.
+    ///
+    /// - Parameter tasks: The task of each row, by its ID.
+    package func trainingResult(tasks: [String: TaskID]) -> TrainingResult {
+        let members = evaluated.rows.indices.filter { !leaks.copies.contains(evaluated.rows[$0]) }
+        let before = matchedWords(of: members, model: 0)
+        let after = matchedWords(of: members, model: 1)
+        var result = TrainingResult()
+        result.clips = members.count
+        result.leakedClips = evaluated.rows.count - members.count
+        let subset: Subset = result.leakedClips > 0 ? .notLeaked : .all
+        result.outcome = scores.last { $0.subset == subset && $0.metric == .wer }?.outcome ?? .unclear
+        result.onlyTheseRecordings = evaluated.hasTooFewGroups(among: members)
+        result.words = before.reduce(0) { $0 + $1.count }
+        result.errorsBefore = members.reduce(0) { $0 + models[0].scored.errors[$1] }
+        result.errorsAfter = members.reduce(0) { $0 + models[1].scored.errors[$1] }
+        result.fixedWords = zip(after, before).map { $0.gain(over: $1) }.reduce(0, +)
+        result.spoiledWords = zip(before, after).map { $0.gain(over: $1) }.reduce(0, +)
+        result.terms = zip(termScores(in: before), termScores(in: after)).map {
+            TrainingResult.Term($0.term, count: $0.count, before: $0.right, after: $1.right, heardAs: $0.heardAs)
+        }
+        result.improved = worst(of: members, model: 0, baseline: 1).compactMap { clip($0, tasks: tasks) }
+        result.worsened = worst(of: members, model: 1).compactMap { clip($0, tasks: tasks) }
+        return result
+    }
+
+    /// The scores of the chosen terms, for each model.
+    func scoreTerms() -> [[TermScore]] {
+        guard truth.kind == .text, !options.terms.isEmpty else { return models.map { _ in [] } }
+        return models.indices.map { termScores(in: matchedWords(of: Array(evaluated.rows.indices), model: $0)) }
+    }
+
+    var termConclusion: String? {
+        guard truth.kind == .text, !options.terms.isEmpty else { return nil }
+        let count = terms[0].reduce(0) { $0 + $1.count }
+        guard count > 0 else { return "None of the names and terms occurs in these rows" }
+        let counts = zip(models, terms).map { "\($0.name) \($1.map(\.right).reduce(0, +)) of \(count)" }
+        return "Names and terms that are right: " + counts.joined(separator: ", ")
+    }
+
+    var termTable: FindingTable<TermScore> {
+        [
+            .text("term") { $0.term }, .count("count") { $0.count }, .count("right") { $0.right },
+            .text("heard_as") { $0.heardAs },
+        ]
+    }
+
+    private func termScores(in transcripts: [MatchedWords]) -> [TermScore] {
+        TermScore.scores(of: options.terms, in: transcripts, normalisation: options.normalisation)
+    }
+
+    private func matchedWords(of members: [Int], model: Int) -> [MatchedWords] {
+        members.map {
+            MatchedWords(prediction($0, model: model), truth: trueText($0), normalisation: options.normalisation)
+        }
+    }
+
+    private func clip(_ member: Int, tasks: [String: TaskID]) -> TrainingResult.Clip? {
+        guard let id = evaluated.split.table["id"]?.text(evaluated.rows[member]), let task = tasks[id] else {
+            return nil
+        }
+        return TrainingResult.Clip(
+            task: task, truth: trueText(member), before: prediction(member, model: 0),
+            after: prediction(member, model: 1))
+    }
+
+    private func trueText(_ member: Int) -> String { truth.column.text(evaluated.rows[member]) ?? "" }
+
+    private func prediction(_ member: Int, model: Int) -> String {
+        models[model].match.answers[evaluated.rows[member]].map(truth.value) ?? ""
+    }
+}

@@ -1,0 +1,14 @@
+/// The formats in which the finished cues of a `CaptionFile` can be had. The raw value is the file extension.
+package enum CaptionDownload: String, CaseIterable, Sendable {
+    case srt, vtt, txt
+
+    package func document(of cues: [CaptionFile.Entry]) -> String {
+        guard self != .txt else { return cues.map { PlainText.singleLine($0.text) + "\n" }.joined() }
+        let format: any SubtitleFormat.Type = self == .srt ? SRTFormat.self : WebVTTFormat.self
+        func milliseconds(_ seconds: Double) -> Int { Int((seconds * 1000).rounded()) }
+        return format.document(
+            of: cues.map {
+                Caption(text: format.shown($0.text, of: nil), start: milliseconds($0.start), end: milliseconds($0.end))
+            })
+    }
+}

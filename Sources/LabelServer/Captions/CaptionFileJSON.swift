@@ -1,0 +1,36 @@
+import LabelServices
+import LabelStore
+import QuorumCore
+
+/// A recording or video that was uploaded only to get its captions.
+struct CaptionFileJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "CaptionFile"
+
+    /// The ID of its job.
+    let id: JobID
+    /// Its state and progress.
+    let job: JobJSON
+    /// The name that it was uploaded under.
+    let filename: String
+    /// The name of its captions as SRT.
+    let name: String
+    /// The model that writes them.
+    let model: String
+    /// The language that was stated, or null.
+    @Nullable var language: String?
+    /// The language that the model heard, if that is not the one that it wrote.
+    @Nullable var detectedLanguage: String?
+    /// The number of cues, once the job is done.
+    @Nullable var cues: Int?
+
+    init(_ file: CaptionJob, name: String) {
+        id = file.job.id
+        job = JobJSON(file.job, version: nil)
+        filename = file.filename
+        self.name = name
+        model = file.model
+        language = file.language
+        detectedLanguage = file.detectedLanguage
+        cues = file.cueCount
+    }
+}

@@ -1,0 +1,77 @@
+import LabelServices
+package import LabelStore
+package import MediaStorage
+package import ModelClient
+package import QuorumCore
+
+/// The Whisper models that a project can use: those of this machine, and those that it has trained.
+package struct SpeechModels: Sendable {
+    private let settings: WorkerSettings
+    private let store: LabelStore
+    private let media: any MediaStore
+
+    package init(_ settings: WorkerSettings, store: LabelStore, media: any MediaStore) {
+        self.settings = settings
+        self.store = store
+        self.media = media
+    }
+
+    /// The models that all projects share.
+    package var shared: [LocalWhisper] { LocalWhisper.offered(in: settings.whisperModels) }
+
+    /// The trainings whose models exist, newest first.
+    package func trained(in project: ProjectID) async throws -> [Training] {
+        try await store.trainings.all(in: project).filter { $0.model != nil }
+    }
+
+    package func names(in project: ProjectID) async throws -> [String] {
+        try await shared.map(\.name) + trained(in: project).compactMap(\.model)
+    }
+
+    /// The model that writes the project's suggestions, or else the newest that training has improved, or else one that
+    /// suits this machine.
+    package func preferredName(in project: ProjectID) async throws -> String {
+        let names = try await names(in: project)
+        if let model = try await store.models.model(of: project)?.settings, model.isLocal, names.contains(model.name) {
+            return model.name
+        }
+        let improved = try await trained(in: project).first { try $0.decodedResult()?.outcome == .better }
+        return improved?.model ?? (TrainingCost.hasGPU ? "openai/whisper-small" : "openai/whisper-tiny")
+    }
+
+    /// The names and sizes of a trained model's files, sorted by name.
+    package func files(of training: Training) async throws -> [(path: String, bytes: Int64)] {
+        let prefix = MediaKey.model(of: training.job) + "/"
+        var files: [(path: String, bytes: Int64)] = []
+        try await media.list(prefix) { page in files += page.map { (String($0.key.dropFirst(prefix.count)), $0.bytes) }
+        }
+        return files.sorted { $0.path < $1.path }
+    }
+
+    /// Calls `body` with a model. One from remote storage is on this machine only until `body` returns.
+    ///
+    /// - Throws: `JobFailure` if there is no such model.
+    func withModel<Value>(
+        _ name: String, of project: ProjectID, _ body: (LocalWhisper) async throws -> Value
+    ) async throws -> Value {
+        if let model = LocalWhisper.named(name, in: settings.whisperModels) { return try await body(model) }
+        let absence = JobFailure(LocalWhisper.absence(of: name))
+        guard let training = try await trained(in: project).first(where: { $0.model == name }) else { throw absence }
+        let prefix = MediaKey.model(of: training.job)
+        return try await DataDirectory(path: settings.data).withScratchFolder(for: "model") { downloads in
+            var folder = downloads
+            for file in try await files(of: training).map(\.path) {
+                let path = try await media.localPath(of: "\(prefix)/\(file)", downloadingTo: "\(downloads)/\(file)")
+                folder = String(path.dropLast(file.count))
+            }
+            guard var model = try? LocalWhisper(folder: folder) else { throw absence }
+            // It never changes, whatever the times of its files are.
+            model.version = nil
+            return try await body(model)
+        }
+    }
+}
+
+extension Training {
+    package func decodedResult() throws -> TrainingResult? { try result.map { try TrainingResult(storedJSON: $0) } }
+}

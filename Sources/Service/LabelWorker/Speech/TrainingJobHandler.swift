@@ -1,0 +1,136 @@
+import Foundation
+import LabelServices
+import LabelStore
+import Logging
+import MediaStorage
+import ModelClient
+import ModelRuntime
+import QuorumCore
+import Subprocess
+
+/// Exports a version, trains Whisper on it, compares the model with its base and stores it.
+///
+/// The export and the model appear in the job's folder only when they are complete, so a later attempt skips them.
+struct TrainingJobHandler: Sendable {
+    /// The exit codes of `quorum_data/whisper/_job.py`.
+    private static let diskFull: Int32 = 3
+    private static let outOfMemory: Int32 = 4
+
+    let versions: VersionJobHandler
+    let claim: JobClaim
+    let onProgress: JobProgressHandler
+    let logger: Logger
+
+    private var job: Job { claim.job }
+    private var store: LabelStore { versions.store }
+    private var data: DataDirectory { versions.data }
+
+    func perform() async throws {
+        let training = try await store.trainings.training(job.id, in: job.project)
+        let settings = training.settings
+        guard let base = LocalWhisper.named(settings.baseModel, in: versions.settings.whisperModels) else {
+            throw JobFailure(LocalWhisper.absence(of: settings.baseModel))
+        }
+        guard let request = try job.options.map({ try ExportRequest(storedJSON: $0) }) else {
+            throw JobFailure("Data in this version has been erased; run the job again.")
+        }
+        let cost = TrainingCost(settings, base: base, trainClips: training.train.clips, testClips: training.test.clips)
+        try await data.withScratchFolder(resuming: job.id) { folder in
+            do {
+                try await export(request, to: folder, cost: cost)
+                if !FileManager.default.fileExists(atPath: folder + "/model") {
+                    try await runPython(["train", folder, base.location] + settings.arguments, as: .training, cost)
+                }
+                try await runPython(["test", folder, base.location], as: .testing, cost)
+                let result = try await score(in: folder, question: request.question)
+                onProgress(.storing, 1)
+                try await publish(folder + "/model", base: base, result: result)
+            } catch  where error.isLackOfSpace {
+                throw JobFailure.tooLittleSpace(for: cost)
+            }
+        } keepingIf: { error in
+            guard !(error is JobFailure) else { return false }
+            // A new task, because a shutdown has cancelled this one.
+            return (try? await Task { try await store.jobs.isValid(claim) }.value) ?? true
+        }
+    }
+
+    private func export(_ request: ExportRequest, to folder: String, cost: TrainingCost) async throws {
+        let output = folder + "/export"
+        guard !FileManager.default.fileExists(atPath: output) else { return }
+        // Filling the disk would stop labeling too.
+        let free = try FileManager.default.attributesOfFileSystem(forPath: folder)[.systemFreeSize] as? NSNumber
+        guard free?.intValue ?? .max >= cost.diskBytes else { throw JobFailure.tooLittleSpace(for: cost) }
+        try await versions.runExport(
+            request, of: claim, to: output, recordedAs: "training \(job.id)", logger: logger,
+            onProgress: begin(.writing, cost))
+    }
+
+    private func runPython(_ arguments: [String], as stage: JobStage, _ cost: TrainingCost) async throws {
+        let runner = ChildProcessRunner(
+            executable: try await PythonExtra.training.interpreter(), module: "quorum_data.whisper._job", data: data)
+        let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
+            try await runner.run(
+                arguments, in: logs, secrets: PythonInterpreters.environment, onProgress: begin(stage, cost))
+        }
+        try await result.checkShutdown()
+        switch result.status {
+        case .exited(0): return
+        case .exited(Self.diskFull): throw JobFailure.tooLittleSpace(for: cost)
+        case .exited(Self.outOfMemory), .signaled(SIGKILL): throw JobFailure.tooLittleMemory
+        default: throw try await versions.failure(result, versions.versionAndProject(of: job).0, logger)
+        }
+    }
+
+    private func score(in folder: String, question: String?) async throws -> TrainingResult {
+        let (version, project) = try await versions.versionAndProject(of: job)
+        var arguments = ["evaluation", "training", folder + "/before.jsonl", folder + "/after.jsonl"]
+        arguments += versions.versionArguments(project, version)
+        if let question { arguments.append("--question=\(question)") }
+        let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
+            try await versions.runner.run(arguments, in: logs, secrets: versions.settings.secrets)
+        }
+        try await result.checkShutdown()
+        guard result.isSuccess else { throw versions.failure(result, version, logger) }
+        return try TrainingResult(storedJSON: result.output)
+    }
+
+    private func publish(_ model: String, base: LocalWhisper, result: TrainingResult) async throws {
+        let (version, _) = try await versions.versionAndProject(of: job)
+        let origin = try ["base_model": base.name, "version": version.name, "digest": version.digest].storedJSON()
+        try await blocking { try Data(origin.utf8).write(to: URL(filePath: model + "/quorum.json")) }
+        let megabytes = try LocalWhisper(folder: model).megabytes
+        let prefix = MediaKey.model(of: job)
+        // A new task: an erasure cancels the current one, and the files must then still be removed.
+        try await Task {
+            try await versions.media.putFolder(model, as: prefix, last: "config.json")
+            let isRecorded = try await store.trainings.complete(
+                claim, megabytes: megabytes, result: result.storedJSON(),
+                withoutQuotes: result.withoutQuotes.storedJSON(), at: .now)
+            if !isRecorded { try await versions.media.removeAll(prefix + "/") }
+        }.value
+    }
+
+    /// Reports the start of a stage, and returns a handler that reports its progress as a share of the whole time.
+    private func begin(_ stage: JobStage, _ cost: TrainingCost) -> @Sendable (Double) -> Void {
+        let trained = cost.exportSeconds + cost.trainingSeconds
+        let times =
+            switch stage {
+            case .writing: 0...cost.exportSeconds
+            case .training: cost.exportSeconds...trained
+            default: trained...cost.seconds
+            }
+        onProgress(stage, times.lowerBound / cost.seconds)
+        return { onProgress(stage, (times.lowerBound + $0 * (times.upperBound - times.lowerBound)) / cost.seconds) }
+    }
+}
+
+extension Training.Settings {
+    /// The options of the `transformers` trainer.
+    fileprivate var arguments: [String] {
+        [
+            "--num_train_epochs=\(epochs)", "--max_steps=\(maxSteps ?? -1)", "--learning_rate=\(learningRate)",
+            "--per_device_train_batch_size=\(TrainingCost.clipsPerStep)",
+        ]
+    }
+}
