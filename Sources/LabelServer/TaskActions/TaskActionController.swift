@@ -14,7 +14,7 @@ struct TaskActionController: Controller {
     var endpoints: [Endpoint] {
         Endpoint(
             .post, "projects/:project/task-actions", name: "act_on_tasks",
-            summary: "Discard or label tasks, ask for more answers, or serve skipped ones again",
+            summary: "Discard or label tasks, replace a spelling, ask for more answers, or serve skipped ones again",
             access: .member(.adjudicate, scopes: [.annotate]),
             body: .json(TaskActionDraft.self),
             response: .json(TaskActionJSON.self, status: .created)
@@ -22,6 +22,17 @@ struct TaskActionController: Controller {
             let id = try await store.review.beginTaskAction(
                 draft.validated(), in: context.project, by: context.user.id, at: .now)
             return try await advance(id, in: context.project)
+        }
+
+        Endpoint(
+            .post, "projects/:project/spelling-preview", name: "preview_spelling",
+            summary: "Show what replacing a spelling in all transcripts would change",
+            access: .member(.adjudicate, scopes: [.annotate]),
+            body: .json(SpellingDraft.self),
+            response: .json(SpellingPreviewJSON.self)
+        ) { _, context, draft in
+            try await SpellingPreviewJSON(
+                store.review.preview(draft.validated(), in: context.project, for: context.user.viewer))
         }
 
         Endpoint(

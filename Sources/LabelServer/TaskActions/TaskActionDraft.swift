@@ -16,6 +16,8 @@ struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
     let filter: TaskFilterJSON?
     /// The label to set.
     let label: AnswerText?
+    /// What `replace_spelling` replaces.
+    let spelling: SpellingDraft?
     /// How many more answers to ask for. The default is the fewest that could settle each task.
     let votes: Int?
     /// Kept with the decision on each task.
@@ -25,13 +27,17 @@ struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
         guard (label != nil) == (action == .label) else {
             throw DomainError.invalid("label", "Give \"label\" with the action \"label\", and with no other.")
         }
+        guard (spelling != nil) == (action == .replaceSpelling) else {
+            throw DomainError.invalid(
+                "spelling", "Give \"spelling\" with the action \"replace_spelling\", and with no other.")
+        }
         if let votes, action != .moreVotes || !Self.votes.contains(votes) {
             throw DomainError.invalid(
                 "votes", "Give \"votes\" only with the action \"more_votes\", from 1 to \(Self.votes.upperBound).")
         }
         return try TaskActionRequest(
             action, on: selection(), label: label.map { try DecisionRules.label($0.text) } ?? "",
-            votes: votes, note: DecisionRules.note(note))
+            spelling: spelling?.validated(), votes: votes, note: DecisionRules.note(note))
     }
 
     private func selection() throws -> TaskFilter {

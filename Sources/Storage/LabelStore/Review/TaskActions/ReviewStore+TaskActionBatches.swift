@@ -26,6 +26,7 @@ struct RunningTaskAction {
     let state: TaskAction.State
     /// Who acts now: the action's expert, or whoever undoes it.
     let actor: UserID
+    /// The label to set, or the JSON of a `SpellingChange`.
     let label: String
     let votes: Int?
     let note: String

@@ -7,7 +7,7 @@ private let selectionSize = 2000
 extension ReviewStore {
     /// Records an action with the tasks that match its filter now. `OperationStore` then applies it.
     ///
-    /// - Throws: `.invalid` for a label that the project does not have.
+    /// - Throws: `.invalid` for a label that the project does not have, or a spelling if it has no transcripts.
     package func beginTaskAction(
         _ request: TaskActionRequest, in id: ProjectID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> TaskActionID {
@@ -15,6 +15,7 @@ extension ReviewStore {
             let project = try db.project(id)
             // Spans are checked against each task's text.
             if request.kind == .label, !project.question.needsContent { try project.check(label: request.label) }
+            if request.spelling != nil { try project.checkHasTranscripts() }
             let row = try db.one(
                 """
                 INSERT INTO task_action (project, expert, action, label, votes, note, state, created_at)
@@ -22,7 +23,7 @@ extension ReviewStore {
                 """, id, expert, request.kind.rawValue, request.votes, at)
             return (project, try row.decode())
         }
-        let selected = try await select(request.filter, in: project, for: action, by: Viewer(expert, at: at))
+        let selected = try await select(request, in: project, for: action, by: Viewer(expert, at: at))
         var named = TaskFilter()
         named.tasks = request.filter.tasks
         let missing = request.filter == named ? (named.tasks?.count ?? selected) - selected : 0
@@ -33,7 +34,7 @@ extension ReviewStore {
                 UPDATE task_action SET state = 'applying', missing = $2, label = $3, note = $4
                 WHERE id = $1 RETURNING id
                 """,
-                action, missing, request.label, request.note)
+                action, missing, request.spelling?.json ?? request.label, request.note)
             try db.enqueue(.action, action.value, in: id)
             db.audit(
                 "task_action.begun", "project \(id)",
@@ -114,29 +115,43 @@ extension ReviewStore {
     /// Lists the action's tasks before any of them changes, because a change can affect what matches.
     ///
     /// - Returns: Their number.
-    private func select(_ filter: TaskFilter, in project: Project, for action: TaskActionID, by viewer: Viewer)
-        async throws(StoreError)
-        -> Int
-    {
-        var (count, cursor) = (0, TaskCursor?.none)
-        repeat {
-            let page = try await read { [cursor] (db) throws(StoreError) in
-                try TaskQuery(listing: filter, in: project, db: db)
-                    .page(in: TaskOrder(), after: cursor, limit: selectionSize, db: db)
+    private func select(
+        _ request: TaskActionRequest, in project: Project, for action: TaskActionID, by viewer: Viewer
+    ) async throws(StoreError) -> Int {
+        var count = 0
+        try await forEachPage(of: request.filter, in: project) { (page) throws(StoreError) in
+            var tasks = page
+            // Each task that was named gets an outcome. Of a filter's tasks, only those with the spelling do.
+            if let spelling = request.spelling, request.filter.tasks == nil {
+                tasks = try await matches(of: spelling, among: page, in: project).map(\.task)
             }
-            count += try await write { (db) throws(StoreError) in
+            count += try await write { [tasks] (db) throws(StoreError) in
                 // A task may have been erased since it was read.
-                try db.query(page.map(\.task), after: [action]) {
+                try db.query(tasks, after: [action]) {
                     """
                     INSERT INTO task_action_item (task_action, task, outcome)
                     SELECT CAST($1 AS BIGINT), id, 'pending' FROM task WHERE id IN \($0) RETURNING task
                     """
                 }.count
             }
-            if filter.revealsLabels { try await recordViewing(of: page.map(\.task), by: viewer) }
+            if request.filter.revealsLabels { try await recordViewing(of: tasks, by: viewer) }
+        }
+        return count
+    }
+
+    /// Reads the matching tasks in ID order. No transaction is open while `body` runs.
+    func forEachPage(
+        of filter: TaskFilter, in project: Project, _ body: ([TaskID]) async throws(StoreError) -> Void
+    ) async throws(StoreError) {
+        var cursor: TaskCursor?
+        repeat {
+            let page = try await read { [cursor] (db) throws(StoreError) in
+                try TaskQuery(listing: filter, in: project, db: db)
+                    .page(in: TaskOrder(), after: cursor, limit: selectionSize, db: db)
+            }
+            try await body(page.map(\.task))
             cursor = page.count == selectionSize ? page.last : nil
         } while cursor != nil
-        return count
     }
 }
 

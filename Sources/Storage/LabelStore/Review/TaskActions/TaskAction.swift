@@ -9,6 +9,8 @@ package struct TaskAction: Sendable {
         case moreVotes = "more_votes"
         /// Offers open tasks again to those who skipped them.
         case serveAgain = "serve_again"
+        /// Corrects the transcripts that have a spelling.
+        case replaceSpelling = "replace_spelling"
     }
 
     package enum State: String, Sendable, Codable, CaseIterable {
@@ -50,6 +52,10 @@ package struct TaskAction: Sendable {
         case notSkipped = "not_skipped"
         /// The undo left the task, because later work depends on the action.
         case changedSince = "changed_since"
+        /// The task has no label with the spelling that is replaced.
+        case noMatch = "no_match"
+        /// Its label is a model's. As a correction, it would count as a person's although nobody has checked it.
+        case labeledByModel = "labeled_by_model"
     }
 
     package struct Unchanged: Sendable {
@@ -76,14 +82,20 @@ package struct TaskActionRequest: Sendable {
     let filter: TaskFilter
     /// Empty unless the action sets a label.
     let label: String
+    /// nil unless the action replaces a spelling.
+    let spelling: SpellingChange?
     /// The number of answers to ask for. nil for the fewest that could settle each task.
     let votes: Int?
     let note: String
 
-    package init(_ kind: TaskAction.Kind, on filter: TaskFilter, label: String, votes: Int?, note: String) {
+    package init(
+        _ kind: TaskAction.Kind, on filter: TaskFilter, label: String, spelling: SpellingChange?, votes: Int?,
+        note: String
+    ) {
         self.kind = kind
         self.filter = filter
         self.label = label
+        self.spelling = spelling
         self.votes = votes
         self.note = note
     }

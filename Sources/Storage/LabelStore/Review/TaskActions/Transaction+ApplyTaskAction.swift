@@ -37,20 +37,33 @@ extension ReviewStore.Transaction {
         switch action.kind {
         case .serveAgain: return try serveAgain(task, with: action.id)
         case .moreVotes: return try sendBack(task, action, in: project, at: at)
+        case .replaceSpelling: return try replaceSpelling(in: task, action, in: project, at: at)
         case .discard, .label:
             if task.state != .settled, try hasOpinion(action.actor, on: task.id) { return .failure(.alreadyDecided) }
-            if action.kind == .label { return try label(task, action, in: project, at: at) }
+            if action.kind == .label { return try label(task, as: action.label, action, in: project, at: at) }
             return .success((.changed, try discard(task, request, by: action.actor, in: project, at: at)))
         }
     }
 
+    private func replaceSpelling(
+        in task: LockedTask, _ action: RunningTaskAction, in project: Project, at: Timestamp
+    ) throws(StoreError) -> Change {
+        guard let current = try storedLabel(of: task.id),
+            let text = SpellingChange(json: action.label)?.applied(toLabel: current.text, of: project.form)
+        else { return .failure(.noMatch) }
+        if let reason = try SpellingChange.obstacle(method: current.method, isWithheld: isWithheld(task.id)) {
+            return .failure(reason)
+        }
+        return try label(task, as: text, action, in: project, at: at)
+    }
+
     private func label(
-        _ task: LockedTask, _ action: RunningTaskAction, in project: Project, at: Timestamp
+        _ task: LockedTask, as text: String, _ action: RunningTaskAction, in project: Project, at: Timestamp
     ) throws(StoreError) -> Change {
         guard try !isWithheld(task.id) else { return .failure(.withheld) }
         let label: String
         do {
-            label = try canonicalAnswer(action.label, as: .label, to: task.id, in: project)
+            label = try canonicalAnswer(text, as: .label, to: task.id, in: project)
             _ = try project.key(ofLabel: label)
         } catch {
             guard error.code == .invalid else { throw error }
@@ -72,7 +85,8 @@ extension ReviewStore.Transaction {
         guard try exists("SELECT 1 FROM task t WHERE t.id = $1 AND \(Eligibility.hasContent)", task.id) else {
             return .failure(.noContent)
         }
-        let (expert, others) = (action.actor, try membersWhoMayTake(task, except: action.actor))
+        let expert = action.actor
+        let others = try membersWhoMayTake(task, except: expert)
         let isSecondLook = try others == 0 ? allowsSecondLook(at: task.id, by: expert, in: project) : false
         if isSecondLook, task.state == .open, task.secondLook == expert { return .failure(.alreadyOpen) }
         let extra: ExtraVotes

@@ -39,6 +39,15 @@ def act_on_tasks(history: History):
     history.call(history.member(*EXPERTS), "act_on_tasks", body)
 
 
+@step(4, "preview_spelling", "act_on_tasks")
+def replace_spelling(history: History):
+    expert = history.member(*EXPERTS)
+    spelling = {"find": history.pick(["green", "white"]), "replacement": history.pick(["green", "white"])}
+    history.call(expert, "preview_spelling", spelling)
+    selection = history.pick([{"filter": {}}, {"tasks": [history.task().id]}])
+    history.call(expert, "act_on_tasks", {"action": "replace_spelling", "spelling": spelling} | selection)
+
+
 @step(12, "list_task_actions", "get_task_action", "undo_task_action")
 def undo_task_action(history: History):
     expert = history.member(*EXPERTS)
