@@ -12,6 +12,7 @@ import { Outbox } from "./annotate/outbox.js";
 import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
 import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
+import { offerWhisper } from "./annotate/whisper-offer.js";
 import { AnswerInput } from "./answers/input.js";
 import { shapeOf } from "./answers/shapes.js";
 import { byId, projectIdFromURL } from "./dom.js";
@@ -68,6 +69,7 @@ function start() {
   session.beforeLogOut = () => queue.release({ keepsDrafted: false });
   noTaskView.showLoading();
   outbox.flush();
+  offerWhisper(api, project);
 }
 
 /** Asks the server for its view once the outbox is empty, unless the response to an answer has just provided it. */

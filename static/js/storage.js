@@ -10,13 +10,16 @@ import { RulesForm } from "./storage/rules-form.js";
 import { showSpeakerForm } from "./storage/speaker-form.js";
 import { StorageSettings } from "./storage/storage-settings.js";
 import { TombstoneList } from "./storage/tombstone-list.js";
+import { showTrainedModels } from "./storage/trained-models.js";
 import { showUsage } from "./storage/usage.js";
 
-await openProjectPage("storage", async ({ session, api, project, path, notice, may, refreshCounts }) => {
+await openProjectPage("storage", async (page) => {
+  const { session, api, project, path, notice, may, refreshCounts } = page;
   const due = new DueList(api, path, { notice, mayConfirm: may("curate") });
   const tombstones = new TombstoneList(api, path, notice);
   const refresh = async () => {
-    const [storage] = await Promise.all([api.get(`${path}/storage`), due.load(), tombstones.load()]);
+    const lists = [due.load(), tombstones.load(), showTrainedModels(page)];
+    const [storage] = await Promise.all([api.get(`${path}/storage`), ...lists]);
     showUsage(byId("use"), storage);
     return storage;
   };
@@ -30,7 +33,7 @@ await openProjectPage("storage", async ({ session, api, project, path, notice, m
   else showRules(storage);
   await settings.load();
   const onErase = () => Promise.all([refresh(), refreshCounts()]);
-  if (may("people")) await showSpeakerForm({ api, path }, onErase);
+  if (may("people")) await showSpeakerForm(page, onErase);
 });
 
 function showRules(storage) {

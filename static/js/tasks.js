@@ -3,6 +3,7 @@ import { pageURL } from "./frame/project-nav.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
 import { usePreferencesOf } from "./keys/preferences.js";
+import { hasTranscripts } from "./model/protocols.js";
 import { icon } from "./player/icons.js";
 import { Address } from "./tasks/address.js";
 import { formWithDataNames } from "./tasks/data-names.js";
@@ -19,7 +20,8 @@ await openProjectPage("tasks", async (page) => {
   usePreferencesOf(page.session.user);
   const address = new Address();
   // A bookmark may be from when the project had only its first question.
-  const [label, [first]] = [address.get("label"), votedQuestions(page.project)];
+  const label = address.get("label");
+  const [first] = votedQuestions(page.project);
   if (first && label && !label.includes("/")) address.change({ label: `${first.name}/${label}` }, { replace: true });
   const view = new TasksView(page, address);
   page.keepFresh(view);
@@ -39,13 +41,15 @@ await openProjectPage("tasks", async (page) => {
 
 function menuEntries(page, address, view) {
   const entry = (key, run) => actionButton(null, t(key), () => page.notice.attempt(async () => run()));
-  const [hasRows, mayDecide] = [view.rows.length > 0, page.may("adjudicate")];
+  const hasRows = view.rows.length > 0;
+  const mayDecide = page.may("adjudicate");
   const mayReveal = view.reveals || view.rows.some((row) => row.hidden);
   return [
     entry("tasks.view.open", () => openViewDialog(page.project, address, view.choices)),
     mayReveal && entry(view.reveals ? "tasks.reveal.stop" : "tasks.reveal.open", () => view.toggleReveal()),
     element("hr"),
     mayDecide && hasRows && entry("tasks.review.open", () => view.review()),
+    mayDecide && hasTranscripts(page.project) && entry("spelling.title", () => view.replaceSpelling()),
     mayDecide && entry("tasks.action.recent", () => view.showActions()),
     entry("tasks.lookup.title", () => openLookupDialog(page, address)),
     hasRows && entry("tasks.download.open", () => openDownloadDialog(page, address, view.counts)),

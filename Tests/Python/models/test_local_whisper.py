@@ -123,10 +123,11 @@ def test_one_click_downloads_whisper_and_its_drafts_reach_the_desk(tmp_path, hub
         model = ProjectModel(site.lead, project)
         site.upload(project, "announcements.wav", recording(list(SENTENCES), seed=1))
         page = new_page(site.base)
-        log_in(page, "lead", f"/projects/{project['id']}/model")
-        expect(page.get_by_label("Size of Whisper")).to_have_value("openai/whisper-small")
-        page.get_by_label("Size of Whisper").select_option(MODEL)
-        page.get_by_role("button", name="Use Whisper").click()
+        log_in(page, "lead", f"/projects/{project['id']}/speech")
+        expect(page.get_by_role("radio", name="Balanced")).to_be_checked()
+        page.get_by_text("More models").click()
+        page.get_by_role("radio", name="Whisper tiny.en").check()
+        page.get_by_role("button", name="Write suggestions").click()
         expect(page.locator("#headline")).to_contain_text(re.compile(r"downloaded.*[1-5]\d%"), timeout=400_000)
         hub.released.set()
 
@@ -149,6 +150,7 @@ def test_one_click_downloads_whisper_and_its_drafts_reach_the_desk(tmp_path, hub
         site.upload(project, "more.wav", recording(["dir-nomatch"], seed=2))
         assert (model.wait(seconds=400)["predicted"], whispers()) == (1, [child])
 
+        page.get_by_role("link", name="Connection and runs").click()
         page.get_by_role("button", name="Edit the settings").click()
         expect(page.get_by_label("Size of Whisper")).to_have_value(MODEL)
         page.get_by_label("Size of Whisper").select_option("openai/whisper-base")
@@ -218,8 +220,8 @@ def test_the_page_and_a_run_name_the_missing_command(tmp_path, bare_python, new_
     with running_site(tmp_path / "data", [], bare_python) as site:
         project = site.create_project("Announcements")
         page = new_page(site.base)
-        log_in(page, "lead", f"/projects/{project['id']}/model")
-        expect(page.locator("#local")).to_contain_text(INSTALL)
+        log_in(page, "lead", f"/projects/{project['id']}/speech")
+        expect(page.locator("#suggestions")).to_contain_text(INSTALL)
         page.goto("about:blank")
 
         model = ProjectModel(site.lead, project)

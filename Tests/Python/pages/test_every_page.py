@@ -22,6 +22,7 @@ from support.recordings import recording
 from support.run_size import IS_WHOLE, quick_or_whole
 from support.sample_projects import create_model_project, create_sample_projects
 from support.site import running_site
+from support.speech_states import STATES, create_speech_project, show_state
 
 BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
@@ -73,6 +74,8 @@ SCENES = {
     "quality": ("lead", "/projects/{topics}/quality", "table"),
     "model-none": ("lead", "/projects/{empty}/model", "#connect form"),
     "model-stopped": ("lead", "/projects/{drafted}/model", "#failures table"),
+    **{f"speech-{state}": ("lead", "/projects/{whisper}/speech", ".step[aria-current]") for state in STATES},
+    "empty-speech": ("lead", "/projects/{unrecorded}/speech", ".step[aria-current]"),
     "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
     "storage": ("lead", "/storage/{speech}", "form"),
@@ -109,6 +112,9 @@ DIALOGS = {
     "model-settings": ("model-stopped", "model.step.raise-limit"),
     "send-doubted": ("check", "check.ask"),
     "freeze": ("versions", "freeze.open"),
+    "worsened": ("speech-result", "speech.worsened"),
+    "spelling": ("speech-ready", "spelling.title"),
+    "train-anyway": ("speech-gate", "speech.anyway"),
 }
 
 # Counts the requests in flight. Playwright's "networkidle" never comes on a page with an event stream.
@@ -134,7 +140,8 @@ def projects(site):
     check.run()
     return create_sample_projects(site) | {
         "drafted": create_model_project(site), "check": check.id,
-        "evaluated": create_evaluated_project(site, "Pets").id}
+        "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site),
+        "unrecorded": site.create_project("Podcast")["id"]}
 
 
 def is_quick(scene: str, locale: str) -> bool:
@@ -151,14 +158,14 @@ def is_quick(scene: str, locale: str) -> bool:
     for scene in SCENES for locale in VIEWS
 ])
 def test_page_has_no_faults(site, projects, new_page, scene, locale):
-    check(open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects), scene, locale)
+    check(open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects), scene, locale)
 
 
 @pytest.mark.parametrize("locale", VIEWS if FOLDER else ["en-US"])
 @pytest.mark.parametrize("dialog", quick_or_whole(list(DIALOGS)[::4], DIALOGS))
 def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     scene, key = DIALOGS[dialog]
-    page = open_scene(new_page(site.base, locale=locale, **BROWSER), scene, projects)
+    page = open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects)
     catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
     if dialog in ("terms", "shortcuts"):
         page.locator("#help").click()
@@ -169,9 +176,11 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     check(page, f"dialog-{dialog}", locale, full_page=False)
 
 
-def open_scene(page, scene, projects):
+def open_scene(page, site, scene, projects):
     name, address, marker = SCENES[scene]
     page.add_init_script(COUNT_REQUESTS)
+    if scene.startswith("speech-"):
+        show_state(page, site, projects["whisper"], scene.removeprefix("speech-"))
     if name:
         log_in(page, name, address.format(**projects))
     else:

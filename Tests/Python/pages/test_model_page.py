@@ -69,7 +69,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
         page.locator("#choose-files").click()
     chooser.value.set_files({"name": "tones.wav", "mimeType": "audio/wav", "buffer": bursts(6)})
     expect(page.locator("#file-list")).to_contain_text("tones.wav")
-    go_to(page, "Model")
+    go_to(page, "Model", "Connection and runs")
     expect(page.locator("h1")).to_contain_text("6 suggestions have been written.")
     assert server.requests[0].headers["Authorization"] == "Bearer sk-secret"
 

@@ -1,7 +1,10 @@
 """The tutorials, followed step by step. `make screenshots` takes their pictures here."""
 
 import json
+import shutil
 import subprocess
+import sys
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -9,8 +12,11 @@ from playwright.sync_api import expect
 
 from support.program import REPOSITORY
 from support.server import PASSWORD
+from support.training import TRAINING_PATIENCE, tiny_whisper
 from support.tutorial import TAKES_PICTURES, WINDOW, Tutorial
 
+# Playwright counts in milliseconds.
+MODEL_PATIENCE = 2 * TRAINING_PATIENCE * 1000
 SOUNDS = Path("/usr/share/asterisk/sounds/fr_CA_f_June")
 # From the script of asterisk-core-sounds-fr (CC BY-SA 3.0).
 ANNOUNCEMENTS = {
@@ -57,7 +63,9 @@ def drop(page, files):
 def download(tutorial, page, name):
     with page.expect_download() as started:
         tutorial.press(page, name)
-    started.value.save_as(tutorial.folder / started.value.suggested_filename)
+    path = tutorial.folder / started.value.suggested_filename
+    started.value.save_as(path)
+    return path
 
 
 def shown_task(page):
@@ -80,57 +88,102 @@ def label_tickets(page, topics, count):
         wait_until_gone(page, task)
 
 
-def download_transcripts(tutorial, new_page, count):
-    """Follows the tutorial of Whisper up to the training."""
-    with tutorial.serve() as (visitor, link):
-        page = create_account(tutorial, new_page, visitor.base, link)
-        drop(page, [SOUNDS / f"{name}.wav" for name in ANNOUNCEMENTS][:count])
-        page.get_by_label("Name", exact=True).fill("speech")
-        page.get_by_label("Language").fill("fr")
-        expect(page.get_by_role("radio", name="Just me")).to_be_checked()
-        tutorial.picture(page, "whisper-start", height=830)
-        tutorial.press(page, "Start labeling")
-        page.wait_for_url("**/annotate/*")
-        for number in range(count):
-            task = shown_task(page)
-            filename = page.request.get(f"/api/v1/tasks/{task}").json()["chunk"]["filename"]
-            page.get_by_role("textbox").first.fill(ANNOUNCEMENTS[filename.removesuffix(".wav")])
-            if number == 0:
-                tutorial.picture(page, "whisper-desk", height=520)
+def choose_folder(tutorial, page, folder):
+    with page.expect_file_chooser() as chooser:
+        tutorial.press(page, "Choose a folder")
+    chooser.value.set_files(folder)
+
+
+def start_with_whisper(tutorial, page, count):
+    folder = tutorial.folder / "announcements"
+    folder.mkdir()
+    for name in list(ANNOUNCEMENTS)[:count]:
+        shutil.copy(SOUNDS / f"{name}.wav", folder)
+    choose_folder(tutorial, page, folder)
+    page.get_by_label("Name", exact=True).fill("speech")
+    expect(page.get_by_role("radio", name="Just me")).to_be_checked()
+    page.get_by_role("radio", name="Whisper").check()
+    expect(page.get_by_label("Language")).to_be_empty()
+    tutorial.picture(page, "whisper-start", height=960)
+    tutorial.press(page, "Choose a Whisper")
+    page.get_by_role("radio", name="Quick").check()
+    page.get_by_text("Your names and terms", exact=True).click()
+    page.get_by_label("One per line").fill("dièse\nconférence")
+    tutorial.press(page, "Write suggestions")
+    expect(page.locator("#headline")).to_contain_text("suggestions have been written", timeout=MODEL_PATIENCE)
+
+
+def correct_suggestions(tutorial, page, count):
+    tutorial.press(page, "Correct the suggestions")
+    for number in range(count):
+        task = shown_task(page)
+        filename = page.request.get(f"/api/v1/tasks/{task}").json()["chunk"]["filename"]
+        page.get_by_role("textbox").first.fill(ANNOUNCEMENTS[Path(filename).stem])
+        if number == 0:
+            tutorial.picture(page, "whisper-desk", height=520)
+        with page.expect_response("**/annotation"):
             page.keyboard.press("Enter")
-            wait_until_gone(page, task)
-        tutorial.press(page, "Export")
-        expect(page.get_by_role("radio", name="Whisper")).to_be_checked()
-        download(tutorial, page, "Export")
-        expect(page.locator("#report a")).to_be_visible()
-        tutorial.picture(page, "whisper-download")
+        wait_until_gone(page, task)
+
+
+def train(tutorial, page, options):
+    def add_options(route):
+        is_start = route.request.method == "POST"
+        route.continue_(post_data=json.dumps(route.request.post_data_json | options) if is_start else None)
+
+    page.route("**/trainings", add_options)
+    page.get_by_role("link", name="speech", exact=True).click()
+    tutorial.press(page, "Model")
+    expect(page.get_by_role("button", name="Remove: dièse")).to_be_visible()
+    for term in ("mot de passe", "message"):
+        page.get_by_label("A name or term").fill(term)
+        tutorial.press(page, "Add")
+    tutorial.press(page, "Train on my recordings")
+    cancel = page.get_by_role("button", name="Cancel training")
+    expect(cancel).to_be_visible()
+    expect(cancel).to_be_hidden(timeout=MODEL_PATIENCE)
+    assert "no clear difference" in page.locator("main").inner_text()
+    tutorial.picture(page, "whisper-result", height=800)
+    tutorial.press(page, "Use it anyway")
+    expect(page.locator("#suggestions")).to_contain_text("Your own model writes")
+
+
+def caption_a_folder(tutorial, page):
+    folder = tutorial.folder / "videos"
+    folder.mkdir()
+    subprocess.run(["ffmpeg", "-v", "error", "-i", SOUNDS / "vm-intro.wav", folder / "Boîte vocale.mp4"], check=True)
+    (folder / "notes.txt").write_text("Not a video.")
+    choose_folder(tutorial, page, folder)
+    expect(page.locator("#captions")).to_contain_text("Left out: notes.txt")
+    expect(page.locator("#headline")).to_contain_text("Captions are ready for 1 video", timeout=MODEL_PATIENCE)
+    expect(page.locator("#captions li")).to_contain_text(["Your own model"])
+    with zipfile.ZipFile(download(tutorial, page, "Download all")) as archive:
+        [name] = archive.namelist()
+        captions = archive.read(name).decode()
+    assert Path(name).name == "Boîte vocale.srt" and "-->" in captions
+    page.get_by_role("button", name="Read and correct").click()
+    editor = page.get_by_role("dialog").get_by_label("Captions")
+    expect(editor).to_have_value(captions)
+    editor.fill(captions.upper())
+    with page.expect_download() as corrected:
+        page.get_by_role("dialog").get_by_role("button", name="Download").click()
+    assert corrected.value.path().read_text() == captions.upper()
+
+
+@pytest.mark.parametrize("count, options", [
+    pytest.param(6, {"max_steps": 2}, id="two steps"),
+    pytest.param(len(ANNOUNCEMENTS), {}, id="whole", marks=[] if TAKES_PICTURES else [pytest.mark.slow]),
+])
+def test_whisper(tmp_path, new_page, count, options):
+    tiny_whisper()  # Skips the test if the model cannot be downloaded.
+    tutorial = Tutorial("whisper", tmp_path)
+    with tutorial.serve({"QUORUM_PYTHON": sys.executable}) as (visitor, link):
+        page = create_account(tutorial, new_page, visitor.base, link)
+        start_with_whisper(tutorial, page, count)
+        correct_suggestions(tutorial, page, count)
+        train(tutorial, page, options)
+        caption_a_folder(tutorial, page)
         page.close()
-    tutorial.run("python -m zipfile")
-    tutorial.run("ls")
-
-
-def test_whisper_up_to_the_training(tmp_path, new_page):
-    tutorial = Tutorial("whisper", tmp_path)
-    download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS) if TAKES_PICTURES else 3)
-    assert tutorial.commands[0][0].startswith("python -m quorum_data.whisper train")
-    tutorial.commands.clear()
-    tutorial.finish()
-
-
-@pytest.mark.slow
-def test_whisper_with_the_training(tmp_path, new_page):
-    tutorial = Tutorial("whisper", tmp_path)
-    download_transcripts(tutorial, new_page, len(ANNOUNCEMENTS))
-    subprocess.run([REPOSITORY / "Tests/Readers/install.sh", "training"], check=True)
-    python = REPOSITORY / ".venv/readers/training/bin/python"
-    tutorial.run("python -m quorum_data.whisper train", python=python, figures_vary=True)
-    steps = [json.loads(line) for line in (tmp_path / "model/steps-0.jsonl").read_text().splitlines()]
-    first, second = (sum(step["loss"] for step in steps if step["epoch"] == epoch) for epoch in (0, 1))
-    assert second < first
-    tutorial.run("python -m quorum_data.whisper score", python=python, figures_vary=True)
-    subprocess.run(["ffmpeg", "-v", "error", "-i", SOUNDS / "vm-intro.wav", tmp_path / "talk.mp4"], check=True)
-    tutorial.run("quorum predict", python=python)
-    assert "-->" in (tmp_path / "talk.srt").read_text()
     tutorial.finish()
 
 

@@ -11,7 +11,8 @@ from support.server import PASSWORD, Server, set_up_token
 from support.tutorial import Tutorial
 
 GUIDES = REPOSITORY / "docs/how-to"
-NAMES = sorted(path.stem for path in GUIDES.glob("*.md"))
+NAMES = sorted(path.stem for path in GUIDES.glob("*.md") if path.stem != "whisper")
+CONTROLS = set(json.loads((REPOSITORY / "static/locales/en.json").read_text()).values())
 SLOW = {"active-learning"}
 
 
@@ -29,4 +30,17 @@ def addresses(tmp_path):
 def test_guide_works_as_written(name, tmp_path, addresses):
     guide = Tutorial(name, tmp_path, GUIDES, addresses)
     guide.run_all()
-    assert not guide.names - set(json.loads((REPOSITORY / "static/locales/en.json").read_text()).values())
+    assert guide.names <= CONTROLS
+
+
+@pytest.mark.slow
+def test_whisper_is_tuned_on_the_export_of_the_asr_guide(tmp_path, addresses):
+    Tutorial("asr", tmp_path, GUIDES, addresses).run_all()
+    (tmp_path / "examples").unlink()
+    guide = Tutorial("whisper", tmp_path, GUIDES)
+    guide.run_all()
+    steps = [json.loads(line) for line in (tmp_path / "model/steps-0.jsonl").read_text().splitlines()]
+    first, second = (sum(step["loss"] for step in steps if step["epoch"] == epoch) for epoch in (0, 1))
+    assert second < first
+    assert "-->" in (tmp_path / "captions/clip-1.srt").read_text()
+    assert guide.names <= CONTROLS

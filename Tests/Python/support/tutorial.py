@@ -38,17 +38,17 @@ class Tutorial:
         self.names = {_flat(name) for name in re.findall(r"\*\*(.+?)\*\*", prose, re.DOTALL)}
         self.pictures = set(re.findall(r"\]\(images/(\S+)\.png\)", self.text))
 
-    def run(self, start: str, status: int = 0, python: Path = Path(sys.executable), figures_vary: bool = False) -> str:
-        """Runs the next command, which must begin with `start`. The figures of a training vary from run to run."""
+    def run(self, start: str, status: int = 0) -> str:
+        """Runs the next command, which must begin with `start`."""
         command, shown = self._next(start)
-        path = os.pathsep.join([str(Path(quorum_binary()).parent), str(python.parent), os.environ["PATH"]])
+        path = os.pathsep.join([os.path.dirname(quorum_binary()), os.path.dirname(sys.executable), os.environ["PATH"]])
         variables = {"PATH": path, "PYTHONPATH": str(REPOSITORY / "clients/python")}
         done = subprocess.run(
             ["bash", "-o", "pipefail", "-c", command], cwd=self.folder, env=os.environ | variables,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8-sig", check=False)
         assert done.returncode == status, done.stdout
         print(f"$ {command}\n{done.stdout}")
-        assert _matches(re.sub(r"\d+(\.\d+)?", "…", shown) if figures_vary else shown, done.stdout), command
+        assert _matches(shown, done.stdout), command
         return done.stdout
 
     def run_all(self) -> None:
@@ -57,10 +57,10 @@ class Tutorial:
             self.run("", status=1 if "FAIL" in self.commands[0][1] else 0)
 
     @contextlib.contextmanager
-    def serve(self):
+    def serve(self, environment: dict[str, str] | None = None):
         """Runs `quorum serve` on a free port, and yields the link that it prints."""
         _, shown = self._next("quorum serve\n")
-        server = Server(self.folder / "quorum-data")
+        server = Server(self.folder / "quorum-data", environment=environment)
         with server as visitor:
             log = Path(server.log.name)
             link = wait_for(lambda: re.search(r"http://\S+/setup\S+", log.read_text()), "the setup link")[0]

@@ -52,7 +52,8 @@ export class NoTaskView {
     steps[0].classList.add("primary");
     const values = { count: counts?.tasks.open ?? 0, needed: Number.parseInt(this.#project.policy, 10) };
     const key = [state, values, steps.map((step) => step.textContent)];
-    const [title, text] = [t(`desk.none.${state}.title`), t(`desk.none.${state}.text`, values)];
+    const title = t(`desk.none.${state}.title`);
+    const text = t(`desk.none.${state}.text`, values);
     this.#showEmpty(key, title, text, [...steps, this.#checkButton()]);
   }
 
@@ -75,6 +76,7 @@ export class NoTaskView {
       needsPeople && link("people", t("start.invite")),
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
       tasks?.settled > 0 && link("download", t("download.start")),
+      tasks?.settled > 0 && link("speech", t("desk.none.train")),
       state === "passed-over" && this.#serveSkippedButton(),
       (state === "passed-over" || needsPeople) && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
       state === "empty" && tasks && link("sources", t("desk.none.upload")),

@@ -91,6 +91,7 @@ export class TaskView {
     byId("tape").hidden = byId("player").hidden = !task.audio;
     byId("submit").hidden = isLocked;
     byId("silence").hidden = isLocked || !shapeOf(this.#project).isTranscript;
+    byId("whisper-offer").hidden = Boolean(task.suggestion) || Boolean(context);
     byId("context").hidden = !context;
     byId("context").className = `notice ${tone}`;
     byId("context").replaceChildren(tightStack(context));

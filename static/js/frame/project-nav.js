@@ -2,6 +2,7 @@ import { totalOf } from "../charts/progress-bar.js";
 import { element, renderIfChanged } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { mayUseWhisper } from "../model/protocols.js";
 import { ALONE } from "../projects/quorums.js";
 
 /** Each page of a project: its address, the permission that it requires, and its page in the manual. */
@@ -15,6 +16,7 @@ export const PAGES = {
   flags: { path: "/projects/:id/flags", permission: "adjudicate", topic: "reference/labeling/review" },
   quality: { path: "/projects/:id/quality", permission: "results", topic: "reference/labeling/quality" },
   report: { path: "/projects/:id/report", permission: "results", topic: "reference/labeling/report" },
+  speech: { path: "/projects/:id/speech", permission: "curate", topic: "tutorials/whisper", applies: mayUseWhisper },
   model: { path: "/projects/:id/model", permission: "results", topic: "reference/labeling/active-learning" },
   sources: { path: "/projects/:id/sources", permission: "results", topic: "reference/labeling/uploads" },
   storage: { path: "/storage/:id", permission: "results", topic: "reference/operating/erasure" },
@@ -35,7 +37,7 @@ const PLACES = [
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
   { name: "review", pages: ["contested", "flags", "groups", "spot-checks"], count: toReview },
   { name: "quality", pages: ["quality", "report"] },
-  { name: "model", pages: ["model", "evaluation"] },
+  { name: "model", pages: ["speech", "model", "evaluation"] },
   { name: "export", pages: ["download", "versions"] },
   { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
 ];
@@ -52,6 +54,11 @@ export function pageURL(project, page, query = {}) {
 export function mayOpen(project, page) {
   const { permission, applies = () => true } = PAGES[page];
   return project.permissions.includes(permission) && applies(project);
+}
+
+/** A page's name. Beside the speech model, the general page about models is only for the details. */
+export function pageName(project, page) {
+  return t(page === "model" && mayOpen(project, "speech") ? "page.model-details" : `page.${page}`);
 }
 
 /** Where the user starts in a project. */
@@ -77,7 +84,8 @@ export class ProjectNav {
 
   /** @param {object} counts the response of `GET /projects/:project/counts` */
   showCounts(counts) {
-    const [project, current] = [this.#project, this.#current];
+    const project = this.#project;
+    const current = this.#current;
     const isAlone = project.policy === ALONE && counts.members <= 1 && toReview(counts) === 0;
     document.body.classList.toggle("alone", isAlone);
     const isShown = (page) => page === current || (mayOpen(project, page) && !(isAlone && TEAM_PAGES.includes(page)));
@@ -94,7 +102,8 @@ export class ProjectNav {
       this.places.children[index].lastChild.textContent = count?.(counts) > 0 ? formatCount(count(counts)) : "";
     }
     Object.assign(this.pages, { hidden: own.pages.length === 1, ariaLabel: t(`nav.${own.name}`) });
-    renderIfChanged(this.pages, own.pages, (pages) => pages.map((page) => link(page, page === current, t(`page.${page}`))));
+    renderIfChanged(this.pages, own.pages, (pages) =>
+      pages.map((page) => link(page, page === current, pageName(project, page))));
   }
 }
 

@@ -4,7 +4,7 @@ import { t } from "../i18n/messages.js";
 import { menu } from "../ui/menu.js";
 import { archivedNotice } from "./archived-notice.js";
 import { accountLinks, setTitle, showHeader } from "./header.js";
-import { homeURL, mayOpen, PAGES, pageURL, ProjectNav } from "./project-nav.js";
+import { homeURL, mayOpen, pageName, PAGES, pageURL, ProjectNav } from "./project-nav.js";
 import { Refresher } from "./refresher.js";
 import { Session } from "./session.js";
 
@@ -64,7 +64,7 @@ function showFrame(session, project, name) {
   const nav = new ProjectNav(project, name);
   const label = mayOpen(project, "annotate") &&
     element("a", { class: "button primary label-link", href: pageURL(project, "annotate") }, t("page.annotate"));
-  setTitle(t(`page.${name}`), project.name);
+  setTitle(pageName(project, name), project.name);
   showHeader(projectSwitcher(session, project), label, nav.places, accountLinks(session, PAGES[name]));
   (document.querySelector("[data-takes-tabs]") ?? byId("main")).prepend(nav.pages);
   return nav;

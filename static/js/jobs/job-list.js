@@ -74,6 +74,8 @@ export class JobList {
   #describe({ kind, source, version, format }) {
     if (kind === "measure") return t("jobs.report", { version });
     if (kind === "export") return t("jobs.export", { version, format });
+    if (kind === "train") return t("jobs.train", { version });
+    if (kind === "caption") return t("speech.step.captions");
     const name = this.#nameOfSource(source);
     return name === undefined ? t("jobs.chunk-unnamed") : t("jobs.chunk", { name });
   }

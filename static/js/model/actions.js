@@ -1,10 +1,10 @@
-import { byId, element } from "../dom.js";
+import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { buildForm } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
-import { isLocal, localOffer } from "./local-models.js";
+import { isLocal } from "./local-models.js";
 import { readSettings, settingsFields } from "./settings-fields.js";
 import { Trial } from "./trial.js";
 
@@ -32,26 +32,6 @@ export class ModelActions {
     return buildForm([settingsFields(this.#page, null), trial.element], options).element;
   }
 
-  /** Offers Whisper. The page does not wait for this, because the server has to ask Python. */
-  localForm() {
-    const content = element("div", { class: "stack" });
-    this.#localModels().then(
-      (offer) => content.append(...localOffer(offer, (name) => this.#useLocal(name))),
-      (error) => content.append(element("p", { class: "muted" }, error.message)),
-    );
-    return content;
-  }
-
-  #localModels() {
-    return this.#page.api.get(`${this.#path}/local`);
-  }
-
-  /** The run downloads the model, even if no task is waiting. */
-  async #useLocal(name) {
-    await this.#page.api.put(this.#path, { api: "transcriptions", name });
-    await this.#page.api.post(`${this.#path}/runs`, {}).finally(() => this.#showConnected());
-  }
-
   async #showConnected() {
     // The first model turns on prefilling.
     Object.assign(this.#page.project, await this.#page.api.get(this.#page.path));
@@ -67,7 +47,8 @@ export class ModelActions {
     const { api } = this.#page;
     const { body: { model }, etag } = await api.getWithETag(this.#path);
     if (model === null) return this.#refresh();
-    const fields = settingsFields(this.#page, model, isLocal(model) ? (await this.#localModels()).models : null);
+    const localModels = isLocal(model) ? (await api.get(`${this.#path}/local`)).models : null;
+    const fields = settingsFields(this.#page, model, localModels);
     const trial = isLocal(model) ? null : new Trial(api, this.#path);
     const saving = openFormDialog({
       title: t("model.edit-title"),

@@ -8,7 +8,6 @@ import { LearningView } from "./learning-view.js";
 import { RunList } from "./run-list.js";
 import { StandingView } from "./standing-view.js";
 import { standingOf } from "./standing.js";
-import { protocolsOf } from "./protocols.js";
 
 const POLL_INTERVAL_MS = 1_000;
 
@@ -78,7 +77,6 @@ export class ModelView {
     this.#showTop();
     this.#failures.show(failures, model !== null && !isBusy);
     this.#runs.show(runs, model?.prices.currency ?? null);
-    renderIfChanged(byId("local"), model === null, () => (model === null ? this.#localSection() : []));
     const isFolded = classifier !== null || this.#learning.hasAmounts;
     renderIfChanged(byId("connect"), [model === null, isFolded], () => (model === null ? this.#connectSection(isFolded) : []));
     renderIfChanged(byId("cost"), status, costSection);
@@ -89,11 +87,6 @@ export class ModelView {
       this.#onNewDrafts();
     }
     if ((isBusy || classifier?.is_training) && !project.archived_at) this.#pollSoon();
-  }
-
-  #localSection() {
-    if (!this.#actions || !protocolsOf(this.#page.project).includes("transcriptions")) return [];
-    return [element("h2", { id: "local-title" }, t("model.local.title")), this.#actions.localForm()];
   }
 
   #connectSection(isFolded) {

@@ -29,3 +29,13 @@ export function protocolsOf({ kind, form }) {
     ...(segments.length > 0 || (!hasOtherFiles && questions.some(hasControl)) ? ["label-studio"] : []),
   ];
 }
+
+/** @param {any} project */
+export function hasTranscripts({ form }) {
+  return form.questions.some((/** @type {any} */ { kind, retired }) => kind === "transcription" && !retired);
+}
+
+/** @param {any} project */
+export function mayUseWhisper(project) {
+  return hasTranscripts(project) && protocolsOf(project).includes("transcriptions");
+}

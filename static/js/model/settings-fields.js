@@ -58,7 +58,7 @@ export function readSettings(form) {
 }
 
 function localFields(models) {
-  return [sizeField("name", models), element("input", { type: "hidden", name: "api" })];
+  return [sizeField(models), element("input", { type: "hidden", name: "api" })];
 }
 
 function serverFields(project, model) {

@@ -1,12 +1,12 @@
 import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
-import { formatMoney, formatPercent } from "../i18n/format.js";
+import { formatMoney } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { isActive } from "../versions/verdict.js";
-import { isLocal } from "./local-models.js";
 import { problemNotice } from "./problem.js";
+import { prefillNotice, runHeadline, runProgress } from "./run-status.js";
 import { continuation, finishedTasks } from "./standing.js";
 
 const TRIAL_TASKS = 10;
@@ -42,22 +42,26 @@ export class StandingView {
   show({ model, predictions }, { name, run }, openTasks, outlook) {
     const isPaused = Boolean(this.#project.archived_at) && run !== undefined && isActive(run);
     const leads = name === "none" && outlook !== null;
-    showHeadline(byId("headline"), ...(leads ? outlook : headline(isPaused ? "paused" : name, model, run, predictions)));
+    const sentences = leads ? outlook : runHeadline(isPaused ? "paused" : name, model, run, predictions);
+    showHeadline(byId("headline"), ...sentences);
     byId("budget-standing").hidden = leads || outlook === null;
     byId("budget-standing").textContent = outlook?.filter(Boolean).join(" ") ?? "";
     byId("next-step").hidden = leads;
-    showProgress(run && isActive(run) ? run : null);
+    renderIfChanged(byId("run-progress"), run && isActive(run) ? run : null, (active) => active && runProgress(active));
     const trouble = run?.problem ? { state: run.state, problem: run.problem, retry_at: run.retry_at } : null;
     renderIfChanged(byId("problem"), trouble, () => (trouble ? problemNotice(trouble) : []));
     // The buttons of an active run must not be replaced while somebody presses them.
     const step = run && isActive(run) ? [run.id, REMEDIES[run.problem?.code]] : [name, run, model, openTasks];
     renderIfChanged(byId("next-step"), step, () => this.#nextStep(name, model, run, openTasks).filter(Boolean));
     const isHidden = model !== null && !this.#project.dispatch.prefill;
-    renderIfChanged(byId("prefill-off"), isHidden, () => (isHidden ? this.#prefillNotice() : []));
+    renderIfChanged(byId("prefill-off"), isHidden, () => (isHidden ? prefillNotice(this.#project) : []));
   }
 
   #nextStep(name, model, run, openTasks) {
-    if (name === "none") return [element("p", {}, t("model.purpose"))];
+    if (name === "none") {
+      const whisper = element("a", { href: pageURL(this.#project, "speech") }, t("progress.next.whisper.title"));
+      return [element("p", {}, t("model.purpose")), mayOpen(this.#project, "speech") && element("p", {}, whisper)];
+    }
     if (!this.#actions) return [];
     const start = (key, options, kind) => busyButton(`button ${kind ?? ""}`, t(key), () => this.#actions.start(options));
     const startAll = (kind) => start("model.step.all", {}, kind);
@@ -88,43 +92,6 @@ export class StandingView {
     const [field, step] = REMEDIES[problem?.code] ?? [];
     return field && busyButton(`button ${kind ?? ""}`, t(`model.step.${step}`), () => this.#actions.edit({ field, ...options }));
   }
-
-  #prefillNotice() {
-    const href = pageURL(this.#project, "settings");
-    const link = mayOpen(this.#project, "settings") && element("a", { href }, t("model.prefill-on"));
-    return element("div", { class: "notice warn" }, element("p", {}, t("model.prefill-off")), link);
-  }
-}
-
-function headline(name, model, run, predictions) {
-  if (name === "none") return [t("model.standing.none")];
-  const values = { model: model.name, count: predictions };
-  const newTasks = t(model.automatic ? "model.sequel.automatic" : "model.sequel.manual");
-  if (name === "untried") return [t("model.standing.untried", values), newTasks];
-  if (run.state === "done") {
-    return [t("model.standing.done", values), name === "partial" ? t("model.sequel.partial") : newTasks];
-  }
-  if (name === "running" && isDownloading(run)) {
-    return [t("model.standing.downloading", values), t("model.sequel.share", { share: formatPercent(run.downloaded) })];
-  }
-  if (name === "running" && isLocal(model) && run.tasks === null) return [t("model.standing.loading", values)];
-  const sequel = run.tasks && t("model.sequel.progress", { finished: finishedTasks(run), count: run.tasks });
-  return [t(`model.standing.${name}`, values), sequel];
-}
-
-function isDownloading({ downloaded }) {
-  return downloaded !== null && downloaded < 1;
-}
-
-function progressOf(run) {
-  if (isDownloading(run)) return { value: run.downloaded, max: 1 };
-  return { value: run.tasks ? finishedTasks(run) : 0, max: run.tasks || 1 };
-}
-
-function showProgress(run) {
-  const state = run && progressOf(run);
-  const bar = () => element("progress", { ...state, "aria-label": t("model.progress") });
-  renderIfChanged(byId("run-progress"), state, () => (state ? bar() : []));
 }
 
 /** What all waiting tasks would cost at the rate of a trial. */

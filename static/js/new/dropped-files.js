@@ -1,7 +1,7 @@
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { asFolder, isPicture, sortOf, toImport } from "../sources/file-sorts.js";
-import { filesIn, withShownName } from "../ui/folders.js";
+import { filesIn, packed, withShownName } from "../ui/folders.js";
 import { namedAfter, unpaired } from "./pairing.js";
 
 /** As much of a text as its first task is likely to have. */
@@ -11,6 +11,8 @@ const SAMPLE_LENGTH = 400;
 const PLAIN_TEXT = /\.(txt|text|md|markdown)$/i;
 /** Other texts are sent to the server for their preview, up to this size. */
 const MAX_PREVIEWED_BYTES = 10_000_000;
+/** A folder with more recordings is quicker to send as one archive. */
+const MAX_SINGLE_UPLOADS = 200;
 /** The formats of transcripts that have only their file's name to find their recording by. */
 const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "ass", "textgrid", "audacity"];
 
@@ -59,7 +61,7 @@ const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "as
  * @returns {Promise<{dropped: Dropped | null, leftOut: File[], remark?: string}>}
  */
 export async function readFiles(api, all) {
-  const { sort, files, companions = [], leftOut } = sortOut(all);
+  const { sort, files, companions = [], leftOut } = sortOut(isFolderOfRecordings(all) ? filesIn(all[0]) : all);
   if (files.length === 0) return { dropped: null, leftOut };
   const previews = [];
   for (const file of sort === "table" ? files : []) previews.push(await preview(api, file));
@@ -120,6 +122,17 @@ async function sampleOf(api, file) {
  */
 export function lacksRecordings({ files, previews }) {
   return previews[0]?.media === "audio" && !files.some((file) => sortOf(file) === "archive");
+}
+
+/**
+ * Whether this is one folder with nothing but recordings. Sent singly, they have a preview and can be resumed.
+ *
+ * @param {File[]} all
+ */
+function isFolderOfRecordings(all) {
+  const folder = all.length === 1 ? packed.get(all[0]) : undefined;
+  if (!folder?.isFlat || folder.files.length === 0 || folder.files.length > MAX_SINGLE_UPLOADS) return false;
+  return folder.files.every(({ type }) => /^(audio|video)\//.test(type));
 }
 
 /**

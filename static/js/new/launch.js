@@ -18,7 +18,8 @@ const PATIENCE_MS = 10_000;
 /** A form's fields of these names are filled through the roles of the same names. */
 const FIELD_ROLES = ["text", "a", "b"];
 
-/** @typedef {import("./project-request.js").Request & {upload: Record<string, string>}} Choices */
+/** @typedef {import("./project-request.js").Request} Request */
+/** @typedef {Request & {upload: Record<string, string>, wantsWhisper: boolean}} Choices */
 /** @typedef {{notices: HTMLElement[], isComplete: boolean, hasFailures?: boolean, isEmpty?: boolean}} Outcome */
 
 /** Creates the project, adds the files, and goes on to the next page unless there is something to tell. */
@@ -65,7 +66,7 @@ export class Launch {
     byId("proposal").hidden = true;
     const work = choices.settings.policy === ALONE ? "annotate" : "people";
     const rest = tasks.contested > 0 ? "adjudicate" : tasks.settled > 0 ? "download" : "sources";
-    const page = tasks.open > 0 ? work : rest;
+    const page = choices.wantsWhisper ? "speech" : tasks.open > 0 ? work : rest;
     const href = pageURL(project, page) + (page === "people" ? "#team" : "");
     if (isComplete) return location.assign(href);
     const names = {
@@ -73,6 +74,7 @@ export class Launch {
       adjudicate: t("progress.next.action.adjudicate"),
       download: t("nav.export"),
       annotate: t("start.label"),
+      speech: t("speech.choose"),
       people: t("start.invite"),
     };
     const link = element("a", { class: "button primary", href }, names[page]);

@@ -7,6 +7,7 @@ import { TEMPLATES } from "../builder/gallery.js";
 import { Outline } from "../builder/outline.js";
 import { actionButton, byId, columns, element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { mayUseWhisper } from "../model/protocols.js";
 import { ALONE, TEAM } from "../projects/quorums.js";
 import { checkbox, field, radio } from "../settings/controls.js";
 import { guidelinesField, nameField } from "../settings/project-fields.js";
@@ -36,7 +37,7 @@ import { uploadChoices, uploadFields } from "./upload-fields.js";
  * @property {() => void} onCancel
  */
 
-/** The three decisions of a new project: what to show, what to ask and who labels. Its first task stands beside them. */
+/** The decisions of a new project: what to show, what to ask and who labels. Its first task stands beside them. */
 export class SetupForm {
   #api;
   #dropped;
@@ -49,6 +50,7 @@ export class SetupForm {
   #launch = null;
   #hint = element("p", { class: "hint" });
   #quorum = element("span");
+  #typist = typistField();
   #button = element("button", { class: "button primary" });
   #editor = new FormEditor(() => {
     this.#isEdited = true;
@@ -100,6 +102,10 @@ export class SetupForm {
     return { name: name.value.trim(), policy, guidelines: guidelines.value, form: this.#editor.outline.form() };
   }
 
+  get #wantsWhisper() {
+    return !this.#typist.hidden && this.#inputs.typist.value === "whisper";
+  }
+
   get #values() {
     const own = [...this.#inputs].filter((input) => input.name && !this.#editor.element.contains(input));
     return Object.fromEntries(own.map(({ name, type, checked }) =>
@@ -142,6 +148,7 @@ export class SetupForm {
       ),
       this.#editor.element,
       settings(peopleField(this.#quorum)),
+      this.#typist,
       this.#dropped && uploadFields(this.#dropped),
       folded(t("start.more"), this.#columnFields(), settings(guidelinesField(3), element("div", { class: "row" }, files))),
       element("div", { class: "row" }, this.#button, settings(back)),
@@ -191,13 +198,14 @@ export class SetupForm {
     const cut = this.#inputs.cut?.value || (dropped?.sort === "recording" && marksSpeakers(this.#start.form) ? "whole" : "");
     const unit = dropped?.previews[0]?.tool ? "work" : ["whole", "lines"].includes(cut) ? cut : dropped?.sort;
     this.#hint.replaceChildren(t("builder.try"), " ", unit ? t(`start.cut.${unit}`) : "");
-    if (this.#editor.outline.questions.some(({ kind }) => kind === "transcription")) this.#hint.append(" ", t("start.whisper"));
     const own = dropped && { row: contentOf(dropped, cut).first, files: dropped.files.flatMap(filesIn) };
     this.#preview.show(this.#editor.outline, own ?? this.#start.samples);
   }
 
   #update() {
-    const [{ form, policy }, { samples, suggests, label_column: labels }] = [this.#plan, this.#inputs];
+    const { form, policy } = this.#plan;
+    const { samples, suggests, label_column: labels } = this.#inputs;
+    this.#typist.hidden = !mayUseWhisper({ kind: "form", form });
     this.#quorum.textContent = describePolicy({ policy: this.#teamPolicy, form });
     updateCuttingFields(this.#inputs, form);
     if (suggests) {
@@ -206,7 +214,8 @@ export class SetupForm {
     }
     const preview = this.#dropped?.previews[0];
     const hasWork = (this.#dropped || samples?.checked) && !(bringsAnswers(preview) && isPlain(form, this.#dropped));
-    this.#button.textContent = t(!hasWork ? "start.import" : policy === ALONE ? "start.label" : "start.invite");
+    const next = !hasWork ? "start.import" : policy === ALONE ? "start.label" : "start.invite";
+    this.#button.textContent = t(this.#wantsWhisper ? "speech.choose" : next);
     if (!this.#launch) keepChoices(this.#current);
   }
 
@@ -218,7 +227,7 @@ export class SetupForm {
     const request = projectRequest(this.#plan, dropped, this.#values);
     try {
       // If a table is refused, the questions can still be changed, but the project is there.
-      await launch.run({ ...request, upload: uploadChoices(this.#inputs) }, () => {
+      await launch.run({ ...request, upload: uploadChoices(this.#inputs), wantsWhisper: this.#wantsWhisper }, () => {
         this.#launch = launch;
         keepChoices(null);
         for (const part of form.querySelectorAll("[data-until-created]")) part.setAttribute("disabled", "");
@@ -237,6 +246,15 @@ function peopleField(quorum) {
     { class: "cards wide" },
     radio("people", "alone", t("start.alone"), t("start.alone-text"), true),
     radio("people", "team", t("start.team"), quorum, false),
+  ));
+}
+
+function typistField() {
+  return element("fieldset", {}, element("legend", {}, element("h2", {}, t("start.typist"))), element(
+    "div",
+    { class: "cards wide" },
+    radio("typist", "people", t("start.by-hand"), t("start.by-hand-text"), true),
+    radio("typist", "whisper", t("start.whisper"), t("start.whisper-text"), false),
   ));
 }
 

@@ -1,5 +1,4 @@
 import { element } from "../dom.js";
-import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../settings/controls.js";
 import { cuttingFields, DETAILS, subjectField } from "../sources/cutting.js";
@@ -31,16 +30,14 @@ export function uploadFields({ sort, files, companions, previews: [preview] }) {
     ? recordings && preview.tool !== "files" && preview.subjects.includes("annotations")
     : companions.some((file) => sortOf(file) !== "text");
   const texts = sort === "text" || (preview?.tool === "files" && !recordings);
-  // The page's language is only a guess, which must not contradict files that state their own.
-  const mayState = Boolean(preview) || transcripts;
-  const value = mayState ? "" : language;
-  const hint = mayState ? t("start.language-stated") : t("start.language-hint");
+  const mayState = (preview && preview.tool !== "files") || transcripts;
+  const hint = t(mayState ? "start.language-stated" : recordings ? "start.language-spoken" : "start.language-hint");
   const details = DETAILS.filter((name) => name !== "language").map((name) =>
     field(name, t(`sources.${name}`), { maxlength: 200, dir: "auto" }),
   );
   const isCorpus = Boolean(preview?.roles.audio);
   return [
-    field("language", t("sources.language"), { value, list: "languages", maxlength: 200, hint }),
+    field("language", t("sources.language"), { list: "languages", maxlength: 200, hint }),
     element("datalist", { id: "languages" }, languageOptions()),
     ...(isCorpus ? [subjectField(t("cut.as-corpus"))] : []),
     ...(!isCorpus && (recordings || texts) ? cuttingFields({ recordings, texts, transcripts }) : []),

@@ -4,6 +4,7 @@ import { totalOf } from "../charts/progress-bar.js";
 import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { mayUseWhisper } from "../model/protocols.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
 import { line } from "../ui/section.js";
 
@@ -20,17 +21,24 @@ const MAX_STUCK_TASKS = 500;
 
 /** @returns {Step[]} */
 export function nextSteps(project, state) {
-  const [first, { tasks }] = [nextStep(project, state), state.timeline];
-  // Speech recognition needs no labels to start from.
-  const transcribes = project.form.questions.some(({ kind }) => kind === "transcription");
-  const mayUseModel = tasks.open > 0 && state.timeline.model_labels === 0 && (transcribes || tasks.settled > 0);
+  const first = nextStep(project, state);
+  const { tasks } = state.timeline;
   const others = [
     tasks.contested > 0 && { name: "settle", page: "adjudicate", values: { count: tasks.contested } },
     state.flags > 0 && first.name !== "withheld" && { name: "flags", page: "flags", values: { count: state.flags } },
     tasks.settled > 0 && { name: "download", page: "download" },
-    mayUseModel && { name: transcribes ? "whisper" : "model", page: "model" },
+    modelStep(project, state),
   ];
   return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
+}
+
+function modelStep(project, { timeline: { tasks, model_labels: modelLabels }, model }) {
+  if (!mayUseWhisper(project)) {
+    return tasks.open > 0 && tasks.settled > 0 && modelLabels === 0 && { name: "model", page: "model" };
+  }
+  // Speech recognition needs no labels to start from.
+  if (model === null && (tasks.open > 0 || tasks.settled === 0)) return { name: "whisper", page: "speech" };
+  return tasks.settled > 0 && { name: "own-model", page: "speech" };
 }
 
 function nextStep(project, { timeline, versions, allocations, sources }) {

@@ -14,3 +14,12 @@ export function languageOptions() {
     return element("option", { value }, [...new Set(names)].join(" · "));
   });
 }
+
+/** @param {string} tag a file's language, which is free text and so may be a name already */
+export function languageName(tag) {
+  try {
+    return new Intl.DisplayNames(locale, { type: "language" }).of(tag) ?? tag;
+  } catch {
+    return tag;
+  }
+}

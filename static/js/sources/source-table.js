@@ -105,7 +105,7 @@ export class SourceTable {
   #deleteButton({ id, filename: name, state }) {
     const { api, path, may } = this.#page;
     const remove = () => api.delete(`${path}/sources/${id}`).then(() => t("sources.removed", { name }));
-    const wipe = () => erase({ api, path }, { source: id }, name);
+    const wipe = () => erase(this.#page, { source: id }, name);
     return state === "failed"
       ? may("curate") && rowAction(t("sources.remove"), t("sources.remove-named", { name }), () => this.#delete(remove))
       : may("people") && rowAction(t("sources.erase"), t("sources.erase-named", { name }), () => this.#delete(wipe));

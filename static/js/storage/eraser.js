@@ -1,5 +1,6 @@
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { hasTranscripts } from "../model/protocols.js";
 import { confirmed } from "../ui/confirm.js";
 
 /**
@@ -10,11 +11,12 @@ import { confirmed } from "../ui/confirm.js";
  * @returns {Promise<string | null>} a summary of what was erased, or null if the user cancelled
  * @throws {APIError} for example if the project has no data for the subject
  */
-export async function erase({ api, path }, subject, name) {
+export async function erase({ api, path, project }, subject, name) {
   // Without `confirm`, the request is a dry run that only counts.
   const preview = await api.post(`${path}/erasures`, subject);
   const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
   if (preview.examples > 0) warnings.push(t("erasure.versions"));
+  if (hasTranscripts(project)) warnings.push(t("erasure.models"));
   if (preview.unread_files) warnings.push(t("erasure.unread"));
   const title = "speaker" in subject ? t("erasure.speaker-title", { name }) : t("erasure.file-title", { name });
   if (!(await confirmed(title, warnings, t("erasure.erase")))) return null;

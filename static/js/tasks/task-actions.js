@@ -7,10 +7,11 @@ const POLL_INTERVAL_MS = 1_000;
 
 /**
  * @typedef {object} ActionRequest
- * @property {"discard" | "label" | "more_votes" | "serve_again"} action
+ * @property {"discard" | "label" | "more_votes" | "serve_again" | "replace_spelling"} action
  * @property {number[]} [tasks]
  * @property {object} [filter] instead of `tasks`
  * @property {string} [label]
+ * @property {{find: string, replacement: string, match_case: boolean}} [spelling]
  * @property {number} [votes]
  * @property {string} [note]
  */

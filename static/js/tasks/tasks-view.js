@@ -7,6 +7,7 @@ import { openActionsDialog } from "./actions-dialog.js";
 import { FilterBar, matchCount } from "./filter-bar.js";
 import { ReviewDialog } from "./review-dialog.js";
 import { Selection } from "./selection.js";
+import { openSpellingDialog } from "./spelling-dialog.js";
 import { TaskPanel } from "./task-panel.js";
 import { TaskTable } from "./task-table.js";
 
@@ -172,6 +173,10 @@ export class TasksView {
 
   async showActions() {
     await openActionsDialog(this.#page, () => this.#report(this.load()));
+  }
+
+  async replaceSpelling() {
+    await openSpellingDialog(this.#page, () => this.#report(this.load()));
   }
 
   review() {

@@ -4,7 +4,7 @@ import { tar } from "./tar.js";
 
 /** @typedef {{path: string, file: File}} Member */
 
-/** @type {WeakMap<File, {name: string, files: File[]}>} the folder behind each archive */
+/** @type {WeakMap<File, {name: string, files: File[], isFlat: boolean}>} the folder behind each archive */
 export const packed = new WeakMap();
 
 /**
@@ -69,7 +69,8 @@ export function pack(name, members) {
   const isHidden = (/** @type {Member} */ { path }) => path.includes("/.");
   const sorted = members.filter((member) => !isHidden(member)).sort((a, b) => (a.path < b.path ? -1 : 1));
   const archive = tar(`${name}.tar`, sorted);
-  packed.set(archive, { name, files: sorted.map(({ file }) => file) });
+  const isFlat = sorted.every(({ path }) => path.split("/").length <= 2);
+  packed.set(archive, { name, files: sorted.map(({ file }) => file), isFlat });
   return archive;
 }
 

@@ -63,10 +63,12 @@ export class ExportForm {
 
   /** Shows only the options that the selected format supports. */
   #update() {
-    const { format, features, dtype, captions } = this.element.elements;
+    const { format, features, dtype, captions, fail_on: gate } = this.element.elements;
     const { title, summary, styles, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
     this.#summary.textContent = summary;
     this.#button.textContent = t("export.generate", { format: title });
+    // By default, the server does not check subtitles.
+    gate.options[0].text = t(styles.includes("captions") ? "gate.subtitles" : "gate.on-leakage");
     const offersFeatures = stores_features && this.#choices.features.length > 0;
     if (!offersFeatures) features.value = "";
     features.closest(".field").hidden = !offersFeatures;

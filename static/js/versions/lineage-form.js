@@ -32,7 +32,7 @@ function sourceLine({ filename: name }) {
   return element("p", { class: "muted" }, t("lineage.file", { name }));
 }
 
-function versionEntry({ name, matches: count, splits, exports }) {
+function versionEntry({ name, matches: count, splits, exports, models }) {
   const counts = SPLITS.filter((split) => split in splits).map((split) =>
     t("lineage.split", { split: t(`split.${split}`), number: splits[split] }),
   );
@@ -41,5 +41,6 @@ function versionEntry({ name, matches: count, splits, exports }) {
     exports.length === 0
       ? element("p", { class: "muted" }, t("lineage.no-export"))
       : element("ul", { class: "entries" }, exports.map((match) => exportEntry(match.export, match.matches))),
+    models.map((model) => element("p", {}, t("lineage.model", { name: model.name, count: model.matches }))),
   );
 }

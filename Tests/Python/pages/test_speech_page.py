@@ -1,0 +1,153 @@
+"""The speech model's page says how things stand, and the other pages lead to it. The tutorial's test trains a model."""
+
+import jsonschema
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import faults_of, log_in, more_actions
+from support.recordings import recording
+from support.speech_states import BASE, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
+
+OFFER = "Let Whisper write the first transcripts"
+
+
+@pytest.fixture(scope="module")
+def project(site) -> int:
+    return create_speech_project(site)
+
+
+@pytest.fixture
+def open_state(site, project, new_page):
+    page = new_page(site.base)
+
+    def open_page(state: str, address: str = "/projects/{}/speech"):
+        show_state(page, site, project, state)
+        log_in(page, "lead", address.format(project))
+        return page
+
+    return open_page
+
+
+def test_the_states_are_responses_that_the_api_describes(site):
+    api = site.lead.call("GET", "/openapi.json")
+    for state in [{"training-plan": PLAN}, *STATES.values()]:
+        for resource in state.keys() - {"model"}:
+            [call] = [calls["get"] for path, calls in api["paths"].items() if path.endswith(f"{{project}}/{resource}")]
+            schema = call["responses"]["200"]["content"]["application/json"]["schema"]
+            jsonschema.validate(state[resource], schema | {"components": api["components"]})
+
+
+def test_only_a_clear_gain_is_called_one(open_state):
+    for state, headline, rate, next_step in [
+        ("result", "Your model makes 53% fewer", "7 in 100 words wrong, down from 15", "Use it for suggestions"),
+        ("few-recordings", "On these recordings", "down from 15", "Use it for suggestions"),
+        ("no-gain", "no clear difference", "14 in 100 words wrong, with no clear change", "Correct more recordings"),
+        ("worse", "more mistakes", "up from 15", "Correct more recordings"),
+    ]:
+        page = open_state(state)
+        expect(page.locator("#headline")).to_contain_text(headline)
+        expect(page.locator("#training")).to_contain_text(rate)
+        expect(page.locator("main .primary:visible")).to_have_text(next_step)
+    page.get_by_role("button", name="What got worse").press("Enter")
+    expect(page.get_by_role("dialog")).to_contain_text("<b>for</b> 14")
+    with page.expect_response("**/tasks/1/audio") as audio:
+        page.keyboard.press("Enter")
+    assert audio.value.ok
+
+
+def test_each_obstacle_is_explained(open_state):
+    for state, text, may_train in [
+        ("turned-off", "turned training off", False), ("not-installed", INSTALL, False),
+        ("failed", "The disk is full.", True), ("cancelled", "was cancelled", True), ("erased", "was erased", True),
+        ("gate", "A problem in your data", True),
+    ]:
+        page = open_state(state)
+        expect(page.locator("main")).to_contain_text(text)
+        expect(page.get_by_role("button", name="Train on my recordings")).to_have_count(int(may_train))
+    page.get_by_role("button", name="Train anyway").click()
+    page.get_by_label("Reason").fill("Only the jingle repeats.")
+    page.route("**/trainings", lambda route: route.fulfill(json=STATES["training"]["trainings"]))
+    with page.expect_request(lambda request: request.method == "POST") as started:
+        page.keyboard.press("Enter")
+    assert started.value.post_data_json == {"reason": "Only the jingle repeats."}
+    expect(page.locator("#headline")).to_contain_text("about 25 minutes more")
+
+
+def test_a_wrong_language_is_shown_where_people_work_and_can_be_corrected(site, project, open_state):
+    for address in ("/annotate/{}", "/projects/{}", "/projects/{}/speech"):
+        page = open_state("language", address)
+        expect(page.get_by_text("sounds like German")).to_be_visible()
+    with page.expect_response("**/source-language"):
+        page.get_by_role("button", name="Change to German").click()
+    assert site.lead.call("GET", f"/api/v1/projects/{project}/sources")["sources"][0]["language"] == "de"
+
+
+def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
+    page = open_state("captions")
+    expect(page.locator("#headline")).to_contain_text("2 of your 5 videos")
+    expect(page.get_by_text("Oven.mp4 has no audio.")).to_be_visible()
+    page.route("**/captions?*", lambda route: route.fulfill(json=caption(906, "Übung 2", "queued")))
+    page.route("**/captions/902", lambda route: route.fulfill(status=204))
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Caption it in German").click()
+    with page.expect_request("**/captions?*") as sent, page.expect_request("**/captions/902"):
+        chooser.value.set_files({"name": "Übung 2.mp4", "mimeType": "video/mp4", "buffer": b"video"})
+    assert sent.value.url.endswith(f"&language=de&model={BASE.replace('/', '%2F')}")
+
+
+def test_storage_lists_the_trained_models(open_state):
+    models = open_state("result", "/storage/{}").get_by_role("region", name="Trained models")
+    expect(models).to_contain_text(f"{OWN}Whisper base, trained on version v1")
+
+
+def test_my_words_are_the_glossary(site, project, open_state):
+    page = open_state("ready")
+    page.get_by_role("button", name="Remove: levain").press("Enter")
+    page.keyboard.type("poolish\nbiga\n")
+    expect(page.get_by_role("button", name="Remove: biga")).to_be_visible()
+    aids = site.lead.call("GET", f"/api/v1/projects/{project}/transcription-aids")
+    assert set(aids["glossary"]) == {"sourdough", "banneton", "poolish", "biga"}
+
+
+@pytest.mark.usefixtures("project")
+def test_whisper_is_offered_where_the_work_starts_and_a_spelling_is_replaced(site, new_page):
+    typed = site.create_project("Typed", policy="1/1")
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{typed['id']}")
+    page.get_by_role("listitem").filter(has_text=OFFER).get_by_role("link").click()
+    expect(page.locator("#headline")).to_contain_text("Let Whisper do the typing")
+    site.upload_speech(typed)
+    site.answer("lead", typed, "Sour though is sour, though.")
+    page.goto(f"/annotate/{typed['id']}")
+    expect(page.get_by_role("link", name=OFFER)).to_have_attribute("href", f"/projects/{typed['id']}/speech")
+
+    page.goto(f"/projects/{typed['id']}/tasks")
+    more_actions(page, "Replace a spelling")
+    expect(page.get_by_role("button", name="Replace all")).to_be_disabled()
+    page.keyboard.type("sour though")
+    page.get_by_label("Replace with").fill("sourdough")
+    expect(page.get_by_role("dialog")).to_contain_text("1 task will change.")
+    assert not faults_of(page)
+    page.keyboard.press("Enter")
+    expect(page.locator("#table")).to_contain_text("Sourdough is sour, though.")
+    page.get_by_role("button", name="Undo").first.click()
+    expect(page.locator("#table")).to_contain_text("Sour though is sour, though.")
+
+
+@pytest.mark.usefixtures("project")
+def test_recordings_are_typed_and_exported_without_a_model(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/new")
+    speech = {"name": "Digits.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
+    page.locator("input[type=file]").set_input_files(speech)
+    expect(page.get_by_label("Language")).to_be_empty()
+    page.get_by_label("Language").fill("en")
+    page.get_by_role("button", name="Start labeling").click()
+    page.locator("#answer-form textarea").fill("four seven")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("link", name="Train your own model")).to_be_visible()
+    page.get_by_role("link", name="Export").click()
+    expect(page.get_by_role("radio", name="Whisper")).to_be_checked()
+    with page.expect_download() as started:
+        page.get_by_role("button", name="Export", exact=True).click()
+    assert started.value.suggested_filename.endswith("-v1-parquet.zip")

@@ -1,0 +1,103 @@
+"""The states of the speech model's page, as the server's responses, for tests that cannot wait for a training.
+
+`test_speech_page.py` checks them against the API's description. The tutorial's test trains a real model.
+"""
+
+BASE = "openai/whisper-base"
+OWN = "whisper-base-v1"
+INSTALL = "python -m pip install 'quorum-data[training]'"
+PLAN = {
+    "obstacle": None, "install_command": None, "base_model": BASE, "clips": 212, "seconds": 3840, "min_clips": 5,
+    "estimated_seconds": 2400, "uses_gpu": False}
+RESULT = {
+    "outcome": "better", "only_these_recordings": False, "clips": 40, "leaked_clips": 0, "words": 1800,
+    "errors_before": 270, "errors_after": 126, "fixed_words": 168, "spoiled_words": 24,
+    "terms": [
+        {"term": "sourdough", "count": 14, "before": 3, "after": 14, "heard_as": "sour though"},
+        {"term": "levain", "count": 11, "before": 5, "after": 10, "heard_as": "the van"},
+        {"term": "banneton", "count": 3, "before": 0, "after": 1, "heard_as": None}],
+    "improved": [
+        {"task": 1, "truth": "Feed the levain first.", "before": "Feed the van first.",
+         "after": "Feed the levain first."}],
+    "worsened": [{"task": 1, "truth": "Bake it for 40 minutes.", "before": "Bake it for 40 minutes.",
+                  "after": "Bake it <b>for</b> 14 minutes."}]}
+LEAK = {
+    "verdict": "fail", "fail_on": "leakage", "checks": [{"id": "leakage.audio", "summary": "", "verdict": "fail"}],
+    "failures": [{"check": "leakage.audio", "examples": [], "summary": ""}]}
+
+
+def job(id: int, kind: str, state: str, **fields) -> dict:
+    empty = dict.fromkeys(
+        ["checks", "export_name", "failure", "format", "gate", "options", "result", "source", "stage", "verdict"])
+    return empty | {
+        "id": id, "kind": kind, "state": state, "attempt": 1, "progress": 0, "version": "v1",
+        "created_at": "2026-05-04T10:00:00.000Z"} | fields
+
+
+def training(state: str, result: dict | None = None, removed: str | None = None, **of_job) -> dict:
+    is_stored = result is not None and not removed
+    return {"trainings": {"trainings": [{
+        "id": 900, "job": job(900, "train", state, **of_job), "base_model": BASE, "train_seconds": 3120,
+        "test_seconds": 720, "estimated_seconds": 2400, "remaining_seconds": 1500 if state == "running" else None,
+        "model": OWN if is_stored else None, "megabytes": 290 if is_stored else None, "removed": removed,
+        "result": result}]}}
+
+
+def caption(id: int, stem: str, state: str, detected: str | None = None, **of_job) -> dict:
+    return {
+        "id": id, "job": job(id, "caption", state, **of_job), "filename": f"{stem}.mp4", "name": f"{stem}.srt",
+        "model": OWN, "language": "en", "detected_language": detected, "cues": 80 if state == "done" else None}
+
+
+CAPTIONS = [
+    caption(901, "Shaping a loaf", "done"), caption(902, "Übung 2", "done", "de"),
+    caption(903, "Scoring, part 2", "running", progress=0.6), caption(904, "Хлеб", "queued"),
+    caption(905, "Oven", "failed", failure="Oven.mp4 has no audio.")]
+MISMATCH = {"source": 1, "filename": "Übung 1.m4a", "stated": "en", "detected": "de"}
+TOO_LITTLE = {"training-plan": PLAN | {"obstacle": "too_little", "clips": 0, "seconds": 0}}
+STATES = {
+    "choose": TOO_LITTLE | {"model": {"model": None}},
+    "language": TOO_LITTLE | {"model": {"language_mismatches": [MISMATCH]}},
+    "ready": {},
+    "training": training("running", stage="training", progress=0.38),
+    "result": training("done", RESULT),
+    "no-gain": training("done", RESULT | {"outcome": "unclear", "errors_after": 252, "fixed_words": 42}),
+    "few-recordings": training("done", RESULT | {"only_these_recordings": True, "terms": [], "leaked_clips": 2}),
+    "worse": training("done", RESULT | {"outcome": "worse", "errors_after": 400, "spoiled_words": 298}),
+    "captions": training("done", RESULT) | {"captions": {"captions": CAPTIONS}},
+    "failed": training("failed", failure="The disk is full."),
+    "cancelled": training("cancelled"),
+    "gate": training("failed", gate=LEAK),
+    "erased": training("done", RESULT, "erased"),
+    "turned-off": {"training-plan": PLAN | {"obstacle": "turned_off"}},
+    "not-installed": {"training-plan": PLAN | {"obstacle": "not_installed", "install_command": INSTALL}},
+}
+
+
+def create_speech_project(site, name: str = "Baking videos") -> int:
+    """A project with a recording, a glossary and a Whisper that never runs by itself."""
+    project = site.create_project(name, policy="1/1")
+    site.upload_speech(project)
+    root = f"/api/v1/projects/{project['id']}"
+    site.lead.call("PUT", f"{root}/model", {"api": "transcriptions", "name": BASE, "automatic": False})
+    aids = site.lead.call("GET", f"{root}/transcription-aids") | {"glossary": ["sourdough", "levain", "banneton"]}
+    site.lead.call("PUT", f"{root}/transcription-aids", aids, headers={"If-Match": "*"})
+    return project["id"]
+
+
+def show_state(page, site, project: int, state: str) -> None:
+    """Makes the page read this state. Its other requests reach the server."""
+    root = f"/api/v1/projects/{project}"
+    usual = {"training-plan": PLAN, "trainings": {"trainings": []}, "captions": {"captions": []}}
+    responses = usual | STATES[state]
+    responses["model"] = site.lead.call("GET", f"{root}/model") | responses.get("model", {})
+    responses["model/local"] = site.lead.call("GET", f"{root}/model/local") | {"install_command": None}
+
+    def respond(route):
+        body = responses.get(route.request.url.partition(f"{root}/")[2])
+        if body and route.request.method == "GET":
+            route.fulfill(json=body)
+        else:
+            route.fallback()
+
+    page.route(f"**{root}/**", respond)

@@ -1,0 +1,68 @@
+// What the page knows, and which step it leads with. The types are those of the API.
+
+import { isActive } from "../versions/verdict.js";
+
+/**
+ * @typedef {import("../frame/project-page.js").ProjectPage} Page
+ * @typedef {{task: number, truth: string, before: string, after: string}} Example
+ * @typedef {{term: string, count: number, before: number, after: number, heard_as: string | null}} Term
+ * @typedef {{source: number, filename: string, stated: string, detected: string}} Mismatch
+ * @typedef {{state: string, stage: string | null, progress: number, failure: string | null, gate: any, version: string,
+ *   created_at: string}} Job
+ * @typedef {{outcome: "better" | "worse" | "unclear", only_these_recordings: boolean, leaked_clips: number,
+ *   words: number, errors_before: number, errors_after: number, fixed_words: number, spoiled_words: number,
+ *   terms: Term[], improved: Example[], worsened: Example[]}} Result
+ * @typedef {{id: number, job: Job, base_model: string, train_seconds: number, test_seconds: number,
+ *   estimated_seconds: number, remaining_seconds: number | null, model: string | null, megabytes: number | null,
+ *   removed: "deleted" | "erased" | null, result: Result | null}} Training
+ * @typedef {{obstacle: string | null, install_command: string | null, base_model: string, clips: number,
+ *   seconds: number, min_clips: number, estimated_seconds: number}} Plan
+ * @typedef {{id: number, job: Job, filename: string, name: string, model: string, language: string | null,
+ *   detected_language: string | null, cues: number | null}} CaptionFile
+ * @typedef {"suggestions" | "training" | "captions"} StepName
+ */
+
+/**
+ * @typedef {object} State
+ * @property {{name: string, url: string} | null} model the one that writes suggestions
+ * @property {{name: string, run?: any}} standing of its runs
+ * @property {number} predictions
+ * @property {{language: string, recordings: number}[]} detected the languages of recordings that state none
+ * @property {Mismatch[]} mismatches
+ * @property {{models: import("../model/local-models.js").LocalModel[], install_command: string | null}} local
+ * @property {{open: number, settled: number}} tasks
+ * @property {{duration: number, recordings_without_language: number}} recordings
+ * @property {Plan | null} plan null until it has loaded
+ * @property {Training[]} trainings newest first
+ * @property {CaptionFile[]} captions oldest first
+ */
+
+/**
+ * Reloads the page's data after an action, and leads with a step: by default, the one that is due.
+ *
+ * @typedef {(step?: StepName) => Promise<void>} Refresh
+ */
+
+/** With less corrected speech, the page advises to correct more before training. */
+export const ADVISED_SECONDS = 20 * 60;
+
+/**
+ * @param {State} state
+ * @returns {StepName}
+ */
+export function dueStep({ model, standing, tasks, plan, trainings: [latest], captions }) {
+  if (captions.some(({ job }) => isActive(job))) return "captions";
+  if (latest && isActive(latest.job)) return "training";
+  // Both are jobs, so their IDs tell which came last.
+  if (captions.some(({ id }) => id > (latest?.id ?? 0))) return "captions";
+  if (latest) return latest.model === model?.name ? "captions" : "training";
+  if (standing.name === "failed") return "suggestions";
+  const hasEnough = plan?.obstacle === null && plan.seconds >= ADVISED_SECONDS;
+  return hasEnough || (tasks.open === 0 && tasks.settled > 0) ? "training" : "suggestions";
+}
+
+/** @param {State} state */
+export function isBusy({ standing, trainings, captions }) {
+  const jobs = [...trainings, ...captions].map(({ job }) => job);
+  return [standing.run, ...jobs].some((work) => work && isActive(work));
+}

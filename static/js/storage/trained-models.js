@@ -1,0 +1,16 @@
+import { byId } from "../dom.js";
+import { mayOpen } from "../frame/project-nav.js";
+import { modelList } from "../speech/model-list.js";
+
+/**
+ * Lists the speech models that were trained on the project's data, if there are any.
+ *
+ * @param {import("../frame/project-page.js").ProjectPage} page
+ */
+export async function showTrainedModels(page) {
+  if (!mayOpen(page.project, "speech")) return;
+  const { trainings } = await page.api.get(`${page.path}/trainings`);
+  const list = modelList(page, trainings, () => showTrainedModels(page));
+  byId("model-list").replaceChildren(list);
+  byId("trained-models").hidden = list.childElementCount === 0;
+}
