@@ -57,15 +57,20 @@ package struct TranscriptFile: Sendable {
             case .trs: try TranscriberDocument.read(text)
             case .ass: try SubStationScript.read(text, styles: tiers)
             }
-        transcripts = content.transcripts.map { transcript in
+        let stated = content.transcripts.map { transcript in
             // Names in a row look like words, but make no utterance.
             let mayBeNames =
                 [.textgrid, .eaf, .audacity].contains(format) || transcript.segments.contains { use.isLabel($0.text) }
             return transcript.normalised(joiningWords: use == .words || !mayBeNames)
         }
+        // Tools that download captions also write them as JSON or as tables.
+        let mayBeCaptions = [.srt, .vtt, .sbv, .ass, .whisper, .whisperTable].contains(format)
+        let hasDisplayTimes = mayBeCaptions && stated.contains(where: \.hasDisplayTimes)
+        let shortened: Message = "its cues overlap as in automatic captions, so each was ended where the next begins"
+        transcripts = hasDisplayTimes ? stated.map(\.withSpeechTimes) : stated
         tool = content.tool
         isTranslation = content.isTranslation
-        notes = decodingNotes + content.notes
+        notes = decodingNotes + content.notes + (hasDisplayTimes ? [shortened] : [])
         losses = content.losses
     }
 
@@ -131,7 +136,8 @@ package struct TranscriptFile: Sendable {
         for index in cues.indices where cues[index].speaker == nil {
             let parts = cues[index].text.split(separator: ": ", maxSplits: 1)
             guard cues.count > 1, parts.count == 2, parts[0].split(separator: " ").count <= 3 else { return nil }
-            (cues[index].speaker, cues[index].text) = (String(parts[0]), String(parts[1]))
+            cues[index].speaker = String(parts[0])
+            cues[index].text = String(parts[1])
         }
         return cues
     }

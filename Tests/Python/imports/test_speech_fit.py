@@ -104,6 +104,33 @@ def test_exports_keep_their_language_and_find_their_recording(site, tmp_path):
     assert copy.tasks()[0]["chunk"]["metadata"]["language"] == "cy"
 
     captioned = Project(site)
-    (captions,) = original.export("srt", tmp_path / "srt").rglob("*.srt")
+    (captions,) = original.export("srt", tmp_path / "srt").glob("train/*.srt")
     assert captioned.run(captions, str(tmp_path / "in/a.wav"), *ANSWERS).returncode == 0
     assert captioned.examples() == [(0.5, "hi", None)]
+
+
+@pytest.mark.parametrize(("ends", "names", "lengths"), [
+    ([2, 3, 4, 4], [None] * 4, [1, 1, 1, 1]), ([2, 3, 4, 4], ["Al", "Bo"] * 2, [1, 2, 2, 2]),
+    ([1.5, 2, 3, 4], [None] * 4, [1, 1, 1, 1.5])], ids=["display times", "two speakers", "an interruption"])
+def test_only_the_overlap_of_automatic_captions_is_removed(site, tmp_path, ends, names, lengths):
+    cues = [
+        {"text": f"this is cue {start}", "start": start, "duration": end - start, "speaker": name}
+        for start, (end, name) in enumerate(zip(ends, names, strict=True))]
+    project, said = imported(site, tmp_path, {"a.wav": clip(4), "a.json": json.dumps(cues)}, "--cut", "segments")
+    assert sorted(seconds for seconds, *_ in project.examples()) == lengths
+    assert ("automatic captions" in said) == (max(lengths) == 1)
+
+
+@pytest.mark.parametrize("pattern", ["/content/voice/wavs/{}.npy", "mels/{}.pt", "wavs/{}.wav.npy"])
+def test_a_list_may_name_the_spectrograms_of_its_clips(site, tmp_path, pattern):
+    listed = f"{pattern.format(1)}|Good day.\n{pattern.format(2)}|Good night."
+    project, _ = imported(site, tmp_path, {"wavs/1.wav": A, "wavs/2.wav": B, "list.txt": listed})
+    assert project.examples() == [(0.5, "Good day.", None), (0.6, "Good night.", None)]
+
+
+def test_a_text_without_times_can_name_its_recording(site, tmp_path):
+    folder = write_folder(tmp_path, {"memo.wav": A, "script.txt": "Hello there."})
+    project = Project(site)
+    project.load(folder / "memo.wav")
+    assert "no recording" in project.run(folder / "script.txt", "--recording", "other.wav").stderr
+    assert project.load(folder / "script.txt", "--recording", "memo.wav")["predictions"] == 1

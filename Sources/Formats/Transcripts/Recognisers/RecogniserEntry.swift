@@ -35,7 +35,8 @@ struct RecogniserEntry {
     /// With all its times in seconds.
     func converted(from unit: TimeUnit) -> RecogniserEntry {
         var entry = self
-        (entry.start, entry.end) = (start.map { $0 / unit.rawValue }, end.map { $0 / unit.rawValue })
+        entry.start = start.map { $0 / unit.rawValue }
+        entry.end = end.map { $0 / unit.rawValue }
         entry.words = words.map { $0.converted(from: unit) }
         return entry
     }
@@ -44,19 +45,32 @@ struct RecogniserEntry {
     mutating func read(_ cursor: inout JSONCursor, withParts: Bool = true) throws(JSONError) {
         var logProbability: Double?
         var punctuated: String?
+        var delay: Double?
+        var duration: Double?
+        defer {
+            if let duration, end == nil {
+                start = start ?? delay
+                end = start.map { $0 + duration }
+            }
+        }
         try cursor.forEachMember { (cursor, key) throws(JSONError) in
             switch String(decoding: key, as: UTF8.self) {
             case "start": start = try cursor.readNumber()
             case "end": end = try cursor.readNumber()
             case "start_time" where start == nil: start = try cursor.readNumber()
             case "end_time" where end == nil: end = try cursor.readNumber()
+            case "offset": delay = try cursor.readNumber()
+            case "duration", "dur": duration = try cursor.readNumber()
             case "text", "word": text = try cursor.readText()
             case "content" where text == nil, "transcript" where text == nil: text = try cursor.readText()
             case "punctuated_word": punctuated = try cursor.readText()
             case "type": isPunctuation = try cursor.readText() == "punctuation"
             case "channel": channel = try cursor.readText().flatMap(Self.channel)
             case "alternatives" where withParts && text == nil:
-                if let best = try cursor.readEntries(withParts: false).first { (text, score) = (best.text, best.score) }
+                if let best = try cursor.readEntries(withParts: false).first {
+                    text = best.text
+                    score = best.score
+                }
             case "probability", "score", "confidence", "conf", "p": score = try cursor.readNumber()
             case "avg_logprob": logProbability = try cursor.readNumber()
             case "speaker", "speaker_label":
@@ -72,7 +86,10 @@ struct RecogniserEntry {
             case "timestamp" where cursor.peek == UInt8(ascii: "["):
                 var times: [Double?] = []
                 try cursor.forEachElement { (cursor) throws(JSONError) in times.append(try cursor.readNumber()) }
-                if times.count == 2 { (start, end) = (times[0], times[1]) }
+                if times.count == 2 {
+                    start = times[0]
+                    end = times[1]
+                }
             case let name:
                 isRow = isRow || Self.isRowField(name)
                 try cursor.skipValue()
@@ -130,7 +147,8 @@ extension JSONCursor {
             try readString(into: &text)
             return String(decoding: text, as: UTF8.self)
         }
-        let (start, isNumber) = (position, "-0123456789".utf8.contains(peek))
+        let start = position
+        let isNumber = "-0123456789".utf8.contains(peek)
         try skipValue()
         return isNumber ? String(decoding: slice(from: start), as: UTF8.self) : nil
     }

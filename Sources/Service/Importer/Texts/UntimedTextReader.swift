@@ -53,7 +53,9 @@ final class UntimedTextReader: ItemReader {
     nonisolated(nonsending) func next() async throws -> [ImportedItem]? {
         guard !isRead, let store = context.store else { return nil }
         isRead = true
-        let match = try await store.sources.recordings(in: context.project.id).find(companion: input.name)
+        let recordings = try await store.sources.recordings(in: context.project.id)
+        let match =
+            context.settings.transcripts.recording.map { recordings.find($0) } ?? recordings.find(companion: input.name)
         if case .several = match, let problem = match.problem { throw ImportError("invalid", input.path, problem) }
         guard let recording = match.file, case let tasks = try await store.sources.heardTasks(of: recording.source),
             !tasks.isEmpty
@@ -72,7 +74,8 @@ final class UntimedTextReader: ItemReader {
 
     private func wait(for need: CompanionNeed, _ problem: Message) throws(ImportError) -> [ImportedItem] {
         guard context.settings.transcripts.mayWait else { throw ImportError("invalid", input.path, problem) }
-        (account.companion.need, account.companion.lacksNamesake) = (need, need == .recording)
+        account.companion.need = need
+        account.companion.lacksNamesake = need == .recording
         account.keepsMore = true
         return []
     }

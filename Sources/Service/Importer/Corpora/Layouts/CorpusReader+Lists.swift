@@ -7,6 +7,7 @@ extension CorpusReader {
     private typealias Row = (line: Int, cells: [String])
 
     private static let listExtensions = ["csv", "tsv", "txt", "list", "data", ""]
+    private static let featureExtensions = ["npy", "npz", "pt"]
     private static let maxListColumns = 20
 
     /// LJSpeech's `ID|text|normalised text`, and its trainers' `PATH|text`, which may add a speaker and a language.
@@ -17,7 +18,7 @@ extension CorpusReader {
         guard let bar = first.firstIndex(of: "|"),
             MemberPath.name(of: member).hasPrefix("metadata") || Recording.isRecording(String(first[..<bar])),
             // Trainers also keep lists of each clip's features.
-            !first.hasSuffix(".npy"), !first.hasSuffix(".pt")
+            !Self.isFeatureFile(String(first))
         else { return }
         var rows = try rows(of: member) { Self.cells(of: $0, between: "|") }
         // LJSpeech's normalised text is optional.
@@ -29,12 +30,24 @@ extension CorpusReader {
         try add(rows, of: member, clips: 0, as: .ljspeech)
     }
 
+    private static func isFeatureFile(_ path: String) -> Bool {
+        featureExtensions.contains(MemberPath.fileExtension(of: path))
+    }
+
+    /// Tacotron's lists name each clip's spectrogram, such as `1.npy` or `1.wav.npy`, in place of its recording.
+    private static func recording(namedBy cell: String) -> String {
+        guard isFeatureFile(cell) else { return cell }
+        let stem = MemberPath.stem(of: cell)
+        return Recording.isRecording(stem) ? stem : stem + ".wav"
+    }
+
     /// Reads the files that can be told from others only because their lines name the set's recordings.
     func readLists() throws {
         guard !set.recordingStems.isEmpty, project?.form.plainKind ?? .transcription == .transcription else { return }
         let names = Set(set.recordingStems.map(MemberPath.name))
         func isClip(_ cell: String) -> Bool {
-            names.contains(MemberPath.name(of: Recording.isRecording(cell) ? MemberPath.stem(of: cell) : cell))
+            let path = Self.recording(namedBy: cell)
+            return names.contains(MemberPath.name(of: Recording.isRecording(path) ? MemberPath.stem(of: path) : path))
         }
         for member in set.members
         where Self.listExtensions.contains(MemberPath.fileExtension(of: member)) && !isClip(MemberPath.stem(of: member))
@@ -54,7 +67,8 @@ extension CorpusReader {
     }
 
     private func listRows(of member: String) throws -> [Row] {
-        let (path, name) = (set.path(of: member), MemberPath.name(of: member).lowercased())
+        let path = set.path(of: member)
+        let name = MemberPath.name(of: member).lowercased()
         let first = ImportInput(path, options: settings.tables).start.drop(while: \.isWhitespace).prefix {
             !$0.isNewline
         }
@@ -125,7 +139,8 @@ extension CorpusReader {
         for (line, cells) in rows.dropFirst(hasHeader ? 1 : 0) {
             var record = Record(zip(names, cells.map(JSONTree.string))) { first, _ in first }
             record[names[clips]] = nil
-            let (clip, isPath) = (cells[clips], Recording.isRecording(cells[clips]))
+            let clip = Self.recording(namedBy: cells[clips])
+            let isPath = Recording.isRecording(clip)
             if !isPath { record["id"] = .string(clip) }
             add(
                 record, row: line, of: member,
