@@ -19,7 +19,7 @@ struct TextJob {
     func split(_ source: SourceIdentity) throws(ChunkingError) -> ChunkManifest {
         if chunker.readsPairs { return try pairs(source) }
         let splitter = PassageSplitter(
-            settings: chunker.passages, breaker: try SentenceBreaker(language: chunker.language))
+            settings: chunker.passages, breaker: try .forPassages(in: chunker.language))
         return switch format {
         case .document(.plain), .document(.markdown): try runningText(source, splitter)
         case .document: try extractedText(source, splitter)
@@ -172,5 +172,16 @@ struct TextJob {
         record.a = string(pair.a)
         record.b = string(pair.b)
         return record
+    }
+}
+
+extension SentenceBreaker {
+    fileprivate static func forPassages(in language: String?) throws(ChunkingError) -> SentenceBreaker {
+        guard let breaker = SentenceBreaker(language: language) else {
+            throw ChunkingError(
+                .invalidSettings, path: language ?? "en", "no sentence rules are known for this language",
+                remedy: "use a language tag such as en or pt-BR")
+        }
+        return breaker
     }
 }

@@ -43,6 +43,14 @@ package struct ExportFormat: RawRepresentable, CaseIterable, Sendable, Hashable,
 
     package func usesWordTimes(with options: ExportOptions) -> Bool { implementation.usesWordTimes(with: options) }
 
+    /// The quality gate's rules if none are chosen. Subtitles hold no audio to train on, so nothing can leak.
+    ///
+    /// - Parameter acceptsFindings: Whether a reason for accepting findings is given, which asks for the gate.
+    package func defaultGateRules(acceptsFindings: Bool) -> String {
+        implementation is any SubtitleFormat.Type && !acceptsFindings
+            ? GateResult.notChecked.failOn : GateResult.defaultRules
+    }
+
     package var rawValue: String { info.name }
     package var description: String { info.name }
 }

@@ -23,9 +23,12 @@ struct ExportRun {
 
     /// - Parameter selection: The split of each example to read. Nil reads all.
     func pages(selection: [Split?]? = nil) -> ExamplePages {
-        ExamplePages(
+        // Only the first pass, which has no selection yet, looks for caveats.
+        let needsPauses = format.usesWordTimes(with: options) || format.info.checksPauses && selection == nil
+        return ExamplePages(
             of: version, in: store, pageLength: pageLength, selection: selection, tags: tags,
-            withTimings: timingRevision != nil, view: view)
+            withTimings: timingRevision != nil,
+            waveforms: needsPauses ? media : nil, view: view)
     }
 
     func write(

@@ -52,6 +52,8 @@ import Testing
             return items
         }
 
+        func didDetect(_ language: String, in item: ModelItem) {}
+
         func willSend(_ items: [ModelItem], charging estimate: ModelUsage) -> Set<Int64> { [] }
 
         func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) {

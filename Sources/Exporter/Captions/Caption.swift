@@ -1,9 +1,13 @@
+internal import Documents
 internal import TextAlignment
+internal import Transcripts
 
 /// A cue of a subtitle file.
 struct Caption {
     /// A briefer cue stays on the screen for this long, if the next one leaves room.
     static let readableMilliseconds = 1000
+    /// Most viewers read 17 Latin characters a second, which is a line in this time.
+    private static let millisecondsPerLine = 2471
     /// A briefer cue delays the next one.
     private static let minMilliseconds = 300
     /// No cue stays on the screen during a pause this long.
@@ -23,7 +27,8 @@ struct Caption {
     /// Cuts what one speaker says into cues. Imported cues are divided where they break the limits, but never joined.
     ///
     /// - Parameter passages: The words of each chunk, in order of time. A cue can go on into the next chunk.
-    static func cut(_ passages: [[TimedWords.Word]], within limits: CaptionLimits) -> [Caption] {
+    static func cut(_ passages: [[TimedWords.Word]], in language: String?, within limits: CaptionLimits) -> [Caption] {
+        let sentences = SentenceBreaker(language: language.flatMap(LanguageCode.primary))
         var runs: [[TimedWords.Word]] = []
         for passage in passages {
             for (index, word) in passage.enumerated() {
@@ -35,8 +40,11 @@ struct Caption {
             }
         }
         var captions = runs.sorted { $0[0].start < $1[0].start }.flatMap { run in
-            CaptionCutter(units: CaptionUnit.all(of: run, within: limits), limits: limits, isGiven: run[0].cue != nil)
-                .captions
+            CaptionCutter(
+                units: CaptionUnit.all(of: run, sentences: sentences, within: limits), limits: limits,
+                isGiven: run[0].cue != nil
+            )
+            .captions
         }
         let spokenEnds = captions.map(\.end)
         for index in captions.indices {
@@ -54,25 +62,33 @@ struct Caption {
     private static func mayShareCue(_ last: TimedWords.Word, _ next: TimedWords.Word, isAtCut: Bool) -> Bool {
         // Between estimated words, the cut of two chunks is the only time that is known.
         guard last.cue == next.cue, !(isAtCut && last.isEstimated && next.isEstimated) else { return false }
+        if last.cue != nil, !isAtCut { return true }
         return next.start - last.end < maxPauseSeconds
             && (last.start - next.start) * 1000 <= Double(maxDelayMilliseconds)
     }
 
-    /// Puts the cues of all speakers in order, and leaves brief ones on the screen for longer.
+    /// Puts the cues of all speakers in order, and lets brief or fast ones use the silence after them.
     ///
     /// - Parameter duration: The seconds of the recording.
-    static func timeline(of cues: [Caption], duration: Double) -> [Caption] {
+    static func timeline(of cues: [Caption], duration: Double, within limits: CaptionLimits) -> [Caption] {
         var captions = cues.sorted { $0.start < $1.start }
         let nextStarts = captions.dropFirst().map(\.start) + [Int(duration * 1000)]
         for (index, next) in zip(captions.indices, nextStarts) where !captions[index].isGiven {
-            captions[index].end = max(captions[index].end, min(captions[index].start + readableMilliseconds, next))
+            let wanted = min(captions[index].readingMilliseconds, limits.milliseconds)
+            captions[index].end = max(captions[index].end, min(captions[index].start + wanted, next))
         }
         return captions
     }
 
+    private var readingMilliseconds: Int {
+        let usual = CaptionLimits()
+        return max(Self.readableMilliseconds, usual.width(of: text) * Self.millisecondsPerLine / usual.lineWidth + 1)
+    }
+
     /// Whether cutting would start or end a cue at a time that nobody gave.
-    static func needsEstimates(for timed: TimedWords, within limits: CaptionLimits) -> Bool {
-        !timed.hasWordTimes && cut([timed.words], within: limits).count > Set(timed.words.map(\.cue)).count
+    static func needsEstimates(for timed: TimedWords, in language: String?, within limits: CaptionLimits) -> Bool {
+        !timed.hasWordTimes
+            && cut([timed.words], in: language, within: limits).count > Set(timed.words.map(\.cue)).count
     }
 
     /// The line with its start and its end.

@@ -1,3 +1,4 @@
+internal import Documents
 internal import QuorumCore
 internal import TextAlignment
 
@@ -10,8 +11,9 @@ struct CaptionUnit {
         case clause = 4
         case pause = 7
         case word = 16
-        /// After what may be an article, a preposition or a title, or before a Japanese particle.
+        /// After what may be an article or a preposition, or before a Japanese particle.
         case phrase = 21
+        case abbreviation = 40
         case withinWord = 100
     }
 
@@ -26,16 +28,27 @@ struct CaptionUnit {
     /// What comes after it.
     var boundary = Boundary.sentence
 
-    static func all(of words: some Sequence<TimedWords.Word>, within limits: CaptionLimits) -> [CaptionUnit] {
+    static func all(of words: some Sequence<TimedWords.Word>, sentences: SentenceBreaker?, within limits: CaptionLimits)
+        -> [CaptionUnit]
+    {
         var units = words.flatMap { Self.units(of: $0, within: limits) }
         let text = units.text
         let isBoundary = units.dropFirst().allSatisfy(\.followsSpace) ? [] : WordBoundaries().marks(in: text)
+        let sentenceEnds = Set(Array(text.utf8).withUnsafeBufferPointer { sentences?.ends(in: $0) } ?? [])
+        // Without capitals, the rules cannot tell the end of a sentence from an abbreviation.
+        let hasCapitals = text.contains(where: \.isUppercase)
         var offset = 0
         for index in units.indices.dropLast() {
             let next = units[index + 1]
             offset += units[index].text.utf8.count + (next.followsSpace ? 1 : 0)
             let endsWord = next.followsSpace || isBoundary[offset]
-            units[index].boundary = endsWord ? units[index].boundary(before: next) : .withinWord
+            // Where no space comes between, the rules keep an opening quotation mark with the sentence before it.
+            let opening = offset...offset + next.text.prefix(while: \.isPunctuation).utf8.count
+            let endsSentence = opening.contains(where: sentenceEnds.contains)
+            units[index].boundary =
+                endsWord
+                ? units[index].boundary(before: next, endsSentence: endsSentence, hasCapitals: hasCapitals)
+                : .withinWord
         }
         return units
     }
@@ -46,7 +59,8 @@ struct CaptionUnit {
         let pieces = WordBreaks.words(in: word.text)
             .flatMap { fits($0) ? [$0] : $0.map { String($0) } }
             .flatMap { fits($0) ? [$0] : $0.unicodeScalars.map { String($0) } }
-        let (start, end) = (CueTime(seconds: word.start).milliseconds, CueTime(seconds: word.end).milliseconds)
+        let start = CueTime(seconds: word.start).milliseconds
+        let end = CueTime(seconds: word.end).milliseconds
         func time(_ index: Int) -> Int { max(0, start + (end - start) * index / pieces.count) }
         return pieces.enumerated().map { index, piece in
             CaptionUnit(
@@ -55,7 +69,7 @@ struct CaptionUnit {
         }
     }
 
-    private func boundary(before next: CaptionUnit) -> Boundary {
+    private func boundary(before next: CaptionUnit, endsSentence: Bool, hasCapitals: Bool) -> Boundary {
         guard let last = text.unicodeScalars.last, let first = next.text.unicodeScalars.first else { return .word }
         // French sets its quotation marks and some punctuation off with spaces.
         let opens =
@@ -69,11 +83,9 @@ struct CaptionUnit {
             !$0.isAlphabetic && $0.numericType == nil
         }
         let pause = next.start - end
-        if marks.contains(where: \.isSentenceTerminal), !isAbbreviation, !first.properties.isLowercase {
-            return .sentence
-        }
+        if endsSentence, last == "." || !first.properties.isLowercase { return .sentence }
         if pause >= Self.pauses.long { return .longPause }
-        if isAbbreviation { return .phrase }
+        if last == ".", marks.count == 1, hasCapitals { return pause >= Self.pauses.short ? .word : .abbreviation }
         // Where words need no space, one ends a clause.
         let isSpaced = next.followsSpace && !WordBreaks.needsSpace(between: text, and: next.text)
         if marks.contains(where: \.isTerminalPunctuation) || "…–—»".unicodeScalars.contains(last)
@@ -84,13 +96,6 @@ struct CaptionUnit {
         if pause >= Self.pauses.short { return .pause }
         let isHiragana = (0x3041...0x309F).contains(first.value)
         return isHiragana || text.count <= 3 && (last.properties.isCased || last.isASCII) ? .phrase : .word
-    }
-
-    /// Whether it looks like an initial or a title, such as "J." or "Mrs.", or like "U.S.".
-    private var isAbbreviation: Bool {
-        guard text.count <= 4, text.last == ".", text.first?.isUppercase == true else { return false }
-        let rest = text.dropFirst().dropLast()
-        return rest.contains(".") || rest.allSatisfy { $0.isASCII && $0.isLowercase && !"aeiouy".contains($0) }
     }
 }
 

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import Transcripts
 
 /// Applies an `ExportFilter` to a version, and remembers enough to explain a filter that matches nothing.
 struct ExampleSelector: Sendable {
@@ -27,7 +28,9 @@ struct ExampleSelector: Sendable {
     mutating func includes(_ example: Example, matchesModel: Bool) -> Bool {
         if keepsAll { return true }
         // Every condition sees every example, so that an error blames the right one.
-        let (votes, group, language) = (matchesVotes(example.label), matchesGroup(example), matchesLanguage(example))
+        let votes = matchesVotes(example.label)
+        let group = matchesGroup(example)
+        let language = matchesLanguage(example)
         let isIncluded = votes && group && language && matchesModel
         if isIncluded { included += 1 } else { excluded += 1 }
         return isIncluded

@@ -40,6 +40,9 @@ final class OutputFolder {
         return digest
     }
 
+    /// Reads a finished file of the export.
+    func read(_ path: String) throws(ExportError) -> [UInt8] { try readFile(root + "/" + path) }
+
     /// Appends a finished file of the export to `file`.
     func copy(_ path: String, to file: HashingWriter) throws(ExportError) {
         try readBlocks(of: root + "/" + path) { (block) throws(ExportError) in try file.write(block) }

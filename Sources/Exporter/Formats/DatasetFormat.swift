@@ -33,7 +33,7 @@ protocol DatasetFormat: Sendable {
     /// Whether it writes times within transcripts. By default, it does in the column for them.
     static func usesWordTimes(with options: ExportOptions) -> Bool
 
-    /// Which of those times are estimated, if the files cannot say so themselves. The default is nil.
+    /// What the files cannot say about its timing, such as that times are estimated. The default is nil.
     static func caveat(forTimesOf example: Example, options: ExportOptions) -> Message?
 
     /// The key by which the writer sorts a shard, so that the lineage can give each example's row.

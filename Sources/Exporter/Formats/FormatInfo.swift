@@ -56,6 +56,8 @@ package struct FormatInfo: Sendable {
     package var needsForm = false
     /// Whether it writes a ranking as a comparison for each pair.
     var splitsRankings = false
+    /// Whether its caveats depend on the pauses in recordings.
+    var checksPauses = false
 
     /// Whether the format can hold a project's examples.
     ///

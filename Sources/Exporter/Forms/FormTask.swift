@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import TextAlignment
 
 /// The fields of an example, and its label and votes by question.
 final class FormTask: Sendable {
@@ -11,6 +12,8 @@ final class FormTask: Sendable {
     let storedMetadata: String?
     /// Empty unless the export uses word times.
     let timings: [Timing]
+    /// In seconds of the source. Nil unless the export uses word times or checks for pauses.
+    let activity: SpeechActivity?
     private let whole: ConsensusLabel
     private let key: FormAnswer
     private let wholeVotes: [VersionVote]
@@ -18,13 +21,22 @@ final class FormTask: Sendable {
     /// By question and element.
     private let standings: [String: [Int: QuestionStanding]]
 
-    init(_ content: ChunkContent, label: ConsensusLabel, votes: [VersionVote], timings: [Timing], in view: FormView) {
+    init(
+        _ content: ChunkContent, label: ConsensusLabel, votes: [VersionVote], timings: [Timing],
+        activity: SpeechActivity?, in view: FormView
+    ) {
         self.timings = timings
+        self.activity = activity
         self.view = view
         fields = TaskFields(of: view.form, in: content)
-        (storedMetadata, whole, wholeVotes) = (content.metadata, label, votes)
+        storedMetadata = content.metadata
+        whole = label
+        wholeVotes = votes
         guard view.namesQuestions else {
-            (answer, key, given, standings) = (FormAnswer(), FormAnswer(), [], [:])
+            answer = FormAnswer()
+            key = FormAnswer()
+            given = []
+            standings = [:]
             return
         }
         answer = FormAnswer(label.label)

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import TextAlignment
 
 /// How an export presents a form: with a column for each question, or as the label of one.
 final class FormView: Sendable {
@@ -60,10 +61,14 @@ final class FormView: Sendable {
         return form.medium == .text && context.count == 1 && !context[0].hasElements ? context[0] : nil
     }
 
-    func example(_ row: VersionExample, key: String, votes: [VersionVote], timings: [Timing], tags: TranscriptTags?)
+    func example(
+        _ row: VersionExample, key: String, votes: [VersionVote], timings: [Timing], activity: SpeechActivity?,
+        tags: TranscriptTags?
+    )
         -> Example
     {
-        let task = FormTask(row.chunk.content, label: row.label, votes: votes, timings: timings, in: self)
+        let task = FormTask(
+            row.chunk.content, label: row.label, votes: votes, timings: timings, activity: activity, in: self)
         let chunk = Chunk(
             id: row.chunk.id, source: row.chunk.source, ordinal: row.chunk.ordinal,
             content: content(row.chunk.content, with: task.fields))

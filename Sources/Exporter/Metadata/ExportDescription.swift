@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import Transcripts
 
 /// Counts of the answers behind an export's labels.
 struct AnswerCounts {

@@ -11,6 +11,9 @@ extension Example {
     /// Its transcribed segments, or else itself if it is a transcript.
     var transcripts: [Example] { (segments ?? [self]).filter(\.isTranscript) }
 
+    /// When somebody speaks in its audio, in seconds of the source.
+    var activity: SpeechActivity? { task.activity?.clamped(to: bounds.start...max(bounds.start, bounds.end)) }
+
     /// The words of its transcript, in seconds of the source.
     var timedWords: TimedWords {
         let time = bounds.start...max(bounds.start, bounds.end)
@@ -22,17 +25,16 @@ extension Example {
                 return Timing(own.map { $0.clamped(to: time) }, from: timing.origin)
             }
         }
-        return TimedWords(PlainText.singleLine(answer), during: time, timings: timings)
+        return TimedWords(PlainText.singleLine(answer), during: time, timings: timings, activity: activity)
     }
 
-    /// The same for lists of words. If nothing is known of their times, they are evenly spaced.
+    /// The same for lists of words. If nothing is known of their times, the text is divided only at spaces.
     var listedWords: [TimedWords.Word] {
         guard isTranscript else { return [] }
         if !task.timings.isEmpty, case let timed = timedWords, timed.isAnchored { return timed.words }
-        let words = PlainText.words(answer)
-        let (start, end) = (max(bounds.start, 0), max(bounds.end, 0))
-        func time(_ index: Int) -> Double { start + (end - start) * Double(index) / Double(words.count) }
-        return words.enumerated().map { TimedWords.Word($1, start: time($0), end: time($0 + 1)) }
+        let start = max(bounds.start, 0)
+        return TimedWords.estimating(
+            PlainText.words(answer), during: start...max(bounds.end, start), activity: activity)
     }
 
     var hasWordTimes: Bool { isTranscript && !task.timings.isEmpty && timedWords.hasWordTimes }

@@ -10,6 +10,8 @@ struct ExamplePages: Sendable {
     /// Nil to keep them.
     private let tags: TranscriptTags?
     private let withTimings: Bool
+    /// Where to read the pauses of chunks. Nil if they are not needed.
+    private let waveforms: (any RecordingFiles)?
     /// The count when the version was frozen. Erased examples leave their pages short.
     private let exampleCount: Int
     private let selection: [Split?]?
@@ -17,8 +19,9 @@ struct ExamplePages: Sendable {
     /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
         of version: DatasetVersion, in store: LabelStore, pageLength: Int, selection: [Split?]? = nil,
-        tags: TranscriptTags? = nil, withTimings: Bool = false, view: FormView
+        tags: TranscriptTags? = nil, withTimings: Bool = false, waveforms: (any RecordingFiles)? = nil, view: FormView
     ) {
+        self.waveforms = waveforms
         self.withTimings = withTimings
         self.view = view
         self.tags = tags
@@ -76,6 +79,7 @@ struct ExamplePages: Sendable {
             throw ExportError(store: error)
         }
         if let selection { rows.removeAll { selection[$0.ordinal] == nil } }
+        let activities = try await waveforms?.speechActivity(in: rows.map(\.chunk))
         // Consecutive examples usually share a source, so its key prefix is cached.
         var cached: (source: SourceID, builder: ExampleKey)?
         let tasks = rows.map { row -> Example in
@@ -84,7 +88,7 @@ struct ExamplePages: Sendable {
             cached = (row.source.id, builder)
             return view.example(
                 row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [],
-                timings: timings[row.chunk.id] ?? [], tags: tags)
+                timings: timings[row.chunk.id] ?? [], activity: activities?[row.chunk.id], tags: tags)
         }
         return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
     }

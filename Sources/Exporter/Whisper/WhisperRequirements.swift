@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import Transcripts
 
 /// What an example needs so that Whisper can be trained on it: a known language, 30 seconds and 448 tokens at most.
 struct WhisperRequirements {
@@ -10,17 +11,6 @@ struct WhisperRequirements {
 
     /// Four of the 448 tokens mark the language, the task, the absence of timestamps and the end.
     private static let maxTextTokens = 444
-    private static let languages = Set(
-        """
-        af am ar as az ba be bg bn bo br bs ca cs cy da de el en es et eu fa fi fo fr gl gu ha haw he hi hr ht hu hy
-        id is it ja jw ka kk km kn ko la lb ln lo lt lv mg mi mk ml mn mr ms mt my ne nl nn no oc pa pl ps pt ro ru sa
-        sd si sk sl sn so sq sr su sv sw ta te tg th tk tl tr tt uk ur uz vi yi yo zh
-        """.split(whereSeparator: \.isWhitespace).map(String.init))
-    /// Where Whisper's codes differ from those of ISO 639, or stand for a macrolanguage.
-    private static let ownCodes = [
-        "arb": "ar", "azj": "az", "cmn": "zh", "ekk": "et", "fil": "tl", "jv": "jw", "khk": "mn", "lvs": "lv",
-        "nb": "no", "npi": "ne", "pes": "fa", "swh": "sw", "uzn": "uz", "ydd": "yi", "zsm": "ms",
-    ]
 
     private let features: FeatureOptions
     /// Whisper's encoder is also used to classify recordings, which needs neither tokens nor a language.
@@ -29,14 +19,15 @@ struct WhisperRequirements {
     /// Returns nil unless the features are Whisper's.
     init?(_ features: FeatureOptions?, kind: TaskKind) {
         guard let features, features.kind.isWhisper else { return nil }
-        (self.features, hasTranscripts) = (features, kind == .transcription)
+        self.features = features
+        hasTranscripts = kind == .transcription
     }
 
     /// The code of an example's language as Whisper spells it, or the language as stated if it has no code. Of several,
     /// the first counts.
     static func language(of example: Example) -> String? {
         guard let stated = example.language, !stated.isEmpty else { return nil }
-        return Language.all(in: stated).first.map { ownCodes[$0.code] ?? $0.code } ?? stated
+        return WhisperLanguage.code(of: stated) ?? stated
     }
 
     func check(_ example: Example) -> Findings {
@@ -63,8 +54,9 @@ struct WhisperRequirements {
             return "the language is missing, so training has to guess it; set the files' language, "
                 + "and export a new version"
         }
-        // Cantonese came with large-v3.
-        if Self.languages.contains(code) || code == "yue" && features.kind == .whisper128 { return nil }
+        if WhisperLanguage.isKnown(code), code != WhisperLanguage.cantonese || features.kind == .whisper128 {
+            return nil
+        }
         return "Whisper does not know the language; Quorum's training script starts from the one that sounds closest"
     }
 }

@@ -95,11 +95,48 @@ struct ModelStatusJSON: Codable, Sendable, NamedSchema {
     let usage: ModelUsageJSON
     /// The number of predictions that the runs have written.
     let predictions: Int
+    /// The first 100 recordings in which the model heard another language than the stated one.
+    let languageMismatches: [LanguageMismatchJSON]
+    /// What the model heard in the recordings without a stated language, most common first.
+    let detectedLanguages: [DetectedLanguageJSON]
 
-    init(_ model: ModelJSON?, spending: ModelSpending) {
+    init(_ model: ModelJSON?, spending: ModelSpending, mismatches: [LanguageMismatch], detected: [String: Int]) {
+        detectedLanguages = detected.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
+            DetectedLanguageJSON(language: $0.key, recordings: $0.value)
+        }
+        languageMismatches = mismatches.map(LanguageMismatchJSON.init)
         usage = ModelUsageJSON(spending.usage, cost: spending.cost)
         predictions = spending.predictions
         self.model = model
+    }
+}
+
+struct DetectedLanguageJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "DetectedLanguage"
+
+    /// The code of the language.
+    let language: String
+    /// The number of recordings in it.
+    let recordings: Int
+}
+
+struct LanguageMismatchJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "LanguageMismatch"
+
+    /// The recording.
+    let source: SourceID
+    /// The name of its file.
+    let filename: String
+    /// Its stated language, in which the model writes its suggestions.
+    let stated: String
+    /// The code of the language that the model heard.
+    let detected: String
+
+    init(_ mismatch: LanguageMismatch) {
+        source = mismatch.source
+        filename = mismatch.filename
+        stated = mismatch.stated
+        detected = mismatch.detected
     }
 }
 

@@ -22,6 +22,8 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
     let predicted: Int
     /// Tasks for which the model had nothing to suggest, such as silence.
     let empty: Int
+    /// Those of the empty tasks that were not sent to the model, because nobody speaks in them.
+    let silent: Int
     /// The number of tasks on which the model failed.
     let failed: Int
     /// What it has used and cost so far.
@@ -40,6 +42,7 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
         automatic = run.isAutomatic
         predicted = run.predicted
         empty = run.empty
+        silent = run.silent
         failed = run.failed
         usage = ModelUsageJSON(run.usage, cost: run.cost)
         createdAt = run.createdAt.dateTime

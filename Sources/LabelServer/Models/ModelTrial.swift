@@ -86,6 +86,8 @@ private struct Silence: ModelAudio {
         return file + [UInt8](repeating: 0, count: length)
     }
 
+    func peaks(of chunk: AudioSpan) -> [UInt8]? { nil }
+
     func picture(_ key: String) -> [UInt8]? { Data(base64Encoded: Self.png).map { [UInt8]($0) } }
 
     func url(of item: ModelItem) throws -> String { throw ModelError(.unreadableAudio) }

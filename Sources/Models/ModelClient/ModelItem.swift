@@ -1,4 +1,5 @@
 package import QuorumCore
+package import TextAlignment
 
 /// One chunk or text for a model to answer.
 package struct ModelItem: Sendable, Hashable {
@@ -20,8 +21,15 @@ package struct ModelItem: Sendable, Hashable {
     package let content: Content
     /// A BCP 47 tag, if the language is known.
     package let language: String?
+    /// The language that an earlier run detected in its recording.
+    let detectedLanguage: String?
+    /// When somebody speaks in the chunk, from its start. `SpeechQueue` sets it.
+    package internal(set) var activity: SpeechActivity?
+    /// The chunks of its recording that are best for detecting the language. `SpeechQueue` sets them.
+    var languageSample: [AudioSpan] = []
 
-    package init(id: Int64, content: Content, language: String? = nil) {
+    package init(id: Int64, content: Content, language: String? = nil, detectedLanguage: String? = nil) {
+        self.detectedLanguage = detectedLanguage
         self.id = id
         self.content = content
         self.language = language
@@ -29,6 +37,10 @@ package struct ModelItem: Sendable, Hashable {
 
     package var audio: AudioSpan? {
         if case .audio(let span, _) = content { span } else { nil }
+    }
+
+    package var recording: Int64? {
+        if case .audio(_, let recording) = content { recording } else { nil }
     }
 
     /// Whether this chunk starts at the sample where `other` ends.
@@ -41,4 +53,9 @@ package struct ModelItem: Sendable, Hashable {
 
 extension Sequence<ModelItem> {
     var audioSeconds: Double { reduce(0) { $0 + ($1.audio?.duration ?? 0) } }
+
+    /// When somebody speaks in these adjacent chunks, if that is known of all.
+    var activity: SpeechActivity? {
+        allSatisfy { $0.activity != nil } ? SpeechActivity(joining: compactMap(\.activity)) : nil
+    }
 }

@@ -40,6 +40,8 @@ package enum ModelOutcome: Sendable, Hashable {
     case answer(ModelAnswer)
     /// The model has nothing to suggest, for example for silence.
     case empty
+    /// The chunk was not sent, because nobody speaks in it.
+    case silent
     case failed(ModelProblem)
 
     package var problem: ModelProblem? {
@@ -49,9 +51,11 @@ package enum ModelOutcome: Sendable, Hashable {
 
 package struct ModelResponse: Sendable, Hashable {
     /// One for each item of the request, in order. nil if the predictor needs another request for the same items.
-    package let outcomes: [ModelOutcome]?
+    package var outcomes: [ModelOutcome]?
     /// nil if the server did not report it.
     package let usage: ModelUsage?
+    /// Whisper's code for the language of the items' recording, if the model is sure of it.
+    var detectedLanguage: String?
 
     package init(outcomes: [ModelOutcome]?, usage: ModelUsage? = nil) {
         self.outcomes = outcomes

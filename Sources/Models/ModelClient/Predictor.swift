@@ -31,6 +31,9 @@ package protocol ModelAudio: Sendable {
     /// - Throws: `ModelError` with the code `unreadableAudio` if a chunk is missing or damaged.
     func wav(of chunks: [AudioSpan]) async throws -> [UInt8]
 
+    /// A chunk's waveform file, or nil if it is missing.
+    func peaks(of chunk: AudioSpan) async throws -> [UInt8]?
+
     /// The URL from which a model's server can download an item's FLAC file during a request.
     func url(of item: ModelItem) throws -> String
 

@@ -1,10 +1,10 @@
 import ArgumentParser
+import BatchPrediction
+import DataMeasures
 import Documents
 import Foundation
-import LabelStore
 import ModelClient
 import QuorumCore
-import TextAlignment
 
 /// `quorum align`: gives each chunk of a recording its part of an untimed text.
 struct AlignCommand: AsyncParsableCommand {
@@ -79,19 +79,21 @@ struct AlignCommand: AsyncParsableCommand {
             // A text that cannot be read must not cost a run of the recogniser.
             let document = try Document(path: text, name: text, encoding: encoding)
             for warning in document.warnings { status.print("warning: \(text): \(warning)") }
-            let reading = try await reading(status)
-            let report = try write(align(document.text, to: reading), to: reading.chunks)
+            let (rows, report) = try await reading(status).align(document.text, from: text, out: out)
+            try AtomicFile.write(rows.utf8, to: out)
             status.finish()
-            print(json ? try CommandOutput.json(report, keys: .convertToSnakeCase) : report.text)
+            let summary = report.lines.map(TerminalText.plain).joined(separator: "\n")
+            print(json ? try CommandOutput.json(report, keys: .convertToSnakeCase) : summary)
         }
     }
 
     private func reading(_ status: StatusLine) async throws -> Reading {
-        let finder = ReadingFinder(text: text, scratch: PredictionFile.scratchPath(of: out), status: status)
+        let finder = ReadingFinder(text: text, out: out, status: status)
         if let transcript { return try await finder.reading(of: recording, transcript: transcript) }
         let heard = (out as NSString).deletingPathExtension + ".heard.jsonl"
         let summary = try await PredictionRun(
-            recogniser: model, limits: limits, language: language, out: heard, retriesFailed: retryFailed,
+            model: model, limits: limits, reading: InputSettings(language: language), out: heard,
+            retriesFailed: retryFailed,
             status: status
         ).perform(on: recording.map { [$0] } ?? [])
         guard summary.isComplete else {
@@ -103,27 +105,5 @@ struct AlignCommand: AsyncParsableCommand {
                 summary.stopped?.message ?? "the ASR model left chunks out; run the command again", exitCode: 1)
         }
         return try await finder.reading(of: nil, transcript: heard)
-    }
-
-    private func align(_ content: String, to reading: Reading) throws -> AlignedText {
-        do {
-            return try AlignedText(content, heard: reading.heard)
-        } catch {
-            throw CommandFailure("mismatch", "\(text): \(error)", path: text)
-        }
-    }
-
-    private func write(_ aligned: AlignedText, to chunks: [PredictionSubject]) throws -> AlignmentReport {
-        let (drafts, wordsOutside) = aligned.drafts(for: chunks.map(\.time))
-        try AtomicFile.write(to: out) { append in
-            for (chunk, draft) in zip(chunks, drafts) {
-                var answer = ModelAnswer(label: draft.text, score: draft.score, words: draft.words)
-                answer.times = zip(draft.words, draft.times).map {
-                    WordTime(range: $0.start..<$0.end, seconds: $1 - chunk.time.lowerBound)
-                }
-                try append(Array((chunk.row(answer, by: Prediction.alignedText, to: .transcription) + "\n").utf8))
-            }
-        }
-        return AlignmentReport(aligned, drafts: drafts, wordsOutside: wordsOutside, out: out)
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import BatchPrediction
 import CSystemCalls
 import Exporter
 import Foundation
@@ -131,7 +132,7 @@ struct ExportCommand: AsyncParsableCommand {
         let resolved = requested
         let recordings: any RecordingFiles =
             media.isRemote ? RemoteRecordings(media) : MediaFolder(path: "\(media.name)/\(MediaKey.media.dropLast())")
-        let gate = try gate.makeGate(store: store, media: media, threads: threads.count, isQuiet: json)
+        let gate = try gate.makeGate(for: format, store: store, media: media, threads: threads.count, isQuiet: json)
         let identity = ExportIdentity(
             project: settings.name, version: frozen.name, digest: frozen.digest,
             format: format.rawValue, options: resolved)
@@ -151,7 +152,7 @@ struct ExportCommand: AsyncParsableCommand {
         guard let align else { return }
         let status = StatusLine(isShown: !json, printsLines: false)
         defer { status.clear() }
-        let audio = ChunkAudio(store: media, scratch: FileManager.default.temporaryDirectory.path, server: nil)
+        let audio = ChunkAudio(store: media, scratch: FileManager.default.temporaryDirectory.path)
         let aligner = WhisperAligner(align, audio: audio)
         try await aligner.addWordTimes(to: version, format: format, question: content.question, in: store) {
             status.show("Finding word times: \(Int($0 * 100)) %", fraction: $0)

@@ -10,9 +10,10 @@ struct GateOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "The findings that stop the export with exit code 1, as in quorum measure: a comma-separated list of "
-                + "fail, warn, checks or check families. With none, nothing is checked.",
+                + "fail, warn, checks or check families. With none, nothing is checked. "
+                + "(default: \(GateResult.defaultRules); none for srt and webvtt)",
             valueName: "list"))
-    var failOn = GateResult.defaultRules
+    var failOn: String?
 
     @Option(
         help: ArgumentHelp(
@@ -21,7 +22,7 @@ struct GateOptions: ParsableArguments {
     var accept: String?
 
     func validate() throws {
-        let rules = try rules()
+        let rules = try Self.rules(failOn ?? GateResult.defaultRules)
         guard let accept else { return }
         guard accept.contains(where: { !$0.isWhitespace }), !accept.contains(where: \.isNewline) else {
             throw ValidationError("--accept: say in one line why the findings are acceptable")
@@ -31,13 +32,17 @@ struct GateOptions: ParsableArguments {
         }
     }
 
-    func makeGate(store: LabelStore, media: any MediaStore, threads: Int, isQuiet: Bool) throws -> any ExportGate {
-        MeasuringGate(
-            rules: try rules(), failOn: failOn, reason: accept?.trimmingCharacters(in: .whitespaces), store: store,
+    func makeGate(for format: ExportFormat, store: LabelStore, media: any MediaStore, threads: Int, isQuiet: Bool)
+        throws -> any ExportGate
+    {
+        let failOn = failOn ?? format.defaultGateRules(acceptsFindings: accept != nil)
+        return MeasuringGate(
+            rules: try Self.rules(failOn), failOn: failOn, reason: accept?.trimmingCharacters(in: .whitespaces),
+            store: store,
             media: media, threads: threads, isQuiet: isQuiet)
     }
 
-    private func rules() throws -> Gate {
+    private static func rules(_ failOn: String) throws -> Gate {
         let rules: Gate
         do {
             rules = try Gate(parsing: failOn, among: Measures.checkIDs)

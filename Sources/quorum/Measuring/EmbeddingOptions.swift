@@ -1,4 +1,5 @@
 import ArgumentParser
+import BatchPrediction
 import DataMeasures
 import DatasetReader
 import Foundation
@@ -77,7 +78,8 @@ struct EmbeddingOptions: ParsableArguments {
         guard let embedEndpoint else {
             return try LocalModel(name, threads: threads)
         }
-        let (key, notices) = (try ModelOptions.key(in: nil), RetryNotices(status))
+        let key = try ModelOptions.key(in: nil)
+        let notices = RetryNotices(status)
         return ServedModel(EmbeddingClient(url: embedEndpoint, model: name, key: key, onRetry: notices.report))
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import BatchPrediction
 import DataMeasures
 import DatasetReader
 import DurableFiles
@@ -61,7 +62,8 @@ struct RecogniserOptions: ParsableArguments {
                     + "\(option: .heard)")
         }
         let summary = try await PredictionRun(
-            recogniser: model, limits: ModelLimitOptions.parse([]), language: nil, out: heard, retriesFailed: false,
+            model: model, limits: ModelLimitOptions.parse([]), reading: InputSettings(language: nil), out: heard,
+            retriesFailed: false,
             status: status
         ).perform(on: files)
         if let stop = summary.stopped { throw CommandFailure(stop.code, "--recogniser: " + stop.message) }

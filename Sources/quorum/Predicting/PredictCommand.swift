@@ -1,4 +1,5 @@
 import ArgumentParser
+import BatchPrediction
 import Exporter
 import Foundation
 import LabelStore
@@ -7,16 +8,22 @@ import QuorumCore
 
 /// `quorum predict`: runs a model over files or a version, and writes predictions for `quorum import`.
 struct PredictCommand: AsyncParsableCommand {
+    enum CaptionFormat: String, CaseIterable, ExpressibleByArgument {
+        case srt, vtt
+    }
+
     static let configuration = CommandConfiguration(
         commandName: "predict",
         abstract: "Transcribe or pre-annotate data with a model, such as Whisper or an LLM.",
-        usage: "quorum predict [<file> ...] --out <file> --model <name> [--endpoint <url>] [<options>]",
+        usage:
+            "quorum predict [<file> ...] (--out <file> | --captions <format>) --model <name> [--endpoint <url>] [<options>]",
         discussion: """
             Recordings and videos are cut at pauses and transcribed. For texts and tables, give the question with \
             --project, or with --labels, --scale or --kind. A folder stands for the files in it, or for its chunks if \
             quorum chunk wrote it. Add the result to a project with quorum import FILE --as predictions.
 
-            With --out FILE.srt or FILE.vtt, it writes the captions of one recording instead.
+            With --out FILE.srt or FILE.vtt, it writes the captions of one recording instead. With --captions srt \
+            or vtt, each recording gets captions under its own name, beside it or in the folder --out.
 
             Each answer is saved as it arrives. After an interruption, the same command continues where it ended, \
             with the help of FILE.journal. The model's key is read from QUORUM_MODEL_KEY.
@@ -29,8 +36,15 @@ struct PredictCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The JSON Lines file to write or to continue, or a new .srt or .vtt file.", valueName: "file"))
-    var out: String
+            "The JSON Lines file to write or to continue, a new .srt or .vtt file, or the folder for --captions.",
+            valueName: "file"))
+    var out: String?
+
+    @Option(help: ArgumentHelp("Write NAME.srt or NAME.vtt for each recording that has none.", valueName: "format"))
+    var captions: CaptionFormat?
+
+    @Flag(help: "Replace existing captions.")
+    var overwrite = false
 
     @OptionGroup(title: "Model") var model: ModelOptions
 
@@ -42,7 +56,7 @@ struct PredictCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "Inputs") var reading: PredictionInputOptions
 
-    @OptionGroup(title: "Captions") var captions: CaptionOptions
+    @OptionGroup(title: "Captions") var cues: CaptionOptions
 
     @Flag(help: "Also send what failed in an earlier run and may have been billed.")
     var retryFailed = false
@@ -52,10 +66,6 @@ struct PredictCommand: AsyncParsableCommand {
 
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
-
-    private var captionOutput: CaptionOutput? {
-        CaptionFile.canWrite(out) ? CaptionOutput(path: out, limits: captions.limits) : nil
-    }
 
     func validate() throws {
         guard model.isSpecified else {
@@ -71,12 +81,29 @@ struct PredictCommand: AsyncParsableCommand {
             throw ValidationError("The project has its own question; leave out --kind, --labels and --scale.")
         }
         if reading.split != nil, source.version == nil { throw ValidationError("--split requires --version.") }
-        guard captionOutput == nil else {
-            guard files.count == 1 else { throw ValidationError("Captions are those of one recording; give one file.") }
+        try validateOutput()
+    }
+
+    private func validateOutput() throws {
+        guard captions == nil else {
+            guard !files.isEmpty else {
+                throw ValidationError("--captions needs recordings or folders, not a version.")
+            }
+            if let out, out.isEmpty || CaptionFile.canWrite(out) || out.hasSuffix(".jsonl") {
+                throw ValidationError("With --captions, --out is a folder; leave out one of them.")
+            }
             return
         }
-        guard captions.limits == CaptionLimits() else {
-            throw ValidationError("The limits of captions need an --out that ends in .srt or .vtt.")
+        guard let out else { throw ValidationError("Give the output with --out, or ask for --captions srt.") }
+        if CaptionFile.canWrite(out) {
+            guard files.count == 1 else {
+                throw ValidationError("\(out) can hold the captions of one recording; for several, give --captions.")
+            }
+            return
+        }
+        guard cues.limits == CaptionLimits(), !overwrite else {
+            throw ValidationError(
+                "The limits of captions and --overwrite need --captions, or an --out that ends in .srt or .vtt.")
         }
         guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
             throw ValidationError(
@@ -135,21 +162,20 @@ struct PredictCommand: AsyncParsableCommand {
     }
 
     private func perform(_ run: PredictionRun) async throws -> PredictionSummary {
-        guard let captionOutput else { return try await run.perform(on: files) }
-        return try await captionOutput.write(files[0], with: run)
+        if let captions {
+            let batch = CaptionBatch(
+                folder: out, fileExtension: captions.rawValue, limits: cues.limits, overwrites: overwrite)
+            return try await batch.write(files, with: run)
+        }
+        guard let out, CaptionFile.canWrite(out) else { return try await run.perform(on: files) }
+        return try await CaptionOutput(path: out, limits: cues.limits, overwrites: overwrite).write(files[0], with: run)
     }
 
     private func makeRun(for project: Project?, instructions: String? = nil, _ status: StatusLine) throws
         -> PredictionRun
     {
-        let question = try question.question(of: project, instructions: instructions)
-        var settings = try model.settings(for: question)
-        (settings.limits, settings.prices) = (limits.limits, limits.prices)
-        return PredictionRun(
-            settings: settings, localModel: try model.localModel(), question: question, key: try model.key(),
-            chunking: project?.chunking ?? .default,
-            reading: reading, policy: RetryPolicy(patience: .seconds(limits.patience)),
-            out: captionOutput?.predictions ?? out,
-            retriesFailed: retryFailed, status: status)
+        try PredictionRun(
+            model: model, limits: limits, question: question.question(of: project, instructions: instructions),
+            reading: reading.settings(for: project), out: out ?? "", retriesFailed: retryFailed, status: status)
     }
 }

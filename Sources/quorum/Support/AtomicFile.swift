@@ -50,14 +50,14 @@ enum AtomicFile {
     }
 
     /// Makes a new or renamed file's name durable.
-    static func syncFolder(_ folder: String, shownAs shown: String) throws {
+    private static func syncFolder(_ folder: String, shownAs shown: String) throws {
         let descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard descriptor >= 0 else { throw failure(shown) }
         defer { close(descriptor) }
         guard fsync(descriptor) == 0 || errno == EINVAL else { throw failure(shown) }
     }
 
-    static func failure(_ path: String) -> CommandFailure {
+    private static func failure(_ path: String) -> CommandFailure {
         CommandFailure(
             "unwritable",
             "\(path): cannot be written: \(String(cString: strerror(errno))); check that its folder exists, can be "

@@ -1,5 +1,6 @@
 import ArgumentParser
 import AudioChunker
+import BatchPrediction
 import BoundedMemory
 import DataMeasures
 import DatasetReader
@@ -57,10 +58,13 @@ struct CommandFailure: Error, CustomStringConvertible {
                     ? error.explanation : Message(verbatim: TerminalText.plain(error.description)))
             gate = error.gate
             if error.code == .gateFailed { exitCode = 1 }
+        case let error as PredictionError:
+            self.init(error.code, error.message.escapingControlCharacters, path: error.path)
         case let error as PublishError: self.init(error.code.rawValue, TerminalText.plain(error.description))
         case let error as ImportError:
             self.init(error.code, explanation: error.explanation, path: error.path)
-            (row, field) = (error.row, error.field)
+            row = error.row
+            field = error.field
         case let error as TableError: self.init(error.code.rawValue, explanation: error.explanation, path: error.path)
         case let error as TranscriptError: self.init("invalid", explanation: error.explanation, path: error.path)
         case let error as FileError: self.init("unwritable", error.description, path: error.path)

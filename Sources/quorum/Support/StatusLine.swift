@@ -1,8 +1,9 @@
+import BatchPrediction
 import DataMeasures
 import Foundation
 
 /// Shows what a command is doing on one redrawn line of standard error. Silent unless that is a terminal.
-struct StatusLine {
+struct StatusLine: PredictionStatus {
     private let width: Int?
     private let printsLines: Bool
     /// The part of the whole work that this line reports on.
@@ -19,8 +20,10 @@ struct StatusLine {
 
     /// A line for the work before `fraction`, and one for the rest. Each counts from 0 to 1.
     func divided(at fraction: Double) -> (StatusLine, StatusLine) {
-        var (first, rest) = (self, self)
-        (first.span, rest.span) = (span.lowerBound...overall(fraction), overall(fraction)...span.upperBound)
+        var first = self
+        var rest = self
+        first.span = span.lowerBound...overall(fraction)
+        rest.span = overall(fraction)...span.upperBound
         return (first, rest)
     }
 

@@ -7,6 +7,7 @@ import pytest
 
 from support.browser import log_in
 from support.models import ModelServer, transcribe_tones
+from support.paused_speech import SENTENCES, paused_speech
 from support.predict import Predict
 from support.program import quorum_binary
 from support.python_package import quorum_data
@@ -101,6 +102,41 @@ def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed)
     assert_within(cues, label, length, lines, seconds)
 
 
+def test_a_typed_transcript_follows_the_speech(site, tmp_path):
+    audio, starts = paused_speech(1, 0.3, 6, music=5)
+    talk = Talk(site, tmp_path, audio).correct(" ".join(SENTENCES.values()))
+    assert [start for start, *_ in talk.captions()] == pytest.approx(starts, abs=0.25)
+    assert [start for word, start, *_ in talk.words() if word.istitle()] == pytest.approx(starts, abs=0.25)
+    assert "pause of more than 2 s" in talk.run("ljspeech").stderr
+
+
+def test_short_pauses_do_not_trouble_a_voice(site, tmp_path):
+    talk = Talk(site, tmp_path, paused_speech(0.2, 1, 0.5)[0]).correct(" ".join(SENTENCES.values()))
+    talk.export("ljspeech")
+    assert "pause" not in talk.warnings
+
+
+def test_an_imported_cue_stays_whole_across_a_pause(site, tmp_path):
+    text = "Enter your password. The leader has left."
+    talk = Talk(site, tmp_path, paused_speech(2, 3)[0]).load("talk.srt", srt([(0.5, 11, text, [])]), "annotations")
+    assert talk.captions("--max-cue-seconds=20") == [(0.5, 11, text)]
+
+
+def test_a_fast_cue_uses_the_silence_after_it(site, tmp_path):
+    words = spoken("Nobody expected anything remarkable there. Everybody crossed the mountains safely.", step=0.25)
+    first, second = Talk(site, tmp_path).draft(words, "annotations").captions()
+    assert first[1] == second[0] == words[5][1]
+    assert len(second[2]) / (second[1] - second[0]) == pytest.approx(17, abs=0.1)
+
+
+@pytest.mark.parametrize("sentences", [
+    ["Wir sprachen z. B. mit Prof. Lindner über ca. 20 Stellen.", "Dann fuhren wir nach Ulm.", "Dort war es schön."],
+    ["Ayer vino la Sra. Ruiz a ver a la Dra. Vidal.", "Nadie lo sabía aún."]])
+def test_abbreviations_do_not_end_cues(site, tmp_path, sentences):
+    cues = Talk(site, tmp_path).draft(spoken(" ".join(sentences)), "annotations").captions()
+    assert [" ".join(text.split()) for *_, text in cues] == sentences
+
+
 def test_predict_writes_the_captions_of_a_recording(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_BIN", str(quorum_binary()))
     (recording := tmp_path / "talk.wav").write_bytes(TALK)
@@ -138,7 +174,7 @@ def test_the_page_downloads_captions(site, talk, new_page):
     with page.expect_download() as download:
         page.locator("[data-t='download.start']").click()
     with zipfile.ZipFile(download.value.path()) as archive:
-        [name] = (name for name in archive.namelist() if name.endswith(".srt"))
+        [name] = (name for name in archive.namelist() if name.endswith("captions/talk.srt"))
         assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()
 
     page.goto(f"/projects/{talk.project['id']}/versions")

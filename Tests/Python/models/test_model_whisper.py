@@ -63,7 +63,8 @@ def test_audio_beyond_thirty_seconds_keeps_its_times(whisper):
     assert [word["word"].lower() for word in words] == 2 * words_of(SENTENCE)
     for index, word in enumerate(words):
         offset = 32 * (index >= len(words) / 2)
-        assert offset <= word["start"] < word["end"] <= offset + len(speech) / rate
+        # A word may include the pause before or after it.
+        assert max(offset, word["start"]) < min(word["end"], offset + len(speech) / rate)
 
 
 def test_plain_formats_and_silence(whisper):

@@ -98,8 +98,14 @@ class Talk:
 
     def job(self, **request) -> str:
         """Exports on the server, and returns the text of the only shard."""
+        path = self.export_on_server(**{"fail_on": "none"} | request)
+        [shard] = self.site.lead.call("GET", path)["shards"]
+        return download(self.site.lead, f"{path}/{shard['path']}").decode()
+
+    def export_on_server(self, **request) -> str:
+        """Returns the export's path in the API."""
         client, path = self.site.lead, f"{self.root}/versions/{self.freeze()['name']}/exports"
-        job = client.call("POST", path, {"fail_on": "none"} | request)
+        job = client.call("POST", path, request)
 
         def has_ended() -> bool:
             jobs = client.call("GET", f"{self.root}/version-jobs")["jobs"]
@@ -108,5 +114,4 @@ class Talk:
 
         wait_for(has_ended, "the export", 400)
         assert job["state"] == "done", job
-        [shard] = client.call("GET", f"{path}/{job['export_name']}")["shards"]
-        return download(client, f"{path}/{job['export_name']}/{shard['path']}").decode()
+        return f"{path}/{job['export_name']}"

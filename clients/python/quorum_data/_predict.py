@@ -22,6 +22,8 @@ def predict(
     endpoint: str | None = None,
     model: str,
     out: StrPath,
+    captions: Literal["srt", "vtt"] | None = None,
+    overwrite: bool = False,
     api: Literal["transcriptions", "chat", "label-studio"] | None = None,
     kind: Literal["transcription", "classification", "multilabel", "rating", "span", "pairwise"] | None = None,
     labels: Iterable[str] | None = None,
@@ -40,6 +42,8 @@ def predict(
             such as `openai/whisper-small` or the folder of a tuned one; this needs `quorum-data[models]`.
         out: The `.jsonl` file that keeps the predictions, for `quorum import --as predictions`, or a new `.srt` or
             `.vtt` file for the captions of one recording.
+        captions: Write `NAME.srt` or `NAME.vtt` into the folder `out` for each recording that has none there.
+        overwrite: Replace existing captions.
         api: The protocol. The default is `transcriptions` for transcripts, and `chat` for other questions.
         kind: The question. The default is a classification with `labels`, a rating with `scale`, or a transcript.
         labels: The labels to choose from.
@@ -51,13 +55,14 @@ def predict(
 
     Returns:
         The rows of `out`, in the order of the answers, with the `label` and `score` of each chunk, passage or row.
-        For captions, the `start`, `end` and `text` of each cue.
+        For one caption file, the `start`, `end` and `text` of each cue. With `captions`, the `recording`, `out` and
+        number of `cues` of each new file.
 
     Raises:
         CommandError: An input cannot be read, or the run stopped. What was answered until then is in `out`.
 
     Warns:
-        QuorumWarning: Some items failed, and have no row.
+        QuorumWarning: Some items failed, and have no row, or a recording sounds like another `language`.
 
     Example:
         >>> transcripts = quorum_data.predict("talk.wav", endpoint=endpoint, model="whisper", out="transcripts.jsonl")
@@ -72,9 +77,9 @@ def predict(
     with Command("predict") as command:
         command.add_operands([source.file(command)] if source.adapter else source.paths)
         command.add_options(endpoint=endpoint, model=model, api=api, kind=kind, labels=comma_separated(labels))
-        command.add_options(scale=scale and f"{scale[0]}-{scale[1]}", **options)
+        command.add_options(scale=scale and f"{scale[0]}-{scale[1]}", captions=captions, **options)
         command.add_paths(out=out, guidelines=guidelines)
-        command.add_flags(retry_failed=retry_failed, json=True, progress=True)
+        command.add_flags(retry_failed=retry_failed, overwrite=overwrite, json=True, progress=True)
         summary = command.run(progress)
 
     if stop := summary.get("stopped"):
@@ -82,6 +87,11 @@ def predict(
     for failure in summary["failures"]:
         message = f"{failure['count']} failed, first {failure['first']}: {failure['message']}"
         warnings.warn(message, QuorumWarning, stacklevel=2)
+    for each in summary["language_mismatches"]:
+        message = f"{each['recording']} is transcribed as {each['stated']}, but sounds like {each['detected']}"
+        warnings.warn(message, QuorumWarning, stacklevel=2)
+    if captions:
+        return default_adapter().from_records(summary["files"], first=["recording", "out", "cues"])
     if "cues" in summary:
         records = [_with_floats(cue) for cue in summary["cues"]]
     else:

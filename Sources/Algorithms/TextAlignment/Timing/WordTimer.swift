@@ -14,6 +14,7 @@ struct WordTimer {
 
     private let time: ClosedRange<Double>
     private let parts: [TimedText]
+    private let pauses: [Range<Double>]
     private let text: SplitText
     private let draft: SplitText
     /// For each word of the draft. The words of a part share its time.
@@ -22,11 +23,13 @@ struct WordTimer {
     private var words: [TimedWords.Word] = []
     private var pace = Self.usualPace
 
-    init(_ transcript: String, during time: ClosedRange<Double>, parts all: [TimedText]) {
+    init(_ transcript: String, during time: ClosedRange<Double>, parts all: [TimedText], pauses: [Range<Double>]) {
+        self.pauses = pauses
         self.time = time
         parts = all.filter { $0.end >= time.lowerBound && $0.start <= time.upperBound }
         var vocabulary = Vocabulary()
-        let (written, ranges) = (WordBreaks.words(in: transcript), WordBreaks.ranges(in: transcript))
+        let written = WordBreaks.words(in: transcript)
+        let ranges = WordBreaks.ranges(in: transcript)
         let drafted = parts.map { WordBreaks.words(in: $0.text) }
         text = SplitText(words: written, vocabulary: &vocabulary)
         draft = SplitText(words: drafted.flatMap { $0 }, vocabulary: &vocabulary)
@@ -69,9 +72,11 @@ struct WordTimer {
 
     /// Groups the matches of tokens, so that each word of either side is in at most one pair.
     private mutating func pair(_ matches: [Match]) {
-        let (textWords, draftWords) = (text.wordsOfTokens, draft.wordsOfTokens)
+        let textWords = text.wordsOfTokens
+        let draftWords = draft.wordsOfTokens
         for match in matches {
-            let (word, drafted) = (textWords[match.text], draftWords[match.speech])
+            let word = textWords[match.text]
+            let drafted = draftWords[match.speech]
             guard let last = pairs.last, last.text.contains(word) || last.draft.contains(drafted) else {
                 pairs.append(Pair(text: word..<word + 1, draft: drafted..<drafted + 1, isExact: match.isExact))
                 continue
@@ -94,24 +99,29 @@ struct WordTimer {
 
     /// Gives words the time of those that they replace, without the pauses between these.
     private mutating func place(_ pair: Pair) {
-        let (own, drafted) = (text.shares(of: 0...1, among: pair.text), draft.shares(of: 0...1, among: pair.draft))
-        var (word, slot) = (0, 0)
+        let own = text.shares(of: 0...1, among: pair.text)
+        let drafted = draft.shares(of: 0...1, among: pair.draft)
+        var word = 0
+        var slot = 0
         while word < own.count {
             // The words whose middle is in one slot share it, and a word takes all slots whose middle it covers.
-            var (wordEnd, slotEnd) = (word + 1, slot + 1)
+            var wordEnd = word + 1
+            var slotEnd = slot + 1
             if own.count != drafted.count {
                 while wordEnd < own.count, own[wordEnd].middle < drafted[slot].upperBound { wordEnd += 1 }
                 while slotEnd < drafted.count, drafted[slotEnd].middle < own[wordEnd - 1].upperBound { slotEnd += 1 }
                 if slotEnd == drafted.count { wordEnd = own.count }
             }
-            let (first, last) = (slots[pair.draft.lowerBound + slot], slots[pair.draft.lowerBound + slotEnd - 1])
+            let first = slots[pair.draft.lowerBound + slot]
+            let last = slots[pair.draft.lowerBound + slotEnd - 1]
             let range = pair.text.lowerBound + word..<pair.text.lowerBound + wordEnd
             spread(range, from: first.time.lowerBound, to: last.time.upperBound)
             for index in range {
                 words[index].isEstimated = !isMeasured(pair)
                 words[index].cue = parts[first.part].kind == .cue ? first.part : nil
             }
-            (word, slot) = (wordEnd, slotEnd)
+            word = wordEnd
+            slot = slotEnd
         }
     }
 
@@ -120,8 +130,10 @@ struct WordTimer {
         guard !gap.text.isEmpty else { return }
         let isReplacement = text.length(of: gap.text) <= 2 * draft.length(of: gap.draft) + 8
         if gap.text.count <= gap.draft.count || isReplacement && !gap.draft.isEmpty { return place(gap) }
-        let (first, end) = (gap.text.lowerBound, gap.text.upperBound)
-        let (before, after) = (first > 0 ? words[first - 1] : nil, end < words.count ? words[end] : nil)
+        let first = gap.text.lowerBound
+        let end = gap.text.upperBound
+        let before = first > 0 ? words[first - 1] : nil
+        let after = end < words.count ? words[end] : nil
         let from = max(min(before?.end ?? time.lowerBound, after?.start ?? .infinity), before?.start ?? 0)
         let to = max(from, after?.start ?? time.upperBound)
         // In a long pause, words stay with the sentence or clause that they are part of.
@@ -132,8 +144,12 @@ struct WordTimer {
                 ? end
                 : (first...end).last(where: text.startsSentence)
                     ?? (first...end).last { words[$0 - 1].text.last?.isPunctuation == true } ?? first
-        let (head, tail) = (first..<boundary, boundary..<end)
-        if to - from <= 2 * seconds(for: gap.text) || pairs.isEmpty {
+        let head = first..<boundary
+        let tail = boundary..<end
+        let room = pauses.gaps(in: from...to).seconds / seconds(for: gap.text)
+        if (0.5...2).contains(room) || pairs.isEmpty {
+            spread(gap.text, from: from, to: to, avoiding: pauses)
+        } else if to - from <= 2 * seconds(for: gap.text) {
             spread(gap.text, from: from, to: to)
         } else {
             spread(head, from: from, to: from + seconds(for: head))
@@ -144,20 +160,27 @@ struct WordTimer {
         for index in gap.text { words[index].cue = (head.contains(index) ? before : after)?.cue }
     }
 
-    /// Divides the time of each caption among the words that it has now.
+    /// Divides the time of each caption among the words that it has now. Its own start and end stay.
     private mutating func spreadOverCues() {
         var first = 0
         while first < words.count {
             let cue = words[first].cue
             let run = words[first...].prefix { $0.cue == cue }.indices
-            if let cue { spread(run, from: parts[cue].start, to: parts[cue].end) }
+            if let cue {
+                spread(run, from: parts[cue].start, to: parts[cue].end, avoiding: pauses)
+                words[first].start = parts[cue].start
+                words[run.upperBound - 1].end = parts[cue].end
+            }
             first = run.upperBound
         }
     }
 
-    private mutating func spread(_ range: Range<Int>, from start: Double, to end: Double) {
-        for (index, share) in zip(range, text.shares(of: start...max(start, end), among: range)) {
-            (words[index].start, words[index].end) = (share.lowerBound, share.upperBound)
+    private mutating func spread(
+        _ range: Range<Int>, from start: Double, to end: Double, avoiding pauses: [Range<Double>] = []
+    ) {
+        for (index, share) in zip(range, text.shares(of: start...max(start, end), among: range, avoiding: pauses)) {
+            words[index].start = share.lowerBound
+            words[index].end = share.upperBound
         }
     }
 
@@ -174,7 +197,8 @@ struct WordTimer {
         for (index, var word) in words.enumerated() {
             if let own = partsOfWords[index] {
                 if !word.followsSpace, partsOfWords[index - 1] == own, var earlier = joined.popLast() {
-                    (earlier.text, earlier.end) = (earlier.text + word.text, word.end)
+                    earlier.text = earlier.text + word.text
+                    earlier.end = word.end
                     word = earlier
                 }
                 word.isEstimated = word.start != parts[own.lowerBound].start || word.end != parts[own.upperBound].end
@@ -182,21 +206,6 @@ struct WordTimer {
             joined.append(word)
         }
         return joined
-    }
-}
-
-extension SplitText {
-    /// Divides a time among words by their lengths. The outer ends stay exact.
-    fileprivate func shares(of time: ClosedRange<Double>, among range: Range<Int>) -> [ClosedRange<Double>] {
-        let total = length(of: range)
-        var (start, done) = (time.lowerBound, 0)
-        return range.map { word in
-            done += words[word].length
-            let seconds = (time.upperBound - time.lowerBound) * Double(done) / Double(max(total, 1))
-            let end = done == total ? time.upperBound : min(time.lowerBound + seconds, time.upperBound)
-            defer { start = end }
-            return start...end
-        }
     }
 }
 

@@ -1,13 +1,16 @@
 internal import Consensus
 internal import QuorumCore
+internal import TextAlignment
 
 /// The layout of the LJ Speech corpus, for text-to-speech. It has no splits, so each split is a corpus of its own.
 struct LJSpeechFormat: DatasetFormat {
     static let info = FormatInfo(
         name: "ljspeech", title: "LJSpeech", summary: "train/metadata.csv and train/wavs/, for text-to-speech.",
-        kinds: [.transcription], media: [.audio], storesExtraColumns: false, sharding: .perSplit, suggestedTags: .omit)
+        kinds: [.transcription], media: [.audio], storesExtraColumns: false, sharding: .perSplit, suggestedTags: .omit,
+        checksPauses: true)
 
     private static let delimiter: Unicode.Scalar = "|"
+    private static let maxPauseSeconds = 2.0
 
     private let firstSplit: Split
     private let wav: WAVConversion
@@ -29,9 +32,18 @@ struct LJSpeechFormat: DatasetFormat {
             ? "the transcript replaces the imported spelled-out text, which may no longer match it" : nil
     }
 
+    static func caveat(forTimesOf example: Example, options: ExportOptions) -> Message? {
+        let pauses = example.activity?.pauses(around: example.answer) ?? []
+        guard pauses.contains(where: { $0.upperBound - $0.lowerBound > maxPauseSeconds }) else { return nil }
+        return
+            "the clip has a pause of more than 2 s, which a voice would learn; cut the recording into shorter tasks, "
+            + "or at the segments of its transcript"
+    }
+
     /// The imported `five dollars` for `$5`, if its words differ, and whether it was written for this very transcript.
     private static func spelledOut(_ example: Example) -> (text: String, isCurrent: Bool)? {
-        let (fields, label) = (example.importedFields, example.label.label)
+        let fields = example.importedFields
+        let label = example.label.label
         guard let text = SpelledOutText.text(in: { fields[$0].text }), SpelledOutText.differs(text, from: label)
         else { return nil }
         let original = fields[SpelledOutText.originalField].text ?? ""

@@ -7,8 +7,12 @@ struct SRTFormat: SubtitleFormat {
     static let fileExtension = "srt"
 
     let limits: CaptionLimits?
+    let plannedShards: [PlannedShard]
 
-    init(_ context: ExportContext) { limits = context.options.captions }
+    init(_ context: ExportContext) {
+        limits = context.options.captions
+        plannedShards = context.shards
+    }
 
     var layout: FormatLayout {
         makeLayout(
@@ -25,5 +29,9 @@ struct SRTFormat: SubtitleFormat {
 
     static func document(of captions: [Caption]) -> String {
         zip(1..., captions).map { "\($0)\n\($1.times(decimalMark: ","))\n\($1.text)\n\n" }.joined()
+    }
+
+    static func document(ofBlocks blocks: [[Substring]]) -> String {
+        zip(1..., blocks).map { "\($0)\n\($1.dropFirst().joined(separator: "\n"))\n\n" }.joined()
     }
 }

@@ -32,8 +32,10 @@ extension TimelineFormat {
     ///   - imports: The Python statement that imports the reader.
     ///   - reader: A Python expression that reads the file at `path`.
     func makeLayout(mediaType: String, content: String, note: String, imports: String, reader: String) -> FormatLayout {
-        FormatLayout(
-            mediaType: mediaType, columns: [], files: [("SPLIT/SOURCE.\(Self.fileExtension)", content)],
+        let hasCaptions = self is any SubtitleFormat
+        let captions = hasCaptions ? [("captions/NAME.\(Self.fileExtension)", "the same, named after the source")] : []
+        return FormatLayout(
+            mediaType: mediaType, columns: [], files: [("SPLIT/SOURCE.\(Self.fileExtension)", content)] + captions,
             notes: [
                 note,
                 "Times refer to the source files, which are not included; `lineage.jsonl` names them. A gap is not "
@@ -43,7 +45,7 @@ extension TimelineFormat {
                 import glob
                 \(imports)
 
-                paths = sorted(glob.glob("PATH/TO/THIS/FOLDER/*/*.\(Self.fileExtension)"))
+                paths = sorted(glob.glob("PATH/TO/THIS/FOLDER/\(hasCaptions ? "captions" : "*")/*.\(Self.fileExtension)"))
                 data = [\(reader) for path in paths]
                 """)
     }

@@ -7,8 +7,12 @@ struct WebVTTFormat: SubtitleFormat {
     static let fileExtension = "vtt"
 
     let limits: CaptionLimits?
+    let plannedShards: [PlannedShard]
 
-    init(_ context: ExportContext) { limits = context.options.captions }
+    init(_ context: ExportContext) {
+        limits = context.options.captions
+        plannedShards = context.shards
+    }
 
     var layout: FormatLayout {
         makeLayout(
@@ -31,5 +35,9 @@ struct WebVTTFormat: SubtitleFormat {
             return [caption.id, caption.times(decimalMark: "."), text].compactMap(\.self).joined(separator: "\n")
         }
         return "WEBVTT\n\n\(blocks.joined(separator: "\n\n"))\n"
+    }
+
+    static func document(ofBlocks blocks: [[Substring]]) -> String {
+        "WEBVTT\n" + blocks.map { "\n\($0.joined(separator: "\n"))\n" }.joined()
     }
 }

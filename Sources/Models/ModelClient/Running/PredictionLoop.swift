@@ -128,6 +128,7 @@ package struct PredictionLoop: Sendable {
             let response = try await predictor.predict(batch)
             state.isResponding = true
             usage = response.usage ?? estimate
+            if let language = response.detectedLanguage { try await queue.didDetect(language, in: batch[0]) }
             try await record(response.outcomes)
             return response.outcomes == nil ? .followUp : .none
         } catch let error as ModelError {

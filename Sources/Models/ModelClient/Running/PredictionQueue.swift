@@ -20,6 +20,9 @@ package protocol PredictionQueue: Sendable {
     ///   - correction: What the request used, minus the estimate.
     func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) async throws
 
+    /// Records the language that the model heard in an item's recording. This may be repeated.
+    func didDetect(_ language: String, in item: ModelItem) async throws
+
     /// Reports the problem that holds up the run. It lasts until outcomes are recorded after the delay.
     func isRetrying(after problem: ModelProblem, in delay: Duration) async throws
 }

@@ -16,8 +16,9 @@ struct FormRecogniser: Predictor {
     func estimatedUsage(of items: [ModelItem]) -> ModelUsage { recogniser.estimatedUsage(of: items) }
 
     func predict(_ items: [ModelItem]) async throws -> ModelResponse {
-        let response = try await recogniser.predict(items)
-        return ModelResponse(outcomes: response.outcomes?.map(inForm), usage: response.usage)
+        var response = try await recogniser.predict(items)
+        response.outcomes = response.outcomes?.map(inForm)
+        return response
     }
 
     /// The offsets of the words stay those in the transcript.

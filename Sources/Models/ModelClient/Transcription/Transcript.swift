@@ -1,4 +1,5 @@
 import QuorumCore
+import TextAlignment
 
 /// The words of a model's transcript, as its text spells them, with their times and confidences.
 struct Transcript {
@@ -36,18 +37,33 @@ struct Transcript {
         }
     }
 
+    /// Moves the words out of the pauses, so that each also goes to the chunk in which it is spoken.
+    func placed(on activity: SpeechActivity?) -> Transcript {
+        guard let activity else { return self }
+        var placed = words
+        for (index, timed) in zip(words.indices.filter { words[$0].extent != nil }, activity.placing(timing))
+        where words[index].extent != timed.start...timed.end {
+            placed[index].extent = timed.start...timed.end
+            placed[index].time = timed.middle
+        }
+        return Transcript(words: placed)
+    }
+
     /// Deals the words out to the adjacent chunks that make up the audio. Each word goes to one chunk, in order,
     /// and its time then counts from the start of that chunk.
     ///
     /// - Parameter durations: The lengths of the chunks in seconds.
     func divided(amongChunksOf durations: [Double]) -> [Transcript] {
         var chunks = [[Word]](repeating: [], count: durations.count)
-        var (chunk, start, end) = (0, 0.0, durations.first ?? 0)
+        var chunk = 0
+        var start = 0.0
+        var end = durations.first ?? 0
         let whole = 0...durations.reduce(0, +)
         for var word in words {
             while chunk + 1 < durations.count, let time = word.time, time >= end {
                 chunk += 1
-                (start, end) = (end, end + durations[chunk])
+                start = end
+                end = end + durations[chunk]
             }
             word.time = word.time.map { min(max($0, start), end) - start }
             word.extent = (word.extent?.clamped(to: whole)).map { $0.lowerBound - start...$0.upperBound - start }
@@ -79,7 +95,8 @@ struct Transcript {
         var answer = ModelAnswer(
             label: String(String.UnicodeScalarView(text)), score: confidences.map(\.confidence).min(),
             words: confidences)
-        (answer.times, answer.timing) = (times, timing)
+        answer.times = times
+        answer.timing = timing
         return .answer(answer)
     }
 }
@@ -90,7 +107,8 @@ extension Transcript {
     /// - Parameter confidence: For words that no piece covers.
     init(_ text: String, pieces: [Piece], confidence: Double? = nil) {
         let text = String(text.unicodeScalars.filter { $0 != "\0" })
-        let (bytes, ranges) = (Array(text.utf8), WordBreaks.ranges(in: text))
+        let bytes = Array(text.utf8)
+        let ranges = WordBreaks.ranges(in: text)
         let scalars = Array(text.unicodeScalars)
         let starts = Self.locate(pieces, in: scalars)
         func scalarCount(_ range: Range<Int>) -> Int { bytes[range].count { !UTF8.isContinuation($0) } }

@@ -1,6 +1,7 @@
 import Foundation
 import QuorumCore
 import Synchronization
+import Transcripts
 
 /// Calls OpenAI's transcription API with windows of adjacent chunks, so that the model hears each word in context.
 ///
@@ -20,6 +21,8 @@ final class TranscriptionClient: Predictor {
 
     /// Generous rates for the spending limit, for models that bill audio by the token.
     private static let maxTokensPerSecond = (input: 50.0, output: 15.0)
+    /// A language that was detected in fewer words is too often wrong to apply to the rest of a recording.
+    private static let minWordsForLanguage = 8
 
     let isPaid: Bool
     private let settings: ModelSettings
@@ -32,6 +35,8 @@ final class TranscriptionClient: Predictor {
     private let dialect: Mutex<TranscriptionDialect>
     /// The IDs of the items whose `verbose_json` was empty or without word times, and which are sent again for `json`.
     private let doubtfulItems = Mutex<Set<Int64>>([])
+    /// By recording, for those without a stated language.
+    private let detectedLanguages = Mutex<[Int64?: String]>([:])
 
     init(_ settings: ModelSettings, server: ModelServer, audio: any ModelAudio, draft: SegmentDraft?) {
         self.settings = settings
@@ -64,17 +69,20 @@ final class TranscriptionClient: Predictor {
 
     func predict(_ items: [ModelItem]) async throws -> ModelResponse {
         let chunks = try AudioWindow.chunks(of: items)
-        let (item, isWindow) = (items[0], items.count > 1)
+        let item = items[0]
+        let isWindow = items.count > 1
         let known = capabilities.withLock { $0[item.language] } ?? Capabilities()
         let avoidsVerboseJSON = known.avoidsVerboseJSON || doubtfulItems.withLock { $0.contains(item.id) }
         let styles = styles(isWindow: isWindow, avoidsVerboseJSON: avoidsVerboseJSON)
-        let candidates = TranscriptionRequest.candidates(styles, forLanguage: item.language).filter {
+        let language = item.language ?? item.detectedLanguage ?? detectedLanguages.withLock { $0[item.recording] }
+        let candidates = TranscriptionRequest.candidates(styles, forLanguage: language).filter {
             !known.rejected.contains($0)
         }
         var dialect = dialect.withLock { $0 }
         let (reply, request) = try await send(
             audio.wav(of: chunks), trying: candidates, accepted: known.accepted, in: &dialect)
-        let response = try JSONDecoder.response(TranscriptionResponse.self, from: reply.body)
+        var response = try JSONDecoder.response(TranscriptionResponse.self, from: reply.body)
+        response.activity = items.activity
         let usage = response.usage(estimate: estimatedUsage(of: items))
         let missedLanguage = dialect.learn(from: response, software: reply.software, to: request)
         self.dialect.withLock { $0.merge(dialect) }
@@ -95,6 +103,11 @@ final class TranscriptionClient: Predictor {
             return request.style == .timed && !learned.hasEverHadWordTimes
         }
         guard !missedLanguage else { return ModelResponse(outcomes: nil, usage: usage) }
+        if language == nil, transcript.words.count >= Self.minWordsForLanguage {
+            detectedLanguages.withLock {
+                $0[item.recording] = $0[item.recording] ?? WhisperLanguage.requestCode(of: response.language)
+            }
+        }
         if let draft { return ModelResponse(outcomes: [draft.outcome(of: response, for: chunks[0])], usage: usage) }
         guard !isWindow || transcript.isTimed && !isDoubtful else {
             throw ModelError(.incompleteResponse, detail: "it has no word times", usage: usage)
@@ -105,8 +118,10 @@ final class TranscriptionClient: Predictor {
             return ModelResponse(outcomes: nil, usage: usage)
         }
         doubtfulItems.withLock { _ = $0.remove(item.id) }
-        return ModelResponse(
+        var result = ModelResponse(
             outcomes: transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome), usage: usage)
+        result.detectedLanguage = detectedLanguages.withLock { $0[item.recording] }
+        return result
     }
 
     /// The most useful first.

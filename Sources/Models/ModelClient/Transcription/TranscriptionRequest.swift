@@ -1,3 +1,5 @@
+import Transcripts
+
 /// The optional fields of a request of the transcription API.
 struct TranscriptionRequest: Hashable {
     /// What a request asks for. No model supports all of them.
@@ -12,30 +14,18 @@ struct TranscriptionRequest: Hashable {
         case diarised
     }
 
-    /// The languages that Whisper knows by another code than BCP 47's.
-    private static let whisperCodes = [
-        "nb": "no", "jv": "jw", "fil": "tl", "cmn": "zh", "iw": "he", "in": "id", "ji": "yi", "mo": "ro",
-    ]
-
     let style: Style
-    /// An ISO 639-1 code.
+    /// An ISO 639-1 code, or Whisper's own.
     let language: String?
 
     /// The requests to try, best first. Those without the language come last, because a wrong guess spoils every word.
     ///
     /// - Parameter tag: A BCP 47 tag.
     static func candidates(_ styles: [Style], forLanguage tag: String?) -> [TranscriptionRequest] {
-        let languages: [String?] = code(of: tag).map { [$0, nil] } ?? [nil]
+        let languages: [String?] = WhisperLanguage.requestCode(of: tag).map { [$0, nil] } ?? [nil]
         return languages.flatMap { language in
             styles.map { TranscriptionRequest(style: $0, language: language) }
         }
-    }
-
-    /// The ISO 639-1 code that Whisper has for a BCP 47 tag.
-    static func code(of tag: String?) -> String? {
-        let subtag = tag?.prefix(while: \.isLetter).lowercased() ?? ""
-        let code = whisperCodes[subtag] ?? subtag
-        return code.count == 2 ? code : nil
     }
 
     func form(of wav: [UInt8], model: String, prompt: String?, in dialect: TranscriptionDialect) -> MultipartForm {

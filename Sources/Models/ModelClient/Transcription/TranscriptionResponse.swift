@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import TextAlignment
 
 /// A response of the transcription API, in the formats `json`, `verbose_json` and `diarized_json`.
 ///
@@ -63,6 +64,8 @@ struct TranscriptionResponse: Decodable {
     let language: String?
     /// Whether there is a list of languages, as from `gpt-transcribe`.
     let listsLanguages: Bool
+    /// When somebody speaks in the audio that was sent. The caller sets it to correct the word times.
+    var activity: SpeechActivity?
 
     init(from decoder: any Decoder) throws {
         let response = try decoder.container(keyedBy: CodingKeys.self)
@@ -110,7 +113,7 @@ struct TranscriptionResponse: Decodable {
             let extent = word.start.map { $0...max($0, word.end ?? $0) }
             return Transcript.Piece(text: word.word, time: time, confidence: confidence, extent: extent)
         }
-        return Transcript(text, pieces: pieces)
+        return Transcript(text, pieces: pieces).placed(on: activity)
     }
 
     /// - Parameter estimate: Stands for what the server does not report, so that the spending limit still holds.

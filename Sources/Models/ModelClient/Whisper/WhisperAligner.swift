@@ -1,6 +1,7 @@
 import Foundation
 import ModelRuntime
 package import QuorumCore
+import Transcripts
 
 /// Finds when the words of a known transcript are spoken. The model stays loaded for as long as this value lives.
 package struct WhisperAligner: Sendable {
@@ -27,7 +28,7 @@ package struct WhisperAligner: Sendable {
     /// - Parameter passages: What is said in the chunk. Like the result, they count seconds of its source.
     package func words(of passages: [TimedText], in chunk: AudioSpan, language: String?) async throws -> [TimedText] {
         let request = Request(
-            wav: Data(try await audio.wav(of: [chunk])), language: TranscriptionRequest.code(of: language),
+            wav: Data(try await audio.wav(of: [chunk])), language: WhisperLanguage.requestCode(of: language),
             passages: passages.map { Passage(text: $0.text, start: $0.start - chunk.start, end: $0.end - chunk.start) })
         let response: TranscriptionResponse = try await process.withModel { try await $0.reply(to: request) }
         return response.transcript.timing.map { $0.clamped(to: 0...chunk.duration).moved(by: chunk.start) }

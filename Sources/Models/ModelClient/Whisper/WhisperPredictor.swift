@@ -1,11 +1,16 @@
 import Foundation
 import ModelRuntime
 import QuorumCore
+import Synchronization
+import Transcripts
 
 /// Transcribes windows of adjacent chunks with a model on this machine.
 final class WhisperPredictor: Predictor {
     /// How long the model stays loaded after a run. Each of a series of uploads starts a run of its own.
     private static let idleTime: Duration = .seconds(30)
+    /// A less certain language is used for its recording, but is not reported.
+    private static let minLanguageProbability = 0.8
+    private static let minLanguageSeconds = 3.0
 
     let isPaid: Bool
     private let settings: ModelSettings
@@ -13,6 +18,9 @@ final class WhisperPredictor: Predictor {
     /// Set if segments are wanted. Each chunk is then sent alone.
     private let draft: SegmentDraft?
     private let version: String?
+    private let isEnglishOnly: Bool
+    /// By recording.
+    private let languages = Mutex<[Int64?: WhisperProcess.DetectedLanguage]>([:])
     private let process: WhisperProcess
     private let onDownload: PythonModel.DownloadHandler
 
@@ -26,6 +34,7 @@ final class WhisperPredictor: Predictor {
         self.onDownload = onDownload
         isPaid = settings.isPaid(hasKey: false)
         version = model.version
+        isEnglishOnly = model.isEnglishOnly
         process = .shared(for: model)
     }
 
@@ -50,16 +59,48 @@ final class WhisperPredictor: Predictor {
 
     func predict(_ items: [ModelItem]) async throws -> ModelResponse {
         let chunks = try AudioWindow.chunks(of: items)
-        let request = WhisperProcess.Request(
-            wav: Data(try await audio.wav(of: chunks)), language: TranscriptionRequest.code(of: items[0].language),
-            prompt: settings.prompt)
-        let response: TranscriptionResponse = try await process.withModel { model in
+        let wav = Data(try await audio.wav(of: chunks))
+        let sample = items[0].languageSample.isEmpty ? chunks : items[0].languageSample
+        let detected = try await detectLanguage(of: items[0]) {
+            sample == chunks ? wav : Data(try await audio.wav(of: sample))
+        }
+        var response: TranscriptionResponse = try await reply(
+            to: WhisperProcess.Request(
+                wav: wav, language: WhisperLanguage.requestCode(of: items[0].language),
+                detected: items[0].detectedLanguage ?? detected?.language, prompt: settings.prompt))
+        response.activity = items.activity
+        let outcomes =
+            draft.map { [$0.outcome(of: response, for: chunks[0])] }
+            ?? response.transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome)
+        var result = ModelResponse(outcomes: outcomes)
+        if let detected, detected.probability >= Self.minLanguageProbability,
+            sample.map(\.duration).reduce(0, +) >= Self.minLanguageSeconds
+        {
+            result.detectedLanguage = detected.language
+        }
+        return result
+    }
+
+    /// Asks the model once for each recording, even if a language is stated, because that may be wrong.
+    ///
+    /// - Returns: Nil if an earlier run has detected it, or if the model cannot.
+    private func detectLanguage(of item: ModelItem, in wav: () async throws -> Data) async throws -> WhisperProcess
+        .DetectedLanguage?
+    {
+        guard !isEnglishOnly, item.detectedLanguage == nil else { return nil }
+        if let known = languages.withLock({ $0[item.recording] }) { return known }
+        // A damaged chunk in the sample must not fail the others. It is reported when its own turn comes.
+        guard let sample = try? await wav() else { return nil }
+        let detected: WhisperProcess.DetectedLanguage = try await reply(to: WhisperProcess.LanguageRequest(wav: sample))
+        languages.withLock { $0[item.recording] = detected }
+        return detected
+    }
+
+    private func reply<Reply: Decodable & Sendable>(to request: some Encodable & Sendable) async throws -> Reply {
+        try await process.withModel { model in
             try await withTimeout(.seconds(settings.limits.timeout), throwing: ModelError(.timeout)) {
                 try await model.reply(to: request)
             }
         }
-        if let draft { return ModelResponse(outcomes: [draft.outcome(of: response, for: chunks[0])]) }
-        return ModelResponse(
-            outcomes: response.transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome))
     }
 }

@@ -9,7 +9,19 @@ actor WhisperProcess {
     struct Request: Encodable {
         let wav: Data
         let language: String?
+        /// For a model that does not know `language`, and was not tuned for one.
+        let detected: String?
         let prompt: String?
+    }
+
+    struct LanguageRequest: Encodable {
+        let wav: Data
+        let task = "detect"
+    }
+
+    struct DetectedLanguage: Decodable {
+        let language: String
+        let probability: Double
     }
 
     private struct Reference {
@@ -43,7 +55,8 @@ actor WhisperProcess {
     func withModel<Value: Sendable>(
         onDownload: PythonModel.DownloadHandler = { _ in }, _ body: @Sendable (PythonModel) async throws -> Value
     ) async throws -> Value {
-        let (id, wait) = (UUID(), AsyncStream<Void>.makeStream())
+        let id = UUID()
+        let wait = AsyncStream<Void>.makeStream()
         callers.append((id, wait.continuation))
         defer {
             callers.removeAll { $0.id == id }

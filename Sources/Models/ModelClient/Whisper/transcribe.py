@@ -57,11 +57,17 @@ def load(name: str, on_download: Callable[[float], None]) -> Callable[[dict[str,
     is_folder = Path(name).is_absolute()
     whisper = Whisper(*read_folder(Path(name))) if is_folder else Whisper.load(str(download(name, on_download)))
 
+    def known(language: str | None) -> str | None:
+        return language if language in whisper.languages else None
+
     def transcribe(request: dict[str, Any]) -> dict[str, object]:
         with wave.open(io.BytesIO(base64.b64decode(request["wav"]))) as file:
             samples = numpy.frombuffer(file.readframes(file.getnframes()), "<i2").astype(numpy.float32)
         samples /= 1 << 15
-        language = request["language"] if request.get("language") in whisper.languages else None
+        if request.get("task") == "detect":
+            detected, probability = whisper.detect_language(samples)
+            return {"language": detected, "probability": probability}
+        language = known(request.get("language")) or whisper.tuned_language or known(request.get("detected"))
         if "passages" in request:
             segments = [each for passage in request["passages"] for each in whisper.align(samples, language, **passage)]
         else:

@@ -10,7 +10,7 @@ import numpy
 import torch
 from transformers import WhisperForConditionalGeneration, WhisperProcessor
 
-from whisper_timing import FRAME, RATE, WINDOW, Array, align, pause_near_middle, pauses_in, trim, windows
+from whisper_timing import FRAME, RATE, WINDOW, Array, align, pause_near_middle, windows
 
 # The decoder's 448 positions are shared between the prompt and the transcript.
 MAX_TOKENS = 220
@@ -20,6 +20,8 @@ MAX_TOKENS_PER_SECOND = 50
 
 @dataclass(frozen=True)
 class Word:
+    """Its time may include a pause beside it. Quorum removes that, since it knows where the speech is."""
+
     word: str
     start: float
     end: float
@@ -60,6 +62,8 @@ class Whisper:
             raise ValueError("word times need the alignment_heads of the base model's generation_config.json")
         self.is_multilingual = getattr(self.config, "is_multilingual", False)
         self.languages = sorted(tag.strip("<|>") for tag in self.config.lang_to_id) if self.is_multilingual else ["en"]
+        self.tuned_language: str | None = getattr(self.config, "language", None)
+        self._last_encoded: tuple[Array, Any] | None = None
 
     @classmethod
     def load(cls, name: str) -> "Whisper":
@@ -77,7 +81,17 @@ class Whisper:
             return read(offline=False)
 
     @torch.inference_mode()
+    def detect_language(self, samples: Array) -> tuple[str, float]:
+        """Returns the most likely language of the first 30 seconds, and its probability."""
+        start = torch.tensor([[self.config.decoder_start_token_id]], device=self.model.device)
+        logits = self.model(encoder_outputs=self._encode(samples[: WINDOW * FRAME]), decoder_input_ids=start).logits
+        probabilities = logits[0, 0, [self.config.lang_to_id[f"<|{code}|>"] for code in self.languages]].softmax(dim=0)
+        return self.languages[int(probabilities.argmax())], float(probabilities.max())
+
+    @torch.inference_mode()
     def transcribe(self, samples: Array, language: str | None, prompt: str | None) -> list[Segment]:
+        if self.is_multilingual and not (language or self.tuned_language):
+            language, _ = self.detect_language(samples)
         return self._windows(samples, 0, self._options(language, prompt))
 
     @torch.inference_mode()
@@ -127,9 +141,12 @@ class Whisper:
             yield replace(segment, words=[replace(word, probability=0) for word in segment.words])
 
     def _encode(self, samples: Array) -> Any:
-        features = self.processor(samples, sampling_rate=RATE, return_tensors="pt").input_features
+        """Keeps the last result, because a clip is encoded for its language and then for its words."""
         self.model.set_attn_implementation("sdpa")
-        return self.model.get_encoder()(features.to(self.model.device))
+        if self._last_encoded is None or not numpy.array_equal(self._last_encoded[0], samples):
+            features = self.processor(samples, sampling_rate=RATE, return_tensors="pt").input_features
+            self._last_encoded = (samples, self.model.get_encoder()(features.to(self.model.device)))
+        return self._last_encoded[1]
 
     def _generate(self, encoded: Any, max_tokens: int, options: dict[str, Any]) -> list[int]:
         sequence: list[int] = self.model.generate(
@@ -153,10 +170,9 @@ class Whisper:
         frames = max(len(samples) // FRAME, len(chosen))
         edges = align(torch.stack(heads)[..., :frames].cpu().numpy())
 
-        pauses = pauses_in(samples)
         words = []
         for text, begin, end in self._words(tokens):
-            since, until = (round(offset + frame * FRAME / RATE, 2) for frame in trim(edges[begin], edges[end], pauses))
+            since, until = (round(offset + edges[token] * FRAME / RATE, 2) for token in (begin, end))
             words.append(Word(text, since, until, probability=float(numpy.exp(chosen[begin:end].sum()))))
         return Segment(
             start=offset, end=offset + len(samples) / RATE, text=self._text(tokens), tokens=tokens, words=words,

@@ -1,11 +1,10 @@
 """Where to cut audio for Whisper, and when each of its tokens is spoken."""
 
-import itertools
 from collections.abc import Iterator
 
 import numpy
 from numpy.typing import NDArray
-from scipy.ndimage import binary_opening, median_filter, uniform_filter1d
+from scipy.ndimage import median_filter, uniform_filter1d
 
 RATE = 16_000
 # The time step of Whisper's encoder, in samples, and the number of steps that it takes at once.
@@ -56,21 +55,6 @@ def align(attention: Array) -> list[int]:
     for token in range(tokens - 1, 0, -1):
         starts.append(int(numpy.flatnonzero(starts_here[token, : starts[-1]])[-1]))
     return [0, *(max(start - LAG_FRAMES, token) for token, start in enumerate(reversed(starts[1:]), 1))]
-
-
-def pauses_in(samples: Array) -> NDArray[numpy.bool]:
-    """Marks the frames that belong to a longer stretch near the noise floor."""
-    levels = decibels(samples)
-    floor, peak = numpy.percentile(levels, [5, 95])
-    pauses: NDArray[numpy.bool] = binary_opening(levels < floor + (peak - floor) / 3, numpy.ones(MIN_PAUSE_FRAMES))
-    return pauses
-
-
-def trim(start: int, end: int, pauses: NDArray[numpy.bool]) -> tuple[int, int]:
-    """Narrows a word's frames to their longest stretch of sound, because `align` also hands out the pauses."""
-    runs = itertools.groupby(range(start, min(end, len(pauses))), key=lambda frame: pauses[frame])
-    longest = max((list(frames) for is_pause, frames in runs if not is_pause), key=len, default=None)
-    return (longest[0], longest[-1] + 1) if longest else (start, end)
 
 
 def decibels(samples: Array) -> Array:

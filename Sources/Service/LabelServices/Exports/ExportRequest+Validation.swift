@@ -17,7 +17,8 @@ extension ExportRequest {
             ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
         )
         let asked = try validatedQuestion(of: project, in: chosen)
-        let (info, kind) = (chosen.info, asked?.kind ?? project.kind)
+        let info = chosen.info
+        let kind = asked?.kind ?? project.kind
         try checkFeatures(in: info, medium: project.medium)
         guard minSupport ?? 0 >= 0 else {
             throw DomainError.invalid("min_support", "\"min_support\" must be 0 or more.")
@@ -110,7 +111,7 @@ extension ExportRequest {
 
     /// Validates `failOn`, the quality gate's rules. Returns nil for the default rules.
     private func validatedRules(_ parse: GateRules.Parser?) throws -> String? {
-        guard let failOn, failOn != GateResult.defaultRules else { return nil }
+        guard let failOn, failOn != defaultGateRules else { return nil }
         let text = try FieldRules.name(failOn, field: "fail_on", maxLength: Self.maxTextLength)
         guard let parse else { return text }
         let rules: GateRules

@@ -26,12 +26,3 @@ extension MediaStore {
         }
     }
 }
-
-extension AudioSpan {
-    /// The storage key of the chunk's waveform, which is stored next to its audio.
-    package var peaksKey: String { Self.peaksKey(of: mediaKey) }
-
-    static func peaksKey(of mediaKey: String) -> String {
-        mediaKey[..<(mediaKey.lastIndex(of: ".") ?? mediaKey.endIndex)] + ".peaks.json"
-    }
-}

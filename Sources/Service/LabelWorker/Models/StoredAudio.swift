@@ -3,6 +3,7 @@ import LabelServices
 import Logging
 import MediaStorage
 import ModelClient
+import Publishing
 import QuorumCore
 
 /// Gives a model the audio of a project's chunks. A child process decodes them, like all media.
@@ -39,6 +40,10 @@ struct StoredAudio: ModelAudio {
             guard result.isSuccess else { throw ModelError(.unreadableAudio, detail: "its file is missing or damaged") }
             return try await blocking { try [UInt8](Data(contentsOf: URL(filePath: output))) }
         }
+    }
+
+    func peaks(of chunk: AudioSpan) async throws -> [UInt8]? {
+        try await media.bytes(of: MediaKey.chunk(chunk.peaksKey))
     }
 
     func picture(_ key: String) async throws -> [UInt8]? {

@@ -63,6 +63,12 @@ actor WaitingTasks: PredictionQueue {
         }
     }
 
+    func didDetect(_ language: String, in item: ModelItem) async {
+        guard let recording = item.recording else { return }
+        // An outage of the database must not cost the response, which `didSend` keeps until it can be stored.
+        try? await store.models.record(detectedLanguage: language, of: SourceID(recording))
+    }
+
     func isRetrying(after problem: ModelProblem, in delay: Duration) async throws {
         try await store.models.report(problem, of: claim, retryAt: Timestamp.now.advanced(by: delay))
     }
@@ -75,7 +81,7 @@ extension ModelItem {
             case .text(let span): .text(span)
             case .audio(let span): .audio(span, recording: task.chunk.source.value)
             }
-        self.init(id: task.id.value, content: content, language: task.language)
+        self.init(id: task.id.value, content: content, language: task.language, detectedLanguage: task.detectedLanguage)
     }
 
     fileprivate var task: TaskID { TaskID(id) }
@@ -87,6 +93,7 @@ extension ModelTaskOutcome {
         case .answer(let answer):
             self = .predicted(label: answer.label, score: answer.score, words: answer.words, timing: answer.timing)
         case .empty: self = .empty
+        case .silent: self = .silent
         case .failed(let problem): self = .failed(problem)
         }
     }

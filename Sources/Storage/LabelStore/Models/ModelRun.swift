@@ -29,6 +29,8 @@ package struct ModelRun: Sendable, Hashable {
     package let finishedAt: Timestamp?
     /// The share of a local model that the run has downloaded, or nil if it needed no download.
     package let downloaded: Double?
+    /// The empty tasks that were not sent, because nobody speaks in them.
+    package let silent: Int
 
     /// The number of tasks that have an outcome.
     package var finishedTasks: Int { predicted + empty + failed }
@@ -39,7 +41,7 @@ extension ModelRun: RowRecord {
     static let columns: ColumnList = """
         r.id, r.project, r.state, r.automatic, r.first_task, r.max_tasks, r.model, r.tasks, r.predicted, r.empty, \
         r.failed, \(ModelUsage.columns), r.cost, \(ModelProblem.columns), r.retry_at, r.created_at, r.finished_at, \
-        r.downloaded
+        r.downloaded, r.silent
         """
 
     init(row: inout Row) throws(StoreError) {
@@ -47,7 +49,7 @@ extension ModelRun: RowRecord {
             id: row.next(), project: row.next(), state: row.next(), isAutomatic: row.next(), firstTask: row.next(),
             maxTasks: row.next(), model: row.next(), tasks: row.next(), predicted: row.next(), empty: row.next(),
             failed: row.next(), usage: row.next(), cost: row.next(), problem: row.next(), retryAt: row.next(),
-            createdAt: row.next(), finishedAt: row.next(), downloaded: row.next())
+            createdAt: row.next(), finishedAt: row.next(), downloaded: row.next(), silent: row.next())
     }
 }
 

@@ -6,6 +6,7 @@ package struct UnpredictedTask: Sendable {
     package let id: TaskID
     package let chunk: Chunk
     package let language: String?
+    package let detectedLanguage: String?
 }
 
 /// What became of a task that was sent to a model.
@@ -13,6 +14,8 @@ package enum ModelTaskOutcome: Sendable {
     /// - Parameter timing: In seconds of the task's chunk.
     case predicted(label: String, score: Double?, words: [WordConfidence], timing: [TimedText])
     case empty
+    /// It was not sent, because nobody speaks in it. It counts as empty too.
+    case silent
     case failed(ModelProblem)
 }
 
@@ -32,7 +35,8 @@ extension LabelingTask {
         WHERE t.project = $1 AND \(condition) AND t.id > $2 AND c.id = t.chunk AND s.id = c.source
             AND \(VersionExample.hasContent) AND NOT \(Privacy.isWithheld)
             AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = $3)
-            AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model = $3)
+            AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model = $3
+                            AND p.id > s.last_outdated_prediction)
         """
     }
 }
@@ -58,11 +62,13 @@ extension ModelStore {
             for condition in LabelingTask.waysToWait {
                 tasks += try db.all(
                     """
-                    SELECT t.id, \(Chunk.columns), s.language \(LabelingTask.unpredicted(and: condition))
+                    SELECT t.id, \(Chunk.columns), s.language, s.detected_language
+                    \(LabelingTask.unpredicted(and: condition))
                     ORDER BY t.id LIMIT $4
                     """, project, after, model, limit
                 ).decodeAll { (row) throws(StoreError) in
-                    try UnpredictedTask(id: row.next(), chunk: row.next(), language: row.next())
+                    try UnpredictedTask(
+                        id: row.next(), chunk: row.next(), language: row.next(), detectedLanguage: row.next())
                 }
             }
             return Array(tasks.sorted { $0.id < $1.id }.prefix(limit))
@@ -156,10 +162,13 @@ extension ModelStore.Transaction {
         var items: [ValidatedItem] = []
         var rows: [[SQLValue]] = []
         var failed = 0
+        var silent = 0
         for (task, outcome) in outcomes {
-            var (name, problem): (String, ModelProblem?) = ("empty", nil)
+            var name = "empty"
+            var problem: ModelProblem?
             switch outcome {
             case .empty: break
+            case .silent: silent += 1
             case .failed(let reason): problem = reason
             case .predicted(let label, let score, let words, let timing):
                 // This is the model's best answer, so a score below chance does not mean that it is sure of another.
@@ -182,7 +191,10 @@ extension ModelStore.Transaction {
                     problem = ModelProblem(.invalidResponse, detail: error.message.text)
                 }
             }
-            if problem != nil { (name, failed) = ("failed", failed + 1) }
+            if problem != nil {
+                name = "failed"
+                failed += 1
+            }
             rows.append([
                 task.sql, model.sql, project.id.sql, id.sql, name.sql, (problem?.code.rawValue).sql,
                 (problem?.status).sql, (problem?.detail).sql,
@@ -194,8 +206,12 @@ extension ModelStore.Transaction {
             rows, into: "model_task",
             ["task", "model", "project", "run", "outcome", "problem", "problem_status", "problem_detail"])
         try run(
-            "UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4 WHERE id = $1",
-            id, items.count, rows.count - items.count - failed, failed)
+            """
+            UPDATE model_run SET predicted = predicted + $2, empty = empty + $3, failed = failed + $4,
+                silent = silent + $5
+            WHERE id = $1
+            """,
+            id, items.count, rows.count - items.count - failed, failed, silent)
         // A response that was already on its way does not end the wait that another request was told to keep.
         try run("UPDATE model_run SET \(ModelRun.noProblem) WHERE id = $1 AND retry_at <= $2", id, at)
     }

@@ -64,6 +64,7 @@ extension SourceStore.Transaction {
                 """
             }
         }
+        try outdatePredictions(of: changed, changingTo: language, in: project, at: at)
         _ = try query(changed, after: [language]) { "UPDATE source SET language = $1 WHERE id IN \($0)" }
         return changed
     }

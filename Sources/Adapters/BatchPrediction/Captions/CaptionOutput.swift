@@ -1,0 +1,101 @@
+import DatasetReader
+import DurableFiles
+package import Exporter
+import FileHashing
+import Foundation
+import ModelClient
+import QuorumCore
+
+/// The caption file of one recording.
+package struct CaptionOutput {
+    /// A longer name leaves no room for the suffixes of the temporary files.
+    private static let maxNameBytes = 220
+
+    private let path: String
+    private let limits: CaptionLimits
+    private let overwrites: Bool
+
+    package init(path: String, limits: CaptionLimits, overwrites: Bool) {
+        self.path = path
+        self.limits = limits
+        self.overwrites = overwrites
+    }
+
+    /// Whether there is a file that must stay. Somebody may have corrected it.
+    var isOccupied: Bool { !overwrites && FilePattern.exists(path) }
+
+    /// Keeps the transcripts until all are there, so that an interrupted run can continue.
+    private var predictions: String {
+        let name = URL(filePath: path).lastPathComponent
+        let stem = name.utf8.count > Self.maxNameBytes ? "\(path.dropLast(name.count))\([name].stableHash)" : path
+        return stem + ".partial.jsonl"
+    }
+
+    /// Captions the only recording of a run, which counts as stopped if a chunk fails.
+    package func write(_ recording: String, with run: PredictionRun) async throws -> PredictionSummary {
+        guard !FilePattern.isFolder(recording) else {
+            throw PredictionError(
+                "usage", "\(recording): it is a folder; give one recording, or --captions srt for a file each",
+                path: recording)
+        }
+        var summary = try await writeIfComplete(recording, with: run)
+        if summary.failed > 0, summary.stopped == nil {
+            let message = "\(path) is not written until the whole recording is transcribed."
+            summary.stopped = PredictionSummary.Stop(code: "incomplete", message: message)
+        }
+        return summary
+    }
+
+    /// Writes nothing unless every chunk was transcribed, because a gap in captions looks like silence.
+    func writeIfComplete(_ recording: String, with run: PredictionRun) async throws -> PredictionSummary {
+        guard run.question.form.kind == .transcription else {
+            throw PredictionError(
+                "usage", "captions are made from a plain transcript; leave out the question or project")
+        }
+        try checkIsFree()
+        var run = run
+        run.out = predictions
+        run.writesPauses = true
+        var summary = try await run.perform(on: [recording])
+        guard summary.isComplete else { return summary }
+        let file = CaptionFile(
+            at: path, chunks: try passages(of: recording),
+            language: run.reading.language ?? summary.detectedLanguages.keys.first, limits: limits)
+        try save(file.text)
+        for leftover in [predictions, predictions + PredictionJournal.suffix] { unlink(leftover) }
+        if file.cues.isEmpty { run.status.print("warning: \(recording): the model heard no speech") }
+        if file.estimatedChunks > 0 {
+            run.status.print(
+                "warning: the model gave no word times for \(file.estimatedChunks) of the chunks, so their cues are "
+                    + "divided at estimated times")
+        }
+        summary.out = path
+        summary.cues = file.cues
+        return summary
+    }
+
+    private func passages(of recording: String) throws -> [CaptionFile.Passage] {
+        // An interrupted run may have been given another recording.
+        let sha256 = try FileSHA256(path: recording).hexadecimal
+        let rows = FilePattern.exists(predictions) ? try PredictedChunk.rows(of: predictions) ?? [] : []
+        return rows.filter { $0.subject.sha256 == sha256 }.sorted { $0.transcript.start < $1.transcript.start }
+            .map { CaptionFile.Passage($0.transcript, words: $0.timing, pauses: $0.subject.pauses ?? []) }
+    }
+
+    private func save(_ text: String) throws {
+        let scratch = try ScratchFolder(at: PredictionFile.scratchPath(of: predictions))
+        defer { scratch.remove() }
+        let staged = scratch.path + "/captions"
+        try OutputFile(creating: staged, replacing: true).write(Array(text.utf8))
+        try FolderTree.syncEntry(staged)
+        // The file may have appeared while the model was running.
+        try checkIsFree()
+        try DurableMove.move(staged, to: path)
+    }
+
+    private func checkIsFree() throws {
+        guard isOccupied else { return }
+        throw PredictionError(
+            "output_exists", "\(path): it exists; choose another --out, or give --overwrite", path: path)
+    }
+}

@@ -1,0 +1,23 @@
+package import Importer
+import ModelClient
+package import QuorumCore
+package import TableIO
+
+/// How a run reads its inputs.
+package struct InputSettings: Sendable {
+    /// Replaces the language that the inputs state.
+    package var language: String?
+    /// The only split of a version to read.
+    package var split: Split?
+    package var columns = ImportColumns()
+    package var tables = TableOptions()
+    package var chunking = ChunkingSettings.default
+    /// Whether an ASR model also gets the chunks in which no speech was detected.
+    package var sendsAllChunks = false
+
+    package init(language: String?) { self.language = language }
+
+    func table(_ path: String, for question: ModelQuestion) throws -> ItemTable {
+        try ItemTable(path, form: question.form, columns: columns, tables: tables)
+    }
+}

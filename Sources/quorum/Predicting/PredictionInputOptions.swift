@@ -1,0 +1,51 @@
+public import ArgumentParser
+import BatchPrediction
+import Importer
+public import QuorumCore
+
+/// Options for reading the inputs of `quorum predict`. The columns are those of `quorum import`.
+struct PredictionInputOptions: ParsableArguments {
+    @Option(help: ArgumentHelp("Language of the inputs, such as en or pt-BR.", valueName: "tag"))
+    var language: String?
+
+    @Flag(help: "Also transcribe the chunks in which no speech was detected, such as singing.")
+    var allChunks = false
+
+    @Option(help: "Only this split of the version.")
+    var split: Split?
+
+    @Option(help: ArgumentHelp("Column with the item's external id (default: id).", valueName: "column"))
+    var id: String?
+
+    @Option(help: ArgumentHelp("Column with the text (default: text).", valueName: "column"))
+    var text: String?
+
+    @Option(help: ArgumentHelp("Column with the first text of a pair (default: a).", valueName: "column"))
+    var a: String?
+
+    @Option(help: ArgumentHelp("Column with the second text of a pair (default: b).", valueName: "column"))
+    var b: String?
+
+    @Option(help: ArgumentHelp("Use no column for this role, such as id; may be repeated.", valueName: "role"))
+    var ignore: [ImportRole] = []
+
+    @OptionGroup var files: FileOptions
+
+    func settings(for project: Project?) -> InputSettings {
+        var columns = ImportColumns()
+        if let id { columns.id = id }
+        if let text { columns.text = text }
+        if let a { columns.a = a }
+        if let b { columns.b = b }
+        columns.ignored = Set(ignore)
+        var settings = InputSettings(language: language)
+        settings.split = split
+        settings.columns = columns
+        settings.tables = files.tables
+        settings.chunking = project?.chunking ?? .default
+        settings.sendsAllChunks = allChunks
+        return settings
+    }
+}
+
+extension Split: ExpressibleByArgument {}
