@@ -75,7 +75,7 @@ SCENES = {
     "model-none": ("lead", "/projects/{empty}/model", "#connect form"),
     "model-stopped": ("lead", "/projects/{drafted}/model", "#failures table"),
     **{f"speech-{state}": ("lead", "/projects/{whisper}/speech", ".step[aria-current]") for state in STATES},
-    "empty-speech": ("lead", "/projects/{unrecorded}/speech", ".step[aria-current]"),
+    "empty-speech": ("lead", "/projects/{empty}/speech", ".step[aria-current]"),
     "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
     "storage": ("lead", "/storage/{speech}", "form"),
@@ -140,8 +140,7 @@ def projects(site):
     check.run()
     return create_sample_projects(site) | {
         "drafted": create_model_project(site), "check": check.id,
-        "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site),
-        "unrecorded": site.create_project("Podcast")["id"]}
+        "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site)}
 
 
 def is_quick(scene: str, locale: str) -> bool:

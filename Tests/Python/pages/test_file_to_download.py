@@ -75,6 +75,8 @@ def test_a_recording_is_transcribed_and_downloaded_in_nine_clicks(newcomer):
     page = newcomer.page
     newcomer.choose({"name": "Counting.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)})
     expect(page.get_by_label("Kind of answer").locator(":checked")).to_have_text("Transcription")
+    expect(page.get_by_label("Language")).to_be_empty()
+    page.get_by_label("Language").fill("en")
     newcomer.press_main_button("Start labeling")
     page.wait_for_url("**/annotate/*")
     page.locator("#answer textarea").fill("Four, seven!")

@@ -5,7 +5,6 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in, more_actions
-from support.recordings import recording
 from support.speech_states import BASE, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
 
 OFFER = "Let Whisper write the first transcripts"
@@ -33,8 +32,8 @@ def test_the_states_are_responses_that_the_api_describes(site):
     for state in [{"training-plan": PLAN}, *STATES.values()]:
         for resource in state.keys() - {"model"}:
             [call] = [calls["get"] for path, calls in api["paths"].items() if path.endswith(f"{{project}}/{resource}")]
-            schema = call["responses"]["200"]["content"]["application/json"]["schema"]
-            jsonschema.validate(state[resource], schema | {"components": api["components"]})
+            [content] = call["responses"]["200"]["content"].values()
+            jsonschema.validate(state[resource], content["schema"] | {"components": api["components"]})
 
 
 def test_only_a_clear_gain_is_called_one(open_state):
@@ -71,6 +70,7 @@ def test_each_obstacle_is_explained(open_state):
         page.keyboard.press("Enter")
     assert started.value.post_data_json == {"reason": "Only the jingle repeats."}
     expect(page.locator("#headline")).to_contain_text("about 25 minutes more")
+    expect(page.locator("#training")).to_contain_text("2 tasks are left out")
 
 
 def test_a_wrong_language_is_shown_where_people_work_and_can_be_corrected(site, project, open_state):
@@ -132,22 +132,3 @@ def test_whisper_is_offered_where_the_work_starts_and_a_spelling_is_replaced(sit
     expect(page.locator("#table")).to_contain_text("Sourdough is sour, though.")
     page.get_by_role("button", name="Undo").first.click()
     expect(page.locator("#table")).to_contain_text("Sour though is sour, though.")
-
-
-@pytest.mark.usefixtures("project")
-def test_recordings_are_typed_and_exported_without_a_model(site, new_page):
-    page = new_page(site.base)
-    log_in(page, "lead", "/new")
-    speech = {"name": "Digits.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
-    page.locator("input[type=file]").set_input_files(speech)
-    expect(page.get_by_label("Language")).to_be_empty()
-    page.get_by_label("Language").fill("en")
-    page.get_by_role("button", name="Start labeling").click()
-    page.locator("#answer-form textarea").fill("four seven")
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("link", name="Train your own model")).to_be_visible()
-    page.get_by_role("link", name="Export").click()
-    expect(page.get_by_role("radio", name="Whisper")).to_be_checked()
-    with page.expect_download() as started:
-        page.get_by_role("button", name="Export", exact=True).click()
-    assert started.value.suggested_filename.endswith("-v1-parquet.zip")

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from support.browser import go_to
 from support.program import REPOSITORY
 from support.server import PASSWORD
 from support.training import TRAINING_PATIENCE, tiny_whisper
@@ -111,6 +112,7 @@ def start_with_whisper(tutorial, page, count):
     page.get_by_label("One per line").fill("dièse\nconférence")
     tutorial.press(page, "Write suggestions")
     expect(page.locator("#headline")).to_contain_text("suggestions have been written", timeout=MODEL_PATIENCE)
+    expect(page.locator("#suggestions")).to_contain_text("Quorum heard French")
 
 
 def correct_suggestions(tutorial, page, count):
@@ -143,7 +145,7 @@ def train(tutorial, page, options):
     expect(cancel).to_be_visible()
     expect(cancel).to_be_hidden(timeout=MODEL_PATIENCE)
     assert "no clear difference" in page.locator("main").inner_text()
-    tutorial.picture(page, "whisper-result", height=800)
+    tutorial.picture(page, "whisper-result", height=830)
     tutorial.press(page, "Use it anyway")
     expect(page.locator("#suggestions")).to_contain_text("Your own model writes")
 
@@ -170,6 +172,31 @@ def caption_a_folder(tutorial, page):
     assert corrected.value.path().read_text() == captions.upper()
 
 
+def cancel_another_training(tutorial, page):
+    tutorial.press(page, "Train again")
+    tutorial.press(page, "Train on my recordings")
+    page.get_by_role("button", name="Cancel training").press("Enter")
+    expect(page.locator("#headline")).to_contain_text("The training was cancelled.")
+    expect(page.locator("#headline")).to_be_focused()
+
+
+def trace_and_delete_the_model(page):
+    go_to(page, "Export", "Versions")
+    page.locator("#lineage-kind").select_option("annotator")
+    page.get_by_label("Account or pseudonym").fill("Dana")
+    page.get_by_role("button", name="Trace").click()
+    expect(page.locator("#lineage")).to_contain_text("learned from")
+    go_to(page, "Settings", "Storage and retention")
+    models = page.get_by_role("region", name="Trained models")
+    with page.expect_download() as started:
+        models.get_by_role("link", name="Download the model").click()
+    with zipfile.ZipFile(started.value.path()) as archive:
+        assert "model.safetensors" in {Path(name).name for name in archive.namelist()}
+    models.get_by_role("button", name="Delete").click()
+    page.get_by_role("dialog").get_by_role("button", name="Delete").click()
+    expect(models).to_be_hidden()
+
+
 @pytest.mark.parametrize("count, options", [
     pytest.param(6, {"max_steps": 2}, id="two steps"),
     pytest.param(len(ANNOUNCEMENTS), {}, id="whole", marks=[] if TAKES_PICTURES else [pytest.mark.slow]),
@@ -183,6 +210,8 @@ def test_whisper(tmp_path, new_page, count, options):
         correct_suggestions(tutorial, page, count)
         train(tutorial, page, options)
         caption_a_folder(tutorial, page)
+        cancel_another_training(tutorial, page)
+        trace_and_delete_the_model(page)
         page.close()
     tutorial.finish()
 

@@ -40,7 +40,7 @@ def training(state: str, result: dict | None = None, removed: str | None = None,
         "id": 900, "job": job(900, "train", state, **of_job), "base_model": BASE, "train_seconds": 3120,
         "test_seconds": 720, "estimated_seconds": 2400, "remaining_seconds": 1500 if state == "running" else None,
         "model": OWN if is_stored else None, "megabytes": 290 if is_stored else None, "removed": removed,
-        "result": result}]}}
+        "long_clips": 2, "result": result}]}}
 
 
 def caption(id: int, stem: str, state: str, detected: str | None = None, **of_job) -> dict:

@@ -50,7 +50,7 @@ export class SpeechView {
       known?.local ?? this.#get("model/local"),
     ]);
     if (load !== this.#latestLoad) return;
-    const { model, predictions, language_mismatches: mismatches, detected_languages: detected = [] } = status;
+    const { model, predictions, language_mismatches: mismatches, detected_languages: detected } = status;
     const standing = standingOf(model, runs);
     const plan = this.#state?.plan ?? null;
     this.#state = {

@@ -14,7 +14,7 @@ import { isActive } from "../versions/verdict.js";
  *   terms: Term[], improved: Example[], worsened: Example[]}} Result
  * @typedef {{id: number, job: Job, base_model: string, train_seconds: number, test_seconds: number,
  *   estimated_seconds: number, remaining_seconds: number | null, model: string | null, megabytes: number | null,
- *   removed: "deleted" | "erased" | null, result: Result | null}} Training
+ *   removed: "deleted" | "erased" | null, long_clips: number, result: Result | null}} Training
  * @typedef {{obstacle: string | null, install_command: string | null, base_model: string, clips: number,
  *   seconds: number, min_clips: number, estimated_seconds: number}} Plan
  * @typedef {{id: number, job: Job, filename: string, name: string, model: string, language: string | null,

@@ -75,9 +75,10 @@ export class SuggestionsStep {
     if (detected.length === 0) return briefLine(text, change);
     const languages = formatList(detected.map(({ language, recordings: count }) =>
       t("speech.heard-in", { language: languageName(language), count })));
+    const heard = element("span", { class: "muted" }, t("speech.heard", { languages }));
     const correct = languageButton(this.#page, () => this.#refresh());
     correct.classList.add("small", "quiet");
-    return briefLine([text, " ", t("speech.heard", { languages })], correct, change);
+    return briefLine([text, element("br"), heard], correct, change);
   }
 
   /** @param {boolean} isChanging */

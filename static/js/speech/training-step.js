@@ -91,7 +91,7 @@ export class TrainingStep {
   /** @param {Training} training */
   #showProgress(training) {
     const { api, path } = this.#page;
-    renderIfChanged(this.#summary, training, trainingProgress);
+    renderIfChanged(this.#summary, training, () => [trainingProgress(training), longClipsNote(training)]);
     const cancel = () => api.delete(`${path}/jobs/${training.id}`).finally(() => this.#open(null));
     renderIfChanged(this.#buttons, training.id, () =>
       [busyButton("button", t("speech.cancel"), cancel), muted(t("speech.cancel-text"))]);
@@ -105,7 +105,7 @@ export class TrainingStep {
       this.#openButton("speech.again", "new"),
       modelDownload(this.#page, training, "small quiet"),
     );
-    const whole = () => testResult(this.#page.api, result);
+    const whole = () => [testResult(this.#page.api, result), longClipsNote(training)];
     renderIfChanged(this.#summary, [training, isLeading], isLeading ? whole : brief);
     renderIfChanged(this.#buttons, [training, isLeading, state.model?.name, state.tasks.open > 0], () =>
       isLeading && this.#resultButtons(state, training));
@@ -186,6 +186,11 @@ function trainingProgress({ job: { state, stage, progress }, test_seconds: testS
     element("progress", { value: progress, "aria-label": t("job-state.training") }),
     stage === "training" && element("p", { class: "caption" }, t("speech.next-test", { time: roughTime(testSeconds) })),
   );
+}
+
+/** @param {Training} training */
+function longClipsNote({ long_clips: count }) {
+  return count > 0 && muted(t("speech.long-clips", { count }));
 }
 
 /** @param {State["plan"]} plan */

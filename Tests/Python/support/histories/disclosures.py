@@ -43,7 +43,9 @@ def _shown_by(node: dict, event: Event):
             decisions = event.before.rows["decisions"]
             yield from ((row.task, node["label"]) for row in decisions if row.group_act == node["id"])
     elif "task" in node and {"before", "after"} <= node.keys():
-        yield from ((node["task"], node[side]["label"]) for side in ("before", "after") if node[side])
+        # A difference between versions has examples, and the preview of a spelling has their texts.
+        sides = filter(None, [node["before"], node["after"]])
+        yield from ((node["task"], side if isinstance(side, str) else side["label"]) for side in sides)
 
 
 def _shown_by_task(task: dict, event: Event):
