@@ -233,7 +233,7 @@ def test_moved_cut_reopens_both_chunks_and_leaves_versions_alone(database, tmp_p
 
         assert export("v1", "jsonl", "after") == exported
         site.lead.call("POST", f"{root}/versions", split)
-        [subtitles] = [content for name, content in export("v2", "srt", "v2").items() if name.endswith(".srt")]
+        [subtitles] = [content for name, content in export("v2", "srt", "v2").items() if name.startswith("train/")]
         lines = [line for line in subtitles.decode().splitlines() if line.startswith(("old", "new"))]
         assert lines[:4] == ["old 0", "new 1", "new 2", "old 3"]
 

@@ -162,16 +162,17 @@ def test_textgrid(speech_projects, tmp_path, kind):
             clip.assert_audio(samples[round(start * rate) : round(end * rate)], rate)
 
 
-def test_ctm_spaces_words_evenly_and_says_so(project, tmp_path):
+def test_ctm_estimates_times_within_each_chunk_and_says_so(project, tmp_path):
     for path, clips in timelines(project, "ctm", tmp_path):
         rows = (line.split(" ") for line in lines_of(path))
         for clip in clips:
-            words = clip.answer.split()
-            step = (clip.end - clip.start) / len(words)
-            for index, expected in enumerate(words):
+            end = clip.start
+            for expected in clip.answer.split():
                 source, channel, start, duration, word = next(rows)
                 assert (source, channel, word) == (path.stem, "1", expected)
-                assert (float(start), float(duration)) == pytest.approx((clip.start + index * step, step), abs=3e-6)
+                assert float(start) >= end - 3e-6
+                end = float(start) + float(duration)
+            assert end <= clip.end + 3e-6
         assert next(rows, None) is None
     assert "Word times are not alignments" in (tmp_path / "README.md").read_text()
 

@@ -279,12 +279,12 @@ def spoken(answer: dict) -> list[tuple]:
 def test_timed_words_become_segments(site, tmp_path):
     team, recording, out = speakers(site), tmp_path / "tones.wav", tmp_path / "out.jsonl"
     recording.write_bytes(bursts(2))
-    times = {"Well": (0, 0.2), "hello": (0.2, 0.5), "So": (0.5, 0.7), "long": (1.5, 1.5)}
+    times = {"Well": (0, 0.2), "hello": (0.2, 0.5), "So": (0.5, 0.7), "long": (2.5, 2.5)}
     words = [{"word": word, "start": start, "end": end} for word, (start, end) in times.items()]
     with ModelServer(lambda _: {"text": "Well, hello. So long", "words": words}) as server:
         [found] = suggestions(team, server, "transcriptions")
         quorum(team, "predict", recording, "--out", out, "--model", "other", "--endpoint", server.url)
-    assert spoken(found) == [(0, 500, "S1", "Well, hello."), (500, 700, "S1", "So"), (1500, 1510, "S1", "long")]
+    assert spoken(found) == [(0, 500, "S1", "Well, hello."), (500, 700, "S1", "So"), (2500, 2510, "S1", "long")]
     team.import_table(out.read_text().replace("So", "Not"), "filename=out.jsonl&as=predictions")
     team.release("lead")
     assert json.loads(team.take("ann")[0]["task"]["suggestion"]) == found | {"words": ["Well, hello.", "Not", "long"]}

@@ -6,7 +6,8 @@ from support.models import ModelServer, ProjectModel
 from support.paused_speech import SENTENCES, TEXT, paused_speech
 from support.predict import Predict, chat_answer
 from support.site import running_site
-from support.timed_talks import cues_of
+from support.storage import BUCKET
+from support.timed_talks import Talk, cues_of
 
 
 def heard(*words: tuple[str, float, float]) -> dict:
@@ -51,11 +52,28 @@ def test_a_projects_run_counts_what_it_did_not_send(tmp_path, database):
         assert model.run()["tasks"] == 0
 
 
+@pytest.mark.slow
+def test_runs_and_exports_read_the_pauses_from_remote_storage(storage, tmp_path):
+    audio, starts = paused_speech(1, 3, 2, music=5)
+    environment = storage.environment | {"QUORUM_PRIVATE_MODELS": "1"}
+    with (running_site(tmp_path / "data", ["--media", f"s3://{BUCKET}/pauses"], environment) as site,
+          ModelServer(lambda _: {"text": "music"}) as server):
+        talk = Talk(site, tmp_path, audio, "Übung 2.wav").correct(TEXT)
+        (tmp_path / "talk.srt").write_text(talk.job(format="srt", styles=["captions"]))
+        site.upload(talk.project, "silence.wav", paused_speech()[0])
+        model = ProjectModel(site.lead, talk.project)
+        model.connect(server.url, automatic=False)
+        assert (model.run()["silent"], server.requests) == (1, [])
+    assert [start for start, *_ in cues_of(tmp_path / "talk.srt")] == pytest.approx(starts, abs=0.25)
+    assert any(key.endswith("captions/Übung 2.srt") for key in storage.keys("pauses/"))
+
+
 def test_words_leave_the_pauses_with_their_sentence(tmp_path):
     audio, (first, second) = paused_speech(1, 8, music=4)
     reply = heard(
         ("Please", 0, first + 0.3), ("enter", first + 0.3, first + 2.5), ("it.", second - 4, second - 3.7),
-        ("The", second - 3.5, second - 3.2), ("leader", second + 0.1, second + 0.5), ("left.", second + 0.5, second + 1))
+        ("The", second - 3.5, second - 3.2), ("leader", second + 0.1, second + 0.5),
+        ("left.", second + 0.5, second + 1))
     predicted(tmp_path, audio, reply, out="talk.srt")
     cues = cues_of(tmp_path / "talk.srt")
     assert [text for *_, text in cues] == ["Please enter it.", "The leader left."]

@@ -29,7 +29,7 @@ def test_a_wrong_language_is_reported_and_can_be_corrected(tmp_path, database):
         project = site.create_project("Announcements", chunking={"min": 10, "max": 30, "pause": 0.5})
         root = f"/api/v1/projects/{project['id']}"
         aids = {"tags": [], "speaker_tags": [], "glossary": ["Asterisk", "Digium"], "suggests_settled_words": True}
-        site.lead.call("PUT", f"{root}/transcription-aids", aids)
+        site.lead.call("PUT", f"{root}/transcription-aids", aids, headers={"If-Match": "*"})
         site.upload(project, "french.wav", FRENCH.read_bytes(), language="en-GB")
         site.upload(project, "english.wav", recording(["demo-nogo"], seed=1), language="en-GB")
         model = ProjectModel(site.lead, project)

@@ -24,8 +24,8 @@ struct CTMFormat: TimelineFormat {
             note: hasTimings
                 ? "Words have the times that a model or an imported file gave them. Other times are estimated, and the "
                     + "warnings in `manifest.json` count the rows with such words."
-                : "**Word times are not alignments.** Only the start and end of each chunk are known. The time between "
-                    + "them, including pauses, is divided evenly among its words.",
+                : "**Word times are not alignments.** They are estimated from the pauses in each chunk, the "
+                    + "punctuation and the lengths of the words.",
             imports: "from pathlib import Path",
             reader: #"[line.split() for line in Path(path).read_text("utf-8").splitlines()]"#)
     }
