@@ -138,7 +138,8 @@ def test_rows_in_another_order_are_matched_or_refused():
         values(frame, reverse[["id", "predicted_intent"]].rename(columns={"id": "example"}))
 
 
-@pytest.mark.parametrize(("recordings", "improved", "outcome"), [(4, 30, "better"), (4, 3, "unclear"), (6, 20, "unclear")])
+@pytest.mark.parametrize(
+    ("recordings", "improved", "outcome"), [(4, 30, "better"), (4, 3, "unclear"), (6, 20, "unclear")])
 def test_few_recordings_are_compared_by_their_clips(recordings, improved, outcome):
     texts = sentences(60)
     test = pd.DataFrame({"text": texts, "recording": [f"talk {row * recordings // 60}" for row in range(60)]})
@@ -154,7 +155,8 @@ def test_terms_count_only_where_they_were_said():
     heard = ["siobhán dips it in sell it on", "salad is green in new old york celadon", "我住在北京"]
     terms = ["Siobhán", "celadon", "Celadon", "New York", "北京", "dip", "?"]
     result = quorum_data.evaluate(test, heard, kind="text", term=terms).to_dict()
-    assert [(term["term"], term["right"], term["count"], term["heard_as"]) for term in result["models"][0]["terms"]] == [
+    scores = result["models"][0]["terms"]
+    assert [(term["term"], term["right"], term["count"], term["heard_as"]) for term in scores] == [
         ("celadon", 0, 2, "salad"), ("Siobhán", 1, 1, None), ("New York", 0, 1, "new old york celadon"),
         ("北京", 1, 1, None)]
     assert "model 2 of 5" in result["conclusions"][-1]

@@ -19,6 +19,7 @@ import soundfile
 from support.adversity import SmallDisk
 from support.erasure import deployment
 from support.lifecycle import refusal
+from support.models import ProjectModel
 from support.recordings import SOUNDS, recording
 from support.server import wait_for
 from support.training import SENTENCES, TINY, TRAINING_PATIENCE, Voice, save_toy_whisper, tiny_whisper
@@ -210,6 +211,31 @@ def test_leaked_speech_stops_the_training_or_is_not_scored_and_the_model_works_f
         assert_nothing_is_left(voice)
 
 
+@pytest.mark.slow
+def test_one_recording_in_a_form_is_enough_and_its_model_makes_suggestions(tmp_path, toy):
+    form = {
+        "fields": [{"name": "audio", "type": "audio"}],
+        "questions": [
+            {"name": "words", "kind": "transcription"},
+            {"name": "noise", "kind": "classification", "labels": ["yes", "no"]}],
+    }
+    with deployment(tmp_path, "sqlite", **toy) as service:
+        voice = Voice(service, clips=[], kind="form", form=form, chunking={"min": 1, "max": 4.5, "pause": 0.5})
+        service.upload(voice.root, recording(list(SENTENCES), 1), "talk.wav")
+        for text in list(SENTENCES.values())[:6]:
+            service.answer(voice.root, "lead", json.dumps({"words": text, "noise": "no"}))
+        training = voice.ended(voice.start(max_steps=2))
+        assert training["result"]["clips"] == 1
+
+        model = ProjectModel(service.client(), service.call("GET", voice.root))
+        model.connect("", name=training["model"])
+        run = model.run()
+        assert (run["state"], run["model"]) == ("done", training["model"])
+        service.purge(voice.root)
+        service.restart()
+        assert_nothing_is_left(voice)
+
+
 def announcements() -> list[tuple[bytes, str]]:
     """One speaker's French telephone announcements in a random order, joined into clips of up to 29 seconds."""
     with gzip.open("/usr/share/doc/asterisk-core-sounds-fr/core-sounds-fr.txt.gz", "rt", encoding="utf-8") as file:
@@ -222,7 +248,8 @@ def announcements() -> list[tuple[bytes, str]]:
             clips.append([])
         clips[-1].append(key)
     return [
-        (recording(keys, seed, FRENCH), " ".join(script[key] for key in keys)) for seed, keys in enumerate(clips) if keys]
+        (recording(keys, seed, FRENCH), " ".join(script[key] for key in keys))
+        for seed, keys in enumerate(clips) if keys]
 
 
 @pytest.mark.slow

@@ -32,6 +32,7 @@ UNREADABLE = {
     # Only until the job of a copied recording has run; see test_cut_sources.py.
     "source_segment.item", "source_segment.speaker", "source_segment.group_name", "source_segment.metadata",
     "accepted_problem.entries",  # the names of checks, splits and questions
+    "source.detected_language",  # one of Whisper's codes
     "operation.speaker",  # only until the erasure ends; see test_operations.py
     "task_action.label", "task_action.note",  # emptied when the action has reached its last task
 }

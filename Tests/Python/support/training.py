@@ -53,9 +53,9 @@ def save_toy_whisper(folder: Path) -> Path:
 class Voice:
     """A project of a `Deployment` with clips of one speaker. The last fifth of them are held out."""
 
-    def __init__(self, service, name: str = "Voice", clips: list[tuple[bytes, str]] | None = None):
+    def __init__(self, service, name: str = "Voice", clips: list[tuple[bytes, str]] | None = None, **settings):
         self.service = service
-        self.root = service.project(name, kind="transcription", labels=[])
+        self.root = service.project(name, **{"kind": "transcription", "labels": []} | settings)
         if clips is None:
             clips = [(recording([key], 1), text) for key, text in SENTENCES.items()]
         files = {f"{number:03}.wav": audio for number, (audio, _) in enumerate(clips)}

@@ -1,3 +1,4 @@
+import AudioChunker
 import DatasetReader
 import DurableFiles
 package import Exporter
@@ -76,10 +77,19 @@ package struct CaptionOutput {
 
     private func passages(of recording: String) throws -> [CaptionFile.Passage] {
         // An interrupted run may have been given another recording.
-        let sha256 = try FileSHA256(path: recording).hexadecimal
+        let sha256 = try Self.sha256(of: recording)
         let rows = FilePattern.exists(predictions) ? try PredictedChunk.rows(of: predictions) ?? [] : []
         return rows.filter { $0.subject.sha256 == sha256 }.sorted { $0.transcript.start < $1.transcript.start }
             .map { CaptionFile.Passage($0.transcript, words: $0.timing, pauses: $0.subject.pauses ?? []) }
+    }
+
+    /// The list that `quorum chunk` wrote stands for its recording.
+    private static func sha256(of recording: String) throws -> String {
+        let url = URL(filePath: recording)
+        guard url.lastPathComponent == ChunkManifest.chunksFile else {
+            return try FileSHA256(path: recording).hexadecimal
+        }
+        return try ChunkManifest.read(directory: url.deletingLastPathComponent().path).source.sha256
     }
 
     private func save(_ text: String) throws {

@@ -63,7 +63,9 @@ struct JobRunner: Service {
         } isValid: {
             try await store.jobs.isValid(claim)
         }
-        let outcome = await lease.hold { [logger] in try await dispatch(claim, onProgress: $0, logger: logger) }
+        var outcome = await lease.hold { [logger] in try await dispatch(claim, onProgress: $0, logger: logger) }
+        // Whatever ended the job may also have deleted its input, before the lease could notice.
+        if outcome.isFailure, (try? await store.jobs.isValid(claim)) == false { outcome = .lost }
         do {
             try await record(outcome, of: claim, logger: logger)
         } catch {

@@ -1,3 +1,4 @@
+import AudioChunker
 import Exporter
 import Foundation
 import LabelServices
@@ -8,7 +9,7 @@ import ModelClient
 import ModelRuntime
 import QuorumCore
 
-/// Runs `quorum predict` on an uploaded file, and stores its cues.
+/// Cuts an uploaded file, runs `quorum predict` on its chunks, and stores the cues.
 struct CaptionJobHandler: Sendable {
     /// The part of the command's output that is needed here.
     private struct Summary: Decodable {
@@ -30,14 +31,17 @@ struct CaptionJobHandler: Sendable {
 
     func perform(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let job = claim.job
-        onProgress(.transcribing, 0)
+        onProgress(.cutting, 0)
         let file = try await blobs.store.captions.file(job.id, in: job.project)
         guard let sha256 = file.sha256 else { return }
         let models = SpeechModels(settings, store: blobs.store, media: blobs.media)
         let summary = try await models.withModel(file.model, of: job.project) { model in
             try await blobs.data.withScratchFolder(resuming: job.id) { folder in
-                let input = try await blobs.media.localPath(
-                    of: MediaKey.blob(sha256), downloadingTo: "\(folder)/upload-\(job.attempt)")
+                let input = "\(folder)/chunks/\(ChunkManifest.chunksFile)"
+                if !FileManager.default.fileExists(atPath: input) {
+                    try await cut(sha256, into: folder + "/chunks", logger: logger)
+                }
+                onProgress(.transcribing, 0)
                 return try await transcribe(input, as: file, with: model, in: folder, logger: logger) {
                     onProgress(.transcribing, $0)
                 }
@@ -48,6 +52,26 @@ struct CaptionJobHandler: Sendable {
             claim, cues: cues.storedJSON(), count: cues.count,
             detectedLanguage: summary.languageMismatches?.first?.detected, at: .now)
         try await blobs.removeIfUnused(sha256: sha256)
+    }
+
+    /// The decoder runs apart from the model, so that it has the usual limits and no network.
+    private func cut(_ sha256: String, into output: String, logger: Logger) async throws {
+        try await blobs.data.withScratchFolder(for: "captions") { folder in
+            let input = try await blobs.media.localPath(of: MediaKey.blob(sha256), downloadingTo: folder + "/upload")
+            let arguments = [
+                "chunk", input, "--out=\(output)", "--kind=audio", "--json", "--jobs=1",
+                "--limit-file-size=\(settings.jobFileSize)",
+            ]
+            let result = try await runner.run(arguments + settings.childLimits, in: folder)
+            try await result.checkShutdown()
+            guard !result.isSuccess else { return }
+            logger.warning("Chunking failed", metadata: result.metadata())
+            throw JobFailure(result, subject: Message(verbatim: Self.inputName), redacting: hiddenPaths(input))
+        }
+    }
+
+    private func hiddenPaths(_ input: String) -> [(path: String, name: String)] {
+        [(input, Self.inputName), (blobs.data.path, "the data folder")]
     }
 
     private func transcribe(
@@ -63,7 +87,7 @@ struct CaptionJobHandler: Sendable {
         if let prompt = model.prompt(forGlossary: glossary) { arguments.append("--prompt=\(prompt)") }
         var environment = PythonInterpreters.environment
         environment["QUORUM_PYTHON"] = try await PythonExtra.models.interpreter()
-        let paths = [(path: input, name: Self.inputName), (path: blobs.data.path, name: "the data folder")]
+        let paths = hiddenPaths(input)
         return try await blobs.data.withScratchFolder(for: "captions") { logs in
             // The decoded audio must not outlive the job.
             environment["TMPDIR"] = logs

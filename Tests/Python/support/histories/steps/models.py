@@ -77,9 +77,14 @@ def start_and_stop_classifier(history: History):
     history.call(manager, "stop_classifier")
 
 
-@step(0.5)
+@step(2)
 def start_training(history: History):
     """It freezes a version. The job is cancelled, because it would take minutes."""
+    if history.kind != "transcription":
+        return
+    if tasks := [task.id for task in history.state.tasks_in("open")][:5]:
+        action = {"action": "label", "label": history.answer(tasks[0]), "tasks": tasks}
+        history.call(history.admin, "act_on_tasks", action)
     training = history.get(history.member(*MANAGERS), "start_training", {}, waits=False)
     history.call(history.admin, "cancel_job", job=training["id"])
 
