@@ -54,6 +54,13 @@ def test_only_a_clear_gain_is_called_one(open_state):
     assert audio.value.ok
 
 
+def test_a_long_example_is_cut_to_the_words_that_changed(open_state):
+    page = open_state("result")
+    expect(page.locator(".heard dd").first).to_have_text("…simple loaf, and as on every other morning we feed the van…")
+    page.get_by_role("button", name="What improved").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Today we bake")
+
+
 def test_each_obstacle_is_explained(open_state):
     for state, text, may_train in [
         ("turned-off", "turned training off", False), ("not-installed", INSTALL, False),

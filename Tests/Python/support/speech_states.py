@@ -9,6 +9,7 @@ INSTALL = "python -m pip install 'quorum-data[training]'"
 PLAN = {
     "obstacle": None, "install_command": None, "base_model": BASE, "clips": 212, "seconds": 3840, "min_clips": 5,
     "estimated_seconds": 2400, "uses_gpu": False}
+OPENING = "Today we bake a simple loaf, and as on every other morning we"
 RESULT = {
     "outcome": "better", "only_these_recordings": False, "clips": 40, "leaked_clips": 0, "words": 1800,
     "errors_before": 270, "errors_after": 126, "fixed_words": 168, "spoiled_words": 24,
@@ -17,8 +18,8 @@ RESULT = {
         {"term": "levain", "count": 11, "before": 5, "after": 10, "heard_as": "the van"},
         {"term": "banneton", "count": 3, "before": 0, "after": 1, "heard_as": None}],
     "improved": [
-        {"task": 1, "truth": "Feed the levain first.", "before": "Feed the van first.",
-         "after": "Feed the levain first."}],
+        {"task": 1, "truth": f"{OPENING} feed the levain first.", "before": f"{OPENING} feed the van first.",
+         "after": f"{OPENING} feed the levain first."}],
     "worsened": [{"task": 1, "truth": "Bake it for 40 minutes.", "before": "Bake it for 40 minutes.",
                   "after": "Bake it <b>for</b> 14 minutes."}]}
 LEAK = {

@@ -9,6 +9,7 @@ import { closeButton, openDialog } from "../ui/dialog.js";
 import { busyButton } from "../ui/row-action.js";
 import { said } from "../ui/said.js";
 import { table } from "../ui/table.js";
+import { exampleExcerpt } from "./example-excerpt.js";
 import { muted, paragraph, roughTime } from "./parts.js";
 
 /** @typedef {import("./state.js").Result} Result */
@@ -36,12 +37,12 @@ export function errorSentence(result) {
 
 /** @type {(api: API, result: Result) => HTMLElement} */
 export function testResult(api, result) {
-  const examples = result.outcome === "worse" ? result.worsened : result.improved;
-  const [shortest] = [...examples].sort((a, b) => a.truth.length - b.truth.length);
+  const isWorse = result.outcome === "worse";
+  const [example] = isWorse ? result.worsened : result.improved;
   const errors = tightStack(
     element("h3", {}, errorSentence(result)),
     bars(errorRates(result)),
-    shortest && heard(api, shortest, ["before", "after"]),
+    example && heard(api, exampleExcerpt(example, isWorse), ["before", "after"]),
     paragraph(
       t("speech.fixed", { count: result.fixed_words }), " ", t("speech.spoiled", { count: result.spoiled_words })),
     flexRow(
