@@ -98,9 +98,9 @@ extension Evaluation {
     }
 
     /// The members in which a model makes the most errors beyond those of the baseline.
-    func worst(of members: some Sequence<Int>, model: Int, baseline: Int = 0) -> [Int] {
+    func worst(of members: some Sequence<Int>, model: Int) -> [Int] {
         func added(_ member: Int) -> Int {
-            models[model].scored.errors[member] - (model == baseline ? 0 : models[baseline].scored.errors[member])
+            models[model].scored.errors[member] - (model == 0 ? 0 : models[0].scored.errors[member])
         }
         return Array(members.filter { added($0) > 0 }.sorted { added($0) > added($1) }.prefix(settings.exampleLimit))
     }

@@ -21,13 +21,21 @@ extension Evaluation {
         result.words = before.reduce(0) { $0 + $1.count }
         result.errorsBefore = members.reduce(0) { $0 + models[0].scored.errors[$1] }
         result.errorsAfter = members.reduce(0) { $0 + models[1].scored.errors[$1] }
-        result.fixedWords = zip(after, before).map { $0.gain(over: $1) }.reduce(0, +)
-        result.spoiledWords = zip(before, after).map { $0.gain(over: $1) }.reduce(0, +)
+        let fixed = zip(after, before).map { $0.gain(over: $1) }
+        let spoiled = zip(before, after).map { $0.gain(over: $1) }
+        result.fixedWords = fixed.reduce(0, +)
+        result.spoiledWords = spoiled.reduce(0, +)
         result.terms = zip(termScores(in: before), termScores(in: after)).map {
             TrainingResult.Term($0.term, count: $0.count, before: $0.right, after: $1.right, heardAs: $0.heardAs)
         }
-        result.improved = worst(of: members, model: 0, baseline: 1).compactMap { clip($0, tasks: tasks) }
-        result.worsened = worst(of: members, model: 1).compactMap { clip($0, tasks: tasks) }
+        func clips(rankedBy counts: [Int]) -> [TrainingResult.Clip] {
+            let ranked = zip(members, counts).filter { $1 > 0 }.sorted { $0.1 > $1.1 }
+            return ranked.prefix(settings.exampleLimit).compactMap { member, _ in clip(member, tasks: tasks) }
+        }
+        // A clip that improves on the whole can still have new errors. Invented words show only in the total.
+        let addedErrors = members.map { models[1].scored.errors[$0] - models[0].scored.errors[$0] }
+        result.improved = clips(rankedBy: zip(fixed, addedErrors).map { max($0, -$1) })
+        result.worsened = clips(rankedBy: zip(spoiled, addedErrors).map { max($0, $1) })
         return result
     }
 

@@ -261,3 +261,4 @@ def test_twenty_minutes_of_one_voice_make_whisper_tiny_clearly_better(tmp_path):
         result = voice.ended(voice.start(base_model=TINY, reason="Some share a phrase."), seconds=3600)["result"]
         assert result["outcome"] == "better" and result["errors_after"] < 0.8 * result["errors_before"], result
         assert result["fixed_words"] > result["spoiled_words"] and result["improved"]
+        assert result["worsened"] or not result["spoiled_words"]

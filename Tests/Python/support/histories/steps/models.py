@@ -84,7 +84,8 @@ def start_training(history: History):
         return
     if tasks := [task.id for task in history.state.tasks_in("open")][:5]:
         action = {"action": "label", "label": history.answer(tasks[0]), "tasks": tasks}
-        history.call(history.admin, "act_on_tasks", action)
+        for expert in (history.admin, history.member("reviewer")):
+            history.call(expert, "act_on_tasks", action)
     training = history.get(history.member(*MANAGERS), "start_training", {}, waits=False)
     history.call(history.admin, "cancel_job", job=training["id"])
 
