@@ -298,7 +298,8 @@ let package = Package(
             ]),
         .tests("DatasetReaderTests", uses: ["DatasetReader", "TableIO"]),
         .tests("DurableFilesTests", uses: ["DurableFiles"]),
-        .tests("ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", .crypto]),
+        .tests(
+            "ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", "Transcripts", .crypto]),
         .tests("FileHashingTests", uses: ["FileHashing"]),
         .tests("ImporterTests", uses: ["Importer", "LabelStore", "QuorumCore", "TableIO"], hasFixtures: true),
         .tests(

@@ -2,6 +2,7 @@ import QuorumCore
 import Testing
 
 @testable import Exporter
+@testable import Transcripts
 
 @Suite struct DatasetCardTests {
     @Test(

@@ -42,7 +42,7 @@ enum Samples {
         return Example(
             key: ExampleKey(in: source).key(of: chunk), ordinal: ordinal, split: split, group: group, chunk: chunk,
             source: source, label: decided,
-            task: FormTask(content, label: decided, votes: [], timings: [], in: FormView(project)))
+            task: FormTask(content, label: decided, votes: [], timings: [], activity: nil, in: FormView(project)))
     }
 
     static func project(kind: TaskKind = .transcription, labels: [String] = [], name: String = "P") throws -> Project {
