@@ -12,8 +12,8 @@ import webvtt
 from support.corpora import Project, write_folder
 from support.cuts import bursts, download
 from support.models import ModelServer, transcribe_tones
-from support.predict import Predict, project_options
-from support.program import quorum_binary
+from support.predict import Predict, import_predictions, project_options
+from support.program import REPOSITORY, quorum_binary
 from support.python_package import quorum_data
 from support.server import wait_for
 from support.timed_talks import Talk, cues_of
@@ -98,3 +98,16 @@ def test_captions_in_another_folder_share_a_spending_limit(tmp_path, monkeypatch
         frame = quorum_data.predict(folder, endpoint=server.url, model="tiny", out=predict.out, captions="vtt")
     assert list(frame["out"]) == [str(predict.out / "c/talk.vtt")]
     assert files_in(predict.out) == {f"{week}/talk.vtt" for week in "abc"}
+
+
+def test_a_recording_may_start_before_zero(site, tmp_path):
+    recording = REPOSITORY / "examples/asr/clip-1.mp3"
+    with ModelServer(lambda _: {"text": "Good morning."}) as server:
+        predict = Predict(server, tmp_path)
+        predict(recording)
+        assert predict.rows[0]["start"] == 0
+        project = Talk(site, tmp_path, recording.read_bytes(), recording.name).project
+        assert import_predictions(site, project, predict.out).get("predictions") == 1
+        predict.out = tmp_path / "clip.srt"
+        predict(recording)
+    assert [text for *_, text in cues_of(predict.out)] == ["Good morning."]

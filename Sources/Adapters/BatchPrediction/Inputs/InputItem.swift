@@ -34,7 +34,8 @@ extension InputItem {
         var subject = PredictionSubject(id: id, source: source, sha256: sha256)
         switch chunk {
         case .audio(let span):
-            subject.start = span.start
+            // An encoder's delay can put the first chunk just before zero, which no reader of the rows accepts.
+            subject.start = max(0, span.start)
             subject.end = span.end
             content = .audio(span, recording: Int64(truncatingIfNeeded: sha256.hashValue))
         case .text(let span):
