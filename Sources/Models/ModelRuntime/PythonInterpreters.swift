@@ -21,7 +21,8 @@ package enum PythonInterpreters {
 
     /// The repository, if this program runs where it was built.
     private static var checkout: String? {
-        let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().path
+        // The link is only read, because a new build may have replaced its target.
+        let program = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
         return program.firstMatch(of: /^(.*)\/\.build\/(?!.*\/_native\/)/).map { String($0.1) }
     }
 
