@@ -21,7 +21,17 @@ package struct ScatteredVector {
 
     package func product(with vector: Int32, of vectors: SparseVectors) -> Float {
         weights.withUnsafeBufferPointer { weights in
-            vectors.withEntries(of: vector) { $0.reduce(0) { $0 + $1.weight * weights[Int($1.index)] } }
+            vectors.withEntries(of: vector) { entries in
+                func term(_ index: Int) -> Float { entries[index].weight * weights[Int(entries[index].index)] }
+                // With one sum, each addition would wait for the one before.
+                var even: Float = entries.count.isMultiple(of: 2) ? 0 : term(entries.count - 1)
+                var odd: Float = 0
+                for pair in 0..<entries.count / 2 {
+                    even += term(2 &* pair)
+                    odd += term(2 &* pair &+ 1)
+                }
+                return even + odd
+            }
         }
     }
 }
