@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 internal import QuorumCore
 
 /// What the first pass finds in the exported examples, for the schema and the dataset card.
@@ -7,11 +8,13 @@ struct ExportSurvey: Sendable {
         /// Bytes of the recordings, features and texts.
         var payload: Int64 = 0
         var seconds = 0.0
-        var groups: Set<String> = []
+        /// The hash of each group, since there can be as many as rows.
+        var groups: Set<UInt64> = []
 
         mutating func add(_ example: Example, mediaSize: Int64) {
             rows += 1
-            groups.insert(example.group)
+            var group = example.group
+            groups.insert(group.withUTF8 { ByteHash.hash(UnsafeRawBufferPointer($0), seed: 0) })
             switch example.chunk.content {
             case .audio(let span):
                 seconds += span.duration

@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 import Testing
 
 @testable import Exporter

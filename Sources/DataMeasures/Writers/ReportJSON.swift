@@ -1,79 +1,55 @@
 internal import DatasetReader
 internal import QuorumCore
 
-/// Encodes reports as JSON (`quorum.report/1`). Members keep their order, so equal reports produce equal bytes.
-struct ReportJSON {
-    private var bytes: [UInt8] = []
-    private var depth = 0
-
-    static func bytes(of report: Report) -> [UInt8] {
-        bytes(of: report.value)
+extension ReportValue {
+    /// Encodes the value as JSON with a trailing newline. Members keep their order, so equal values give equal bytes.
+    package func json() -> [UInt8] {
+        var json = JSONBuilder()
+        write(to: &json, indentation: 0)
+        json.newline()
+        return json.bytes
     }
 
-    static func bytes(of value: ReportValue) -> [UInt8] {
-        var writer = ReportJSON()
-        writer.write(value)
-        writer.bytes.append(0x0A)
-        return writer.bytes
-    }
-
-    private mutating func write(_ value: ReportValue) {
-        switch value {
-        case .null: append("null")
-        case .bool(let value): append(value ? "true" : "false")
-        case .integer(let value): append(String(value))
-        case .number(let value): append(value.isFinite ? value.description : "null")
-        case .text(let value): bytes.appendJSONString(value)
+    private func write(to json: inout JSONBuilder, indentation: Int) {
+        switch self {
+        case .null: json.null()
+        case .bool(let value): json.bool(value)
+        case .integer(let value): json.number(value)
+        case .number(let value): json.number(value)
+        case .text(let value): json.string(value)
         case .list(let elements):
-            writeAll(elements, UInt8(ascii: "["), UInt8(ascii: "]")) { writer, element in writer.write(element) }
+            json.array { Self.write(elements, named: nil, to: &$0, indentation: indentation) }
         case .object(let members):
-            writeAll(members, UInt8(ascii: "{"), UInt8(ascii: "}")) { writer, member in
-                writer.bytes.appendJSONString(member.name)
-                writer.append(": ")
-                writer.write(member.value)
+            json.object {
+                Self.write(members.map(\.value), named: members.map(\.name), to: &$0, indentation: indentation)
             }
         }
     }
 
-    /// Writes a flat container on one line, and a nested one with one element per line.
-    private mutating func writeAll<Element>(
-        _ elements: [Element], _ open: UInt8, _ close: UInt8, _ body: (inout ReportJSON, Element) -> Void
-    ) {
-        bytes.append(open)
-        let isNested = elements.contains { element in
-            switch (element as? ReportValue) ?? (element as? ReportValue.Member)?.value {
+    /// Writes the content of a flat container on one line, and that of a nested one with one element per line.
+    private static func write(_ values: [Self], named names: [String]?, to json: inout JSONBuilder, indentation: Int) {
+        let isNested = values.contains { value in
+            switch value {
             case .list(let inner): !inner.isEmpty
             case .object(let inner): !inner.isEmpty
             default: false
             }
         }
-        depth += 1
-        for (index, element) in elements.enumerated() {
-            if index > 0 { append(isNested ? "," : ", ") }
-            if isNested { newline() }
-            body(&self, element)
+        for (index, value) in values.enumerated() {
+            if isNested || index > 0 { json.space(indenting: isNested ? indentation + 2 : nil) }
+            if let names {
+                json.key(names[index])
+                json.space()
+            }
+            value.write(to: &json, indentation: indentation + 2)
         }
-        depth -= 1
-        if isNested { newline() }
-        bytes.append(close)
+        if isNested { json.space(indenting: indentation, isBeforeBracket: true) }
     }
-
-    private mutating func newline() {
-        bytes.append(0x0A)
-        for _ in 0..<depth * 2 { bytes.append(0x20) }
-    }
-
-    private mutating func append(_ text: String) { bytes.append(contentsOf: text.utf8) }
-}
-
-extension ReportValue {
-    /// Encodes the value as JSON with a trailing newline.
-    package func json() -> [UInt8] { ReportJSON.bytes(of: self) }
 }
 
 extension Report {
     /// The report as JSON, schema `quorum.report/1`.
-    public func json() -> [UInt8] { ReportJSON.bytes(of: self) }
+    public func json() -> [UInt8] { value.json() }
 
     var value: ReportValue {
         guard case .object(var members) = plainValue else { return plainValue }

@@ -89,7 +89,7 @@ struct ExtraColumns {
                 guard let label = task.label(of: question) else { return .null }
                 let example = Example(
                     key: whole.key, ordinal: whole.ordinal, split: whole.split, group: whole.group, chunk: whole.chunk,
-                    source: whole.source, label: label, task: task)
+                    source: whole.sharedSource, label: label, task: task)
                 return column.value(of: ExportRecord(example: example, votes: task.votes(on: question)[0][...]))
             }
         }

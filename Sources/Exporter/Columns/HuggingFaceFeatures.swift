@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Column types as Hugging Face `datasets` features, in the spelling that versions 2 to 5 all read the same way.
 ///
 /// `List` is unknown before version 4, and a `Sequence` of structures turns into a structure of lists. A list of

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension JSONBuilder {
     /// Appends a member for each column. Nulls are written too, so that every row has the same keys.
     mutating func members(of record: ExportRecord, columns: [ExportColumn]) {

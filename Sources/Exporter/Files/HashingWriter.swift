@@ -26,15 +26,18 @@ final class HashingWriter {
     }
 
     func write(_ bytes: [UInt8]) throws(ExportError) {
-        if bytes.count < Self.minRetainedSize {
-            if tail.isEmpty, buffers.isEmpty, count > Self.blockSize {
-                tail.reserveCapacity(Self.blockSize + Self.minRetainedSize)
-            }
-            tail.append(contentsOf: bytes)
-        } else {
-            sealTail()
-            buffers.append(bytes)
+        guard bytes.count >= Self.minRetainedSize else { return try copy(bytes[...]) }
+        sealTail()
+        buffers.append(bytes)
+        try advance(by: bytes.count)
+    }
+
+    /// Writes bytes whose storage the caller will use again.
+    func copy(_ bytes: ArraySlice<UInt8>) throws(ExportError) {
+        if tail.isEmpty, buffers.isEmpty, count > Self.blockSize {
+            tail.reserveCapacity(Self.blockSize + Self.minRetainedSize)
         }
+        tail.append(contentsOf: bytes)
         try advance(by: bytes.count)
     }
 
@@ -73,7 +76,10 @@ final class HashingWriter {
 
     private func takeBlock() -> [[UInt8]] {
         sealTail()
-        defer { (buffers, bufferedCount) = ([], 0) }
+        defer {
+            buffers = []
+            bufferedCount = 0
+        }
         return buffers
     }
 }

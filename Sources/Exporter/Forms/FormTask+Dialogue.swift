@@ -28,7 +28,7 @@ extension FormTask {
 
     /// The members that its turns have besides `role` and `content`.
     var turnMembers: Set<String> {
-        let items = view.form.fields.filter { $0.type == .chat }.flatMap { fields.elements(of: $0.name) }
+        let items = view.chatFields.flatMap { fields.elements(of: $0.name) }
         return Set(items.flatMap { $0.elements ?? [$0] }.flatMap { ChatMessage(turn: $0).others.keys })
     }
 }

@@ -6,14 +6,14 @@ internal import TextAlignment
 /// The fields of an example, and its label and votes by question.
 final class FormTask: Sendable {
     let view: FormView
-    let fields: TaskFields
     let answer: FormAnswer
-    /// The chunk's metadata with the fields, for estimating sizes.
-    let storedMetadata: String?
     /// Empty unless the export uses word times.
     let timings: [Timing]
     /// In seconds of the source. Nil unless the export uses word times or checks for pauses.
     let activity: SpeechActivity?
+    private let content: ChunkContent
+    /// Nil in a project of one kind, whose fields are seldom asked for and need no parsing.
+    private let parsedFields: TaskFields?
     private let whole: ConsensusLabel
     private let key: FormAnswer
     private let wholeVotes: [VersionVote]
@@ -28,8 +28,8 @@ final class FormTask: Sendable {
         self.timings = timings
         self.activity = activity
         self.view = view
-        fields = TaskFields(of: view.form, in: content)
-        storedMetadata = content.metadata
+        self.content = content
+        parsedFields = view.namesQuestions ? TaskFields(of: view.form, in: content) : nil
         whole = label
         wholeVotes = votes
         guard view.namesQuestions else {
@@ -44,6 +44,17 @@ final class FormTask: Sendable {
         given = votes.map { ($0, FormAnswer($0.answer), FormAnswer($0.key)) }
         standings = Self.standings(behind: label, votes: votes, in: view)
             .reduce(into: [:]) { $0[$1.name, default: [:]][$1.element] = $1 }
+    }
+
+    var fields: TaskFields { parsedFields ?? TaskFields(of: view.form, in: content) }
+
+    /// The chunk's metadata with the fields, for estimating sizes.
+    var storedMetadata: String? { content.metadata }
+
+    /// The texts that tell it from other tasks.
+    var identity: [String] {
+        guard let parsedFields else { return [content.text ?? "", content.pair?.a ?? "", content.pair?.b ?? ""] }
+        return view.form.fields.map { parsedFields.values[$0.name].map($0.identity)?.answer ?? "" }
     }
 
     /// A version does not record that a task's quorum was raised, but a voted label has its weakest question's support.
@@ -84,7 +95,7 @@ final class FormTask: Sendable {
     /// The answers to what the view presents.
     var votes: [VersionVote] { view.extracted.map { votes(on: $0).first ?? [] } ?? wholeVotes }
 
-    var files: [FieldFile] { view.form.fileFields.flatMap(fields.files) }
+    var files: [FieldFile] { view.fileFields.flatMap { fields.files(in: $0) } }
 
     /// One for each element, or else a single one. nil where the question is inactive.
     func standings(of question: QuestionSettings) -> [QuestionStanding?] {

@@ -13,12 +13,17 @@ final class FormView: Sendable {
     let whole: Project
     /// Whether each pair of a ranking is a row, as if it had been asked as a comparison.
     let splitsRanking: Bool
+    // These are asked for each row.
+    let fileFields: [FormField]
+    let chatFields: [FormField]
 
     init(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
         form = project.form
         self.question = question ?? form.bareQuestion
         extracted = question
         whole = project
+        fileFields = form.fileFields
+        chatFields = form.fields.filter { $0.type == .chat }
         splitsRanking = question?.kind == .ranking && format?.info.splitsRankings == true
     }
 
@@ -64,22 +69,21 @@ final class FormView: Sendable {
     func example(
         _ row: VersionExample, key: String, votes: [VersionVote], timings: [Timing], activity: SpeechActivity?,
         tags: TranscriptTags?
-    )
-        -> Example
-    {
+    ) -> Example {
         let task = FormTask(
             row.chunk.content, label: row.label, votes: votes, timings: timings, activity: activity, in: self)
-        let chunk = Chunk(
-            id: row.chunk.id, source: row.chunk.source, ordinal: row.chunk.ordinal,
-            content: content(row.chunk.content, with: task.fields))
+        var chunk = row.chunk
+        if namesQuestions {
+            let shown = content(chunk.content, with: task.fields)
+            chunk = Chunk(id: chunk.id, source: chunk.source, ordinal: chunk.ordinal, content: shown)
+        }
         return Example(
-            key: key, ordinal: row.ordinal, split: row.split, group: row.group, chunk: chunk, source: row.source,
+            key: key, ordinal: row.ordinal, split: row.split, group: row.group, chunk: chunk, source: row.sharedSource,
             label: extracted.flatMap { task.label(of: $0) } ?? row.label, item: row.item, tags: tags, task: task)
     }
 
     /// The chunk with the texts that the question is about, and without the fields in its metadata.
     private func content(_ stored: ChunkContent, with fields: TaskFields) -> ChunkContent {
-        guard namesQuestions else { return stored }
         let imported = ImportedFields(json: stored.metadata)
         let others = imported.names.filter { form[field: $0].map(form.isInChunk) ?? true }
         let object = JSONBuilder.object { json in for name in others { json.member(name, json: imported[name].json) } }

@@ -41,7 +41,8 @@ extension Example {
             }
         return Example(
             key: "\(key)-\(suffix)", ordinal: ordinal, split: split, group: group,
-            chunk: Chunk(id: chunk.id, source: chunk.source, ordinal: chunk.ordinal, content: content), source: source,
+            chunk: Chunk(id: chunk.id, source: chunk.source, ordinal: chunk.ordinal, content: content),
+            source: sharedSource,
             label: label, item: item, tags: tags, task: task, part: part)
     }
 }

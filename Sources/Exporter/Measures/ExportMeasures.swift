@@ -55,10 +55,8 @@ struct ExportMeasures {
         let split = example.split
 
         // A main recording is added when it is read.
-        let form = task.view.form
-        if form.medium == .text, example.audio == nil {
-            let values = form.fields.map { task.fields.values[$0.name].map($0.identity)?.answer ?? "" }
-            contents.add(Self.hash(values + [String(example.part?.number ?? 0)]), in: split)
+        if task.view.form.medium == .text, example.audio == nil {
+            contents.add(Self.hash(task.identity, seed: UInt64(example.part?.number ?? 0)), in: split)
         }
         for index in questions.indices {
             let question = questions[index].settings
@@ -80,8 +78,8 @@ struct ExportMeasures {
             countsUnsettledTasks: !unsettled.isEmpty)
     }
 
-    private static func hash(_ texts: [String]) -> UInt64 {
-        texts.reduce(0) { hash, text in
+    private static func hash(_ texts: [String], seed: UInt64) -> UInt64 {
+        texts.reduce(ByteHash.hash(word: seed, seed: 0)) { hash, text in
             var text = text
             return text.withUTF8 { ByteHash.hash(UnsafeRawBufferPointer($0), seed: hash) }
         }

@@ -5,7 +5,7 @@ internal import TableIO
 
 /// Answers encoded as integers, for the agreement coefficients.
 struct VoteCodes {
-    private(set) var workers: [String: Int32] = [:]
+    private(set) var workers: [UserID: Int32] = [:]
     /// The number of all answers.
     private(set) var count = 0
     /// The number of answers given without seeing any other.
@@ -18,6 +18,8 @@ struct VoteCodes {
     private var answers = UTF8Column()
     /// The code of each answer by its hash. If that is taken by another answer, the next free number is used.
     private var codes: [Int32: Int32] = [:]
+    /// The first few of `answers`, which are all of them if they are classes.
+    private var firstAnswers: [String] = []
     private var taskCount: Int32 = 0
     // These three arrays have one element per stored vote.
     private var taskCodes: [Int32] = []
@@ -38,7 +40,7 @@ struct VoteCodes {
     mutating func add(_ votes: ArraySlice<VersionVote>) {
         for vote in votes {
             countOnce(vote)
-            let worker = workerCode(of: vote.annotator)
+            let worker = workerCode(of: vote.author)
             guard votes.count >= minVotes else { continue }
             taskCodes.append(taskCount)
             workerCodes.append(worker)
@@ -56,13 +58,14 @@ struct VoteCodes {
         if vote.isBlind { blind += 1 }
     }
 
-    private mutating func workerCode(of name: String) -> Int32 {
-        if let existing = workers[name] { return existing }
-        workers[name] = Int32(workers.count)
+    private mutating func workerCode(of author: UserID) -> Int32 {
+        if let existing = workers[author] { return existing }
+        workers[author] = Int32(workers.count)
         return Int32(workers.count - 1)
     }
 
     private mutating func labelCode(of key: String) -> Int32 {
+        if let code = firstAnswers.firstIndex(of: key) { return Int32(code) }
         var hash = Int32(truncatingIfNeeded: key.hashValue)
         while let code = codes[hash] {
             if answers.string(Int(code)) == key { return code }
@@ -71,6 +74,7 @@ struct VoteCodes {
         let code = Int32(answers.count)
         codes[hash] = code
         answers.append(key.utf8)
+        if code < 4 { firstAnswers.append(key) }
         return code
     }
 }

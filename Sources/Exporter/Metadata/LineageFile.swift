@@ -68,7 +68,7 @@ struct LineageFile {
             }
         }
         line.newline()
-        try file.write(line.bytes)
+        try file.copy(line.written)
     }
 }
 

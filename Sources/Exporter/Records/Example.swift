@@ -1,4 +1,5 @@
 internal import Consensus
+internal import LabelStore
 internal import QuorumCore
 internal import Synchronization
 
@@ -11,7 +12,7 @@ final class Example: Sendable {
     let split: Split
     let group: String
     let chunk: Chunk
-    let source: Source
+    let sharedSource: SharedSource
     let label: ConsensusLabel
     /// Nil if tags are kept.
     let tagRemoval: TranscriptTags.Removal?
@@ -23,7 +24,8 @@ final class Example: Sendable {
     private let parsedFields = Mutex<ImportedFields?>(nil)
 
     init(
-        key: String, ordinal: Int, split: Split, group: String, chunk: Chunk, source: Source, label: ConsensusLabel,
+        key: String, ordinal: Int, split: Split, group: String, chunk: Chunk, source: SharedSource,
+        label: ConsensusLabel,
         item: String? = nil, tags: TranscriptTags? = nil, task: FormTask, part: TaskPart? = nil
     ) {
         self.task = task
@@ -34,10 +36,12 @@ final class Example: Sendable {
         self.split = split
         self.group = group
         self.chunk = chunk
-        self.source = source
+        sharedSource = source
         self.label = label
         self.item = item
     }
+
+    var source: Source { sharedSource.value }
 
     /// The label as it is exported, which may be without its tags.
     var answer: String { tagRemoval?.text ?? label.label }

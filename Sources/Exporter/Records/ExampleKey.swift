@@ -12,7 +12,7 @@ package struct ExampleKey {
         prefix = Self.slug(source.filename) + "-" + source.sha256.prefix(12) + "-"
     }
 
-    package func key(of chunk: Chunk) -> String { prefix + chunk.ordinal.zeroPadded(to: 6) }
+    package func key(of chunk: Chunk) -> String { prefix.appending(decimal: Int64(chunk.ordinal), width: 6) }
 
     /// The part that all keys of the source share, `FILENAME-SHA`.
     var sourceName: String { String(prefix.dropLast()) }

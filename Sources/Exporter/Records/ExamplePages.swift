@@ -73,7 +73,7 @@ struct ExamplePages: Sendable {
                 if !view.form.commentsOnShuffledOptions.isEmpty {
                     all = try await store.versions.addingPresentations(to: all)
                 }
-                votes = Dictionary(grouping: all, by: \.task)
+                votes = Self.byTask(all)
             }
         } catch {
             throw ExportError(store: error)
@@ -84,13 +84,24 @@ struct ExamplePages: Sendable {
         var cached: (source: SourceID, builder: ExampleKey)?
         let tasks = rows.map { row -> Example in
             let builder =
-                if let cached, cached.source == row.source.id { cached.builder } else { ExampleKey(in: row.source) }
-            cached = (row.source.id, builder)
+                if let cached, cached.source == row.chunk.source { cached.builder } else { ExampleKey(in: row.source) }
+            cached = (row.chunk.source, builder)
             return view.example(
                 row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [],
                 timings: timings[row.chunk.id] ?? [], activity: activities?[row.chunk.id], tags: tags)
         }
         return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
+    }
+
+    /// - Parameter votes: Sorted by task.
+    private static func byTask(_ votes: [VersionVote]) -> [TaskID: [VersionVote]] {
+        var groups = [TaskID: [VersionVote]](minimumCapacity: votes.count)
+        var start = 0
+        for last in votes.indices where last + 1 == votes.count || votes[last + 1].task != votes[last].task {
+            groups[votes[last].task] = Array(votes[start...last])
+            start = last + 1
+        }
+        return groups
     }
 }
 

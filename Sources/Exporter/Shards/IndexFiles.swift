@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension OutputFolder {
     /// Writes a file that holds one JSON object.
     func writeJSON(to path: String, members: (inout JSONBuilder) -> Void) throws(ExportError) {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Writes each example's columns as one line of JSON.
 final class JSONLinesWriter: ShardWriter {
     private let columns: [ExportColumn]
@@ -13,7 +15,7 @@ final class JSONLinesWriter: ShardWriter {
         line.removeAll()
         line.object { $0.members(of: record, columns: columns) }
         line.newline()
-        try file.write(line.bytes)
+        try file.copy(line.written)
     }
 
     func finish() throws(ExportError) { try file.finish() }

@@ -1,3 +1,4 @@
+import LabelStore
 import QuorumCore
 
 @testable import Exporter
@@ -41,7 +42,7 @@ enum Samples {
             createdAt: Timestamp(milliseconds: 0))
         return Example(
             key: ExampleKey(in: source).key(of: chunk), ordinal: ordinal, split: split, group: group, chunk: chunk,
-            source: source, label: decided,
+            source: SharedSource(source), label: decided,
             task: FormTask(content, label: decided, votes: [], timings: [], activity: nil, in: FormView(project)))
     }
 

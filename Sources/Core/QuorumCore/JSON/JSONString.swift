@@ -10,8 +10,7 @@ extension [UInt8] {
     /// Copies each run of bytes that needs no escaping in one step.
     private mutating func appendEscaped(_ bytes: UnsafeBufferPointer<UInt8>) {
         var start = 0
-        for (index, byte) in bytes.enumerated()
-        where byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") || byte == 0x7F {
+        for (index, byte) in bytes.enumerated() where byte.jsonEscapeFlag != 0 {
             append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<index]))
             start = index + 1
             switch byte {
@@ -25,5 +24,20 @@ extension [UInt8] {
             }
         }
         append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start...]))
+    }
+}
+
+extension UnsafeBufferPointer<UInt8> {
+    @inline(__always)
+    var needsJSONEscapes: Bool { reduce(0) { $0 | $1.jsonEscapeFlag } != 0 }
+}
+
+extension UInt8 {
+    /// 1 if the byte must be escaped. Without a branch, a loop over it compiles to vector instructions.
+    @inline(__always)
+    fileprivate var jsonEscapeFlag: UInt8 {
+        func flag(_ condition: Bool) -> UInt8 { condition ? 1 : 0 }
+        let isControl = flag(self < 0x20) | flag(self == 0x7F)
+        return isControl | flag(self == UInt8(ascii: "\"")) | flag(self == UInt8(ascii: "\\"))
     }
 }

@@ -56,33 +56,28 @@ package enum JSONTree: Sendable, Equatable {
 
     /// The value as compact JSON with sorted keys.
     package var json: String {
-        var bytes: [UInt8] = []
-        append(to: &bytes)
-        return String(decoding: bytes, as: UTF8.self)
+        var json = JSONBuilder()
+        append(to: &json)
+        return json.text
     }
 
-    private func append(to bytes: inout [UInt8]) {
+    private func append(to json: inout JSONBuilder) {
         switch self {
-        case .null: bytes.append(contentsOf: "null".utf8)
-        case .bool(let flag): bytes.append(contentsOf: "\(flag)".utf8)
-        case .number(let text): bytes.append(contentsOf: text.utf8)
-        case .string(let text): bytes.appendJSONString(text)
+        case .null: json.null()
+        case .bool(let flag): json.bool(flag)
+        case .number(let text): json.raw(text)
+        case .string(let text): json.string(text)
         case .array(let elements):
-            bytes.append(UInt8(ascii: "["))
-            for (index, element) in elements.enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
-                element.append(to: &bytes)
+            json.array { json in
+                for element in elements { element.append(to: &json) }
             }
-            bytes.append(UInt8(ascii: "]"))
         case .object(let members):
-            bytes.append(UInt8(ascii: "{"))
-            for (index, member) in members.sorted(by: { $0.key < $1.key }).enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
-                bytes.appendJSONString(member.key)
-                bytes.append(UInt8(ascii: ":"))
-                member.value.append(to: &bytes)
+            json.object { json in
+                for member in members.sorted(by: { $0.key < $1.key }) {
+                    json.key(member.key)
+                    member.value.append(to: &json)
+                }
             }
-            bytes.append(UInt8(ascii: "}"))
         }
     }
 

@@ -1,15 +1,46 @@
 extension [UInt8] {
     /// Appends the decimal digits of `value`, padded with zeros to at least `width` digits.
     package mutating func appendDecimal(_ value: Int64, width: Int = 1) {
-        if value < 0 { append(UInt8(ascii: "-")) }
-        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 20) { digits in
-            var (first, rest) = (digits.count, value.magnitude)
-            while rest > 0 || digits.count - first < width {
-                first -= 1
-                digits.initializeElement(at: first, to: UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10))
-                rest /= 10
-            }
-            append(contentsOf: UnsafeBufferPointer(rebasing: digits[first...]))
+        withUnsafeTemporaryAllocation(byteCount: 21, alignment: 1) { digits in
+            append(contentsOf: UnsafeRawBufferPointer(rebasing: digits[..<digits.writeDecimal(value, width: width)]))
         }
+    }
+}
+
+extension String {
+    /// The string followed by a number with at least `width` digits. Interpolation takes several times as long.
+    package func appending(decimal value: Int64, width: Int = 1) -> String {
+        var start = self
+        return start.withUTF8 { start in
+            withUnsafeTemporaryAllocation(byteCount: start.count + 21 + width, alignment: 1) { text in
+                text.copyMemory(from: UnsafeRawBufferPointer(start))
+                let rest = UnsafeMutableRawBufferPointer(rebasing: text[start.count...])
+                let count = start.count + rest.writeDecimal(value, width: width)
+                return String(decoding: UnsafeRawBufferPointer(rebasing: text[..<count]), as: UTF8.self)
+            }
+        }
+    }
+}
+
+extension UnsafeMutableRawBufferPointer {
+    /// Writes a number at the start, with leading zeros up to `width` digits, and returns its length.
+    @inline(__always)
+    func writeDecimal(_ value: Int64, width: Int = 1) -> Int {
+        var rest = value.magnitude
+        var digits = 1
+        var limit: UInt64 = 10
+        while rest >= limit {
+            digits &+= 1
+            limit &*= 10
+        }
+        let first = value < 0 ? 1 : 0
+        let length = first + Swift.max(digits, width)
+        precondition(length <= count)
+        self[0] = UInt8(ascii: "-")
+        for index in (first..<length).reversed() {
+            self[index] = UInt8(ascii: "0") &+ UInt8(truncatingIfNeeded: rest % 10)
+            rest /= 10
+        }
+        return length
     }
 }

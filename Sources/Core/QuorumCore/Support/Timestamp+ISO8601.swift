@@ -6,20 +6,28 @@ extension Timestamp {
     /// Milliseconds are always included, so the strings sort chronologically for the years 0 to 9999.
     public var iso8601: String {
         var (days, millisecond) = milliseconds.quotientAndRemainder(dividingBy: Self.millisecondsPerDay)
-        if millisecond < 0 { (days, millisecond) = (days - 1, millisecond + Self.millisecondsPerDay) }
+        if millisecond < 0 {
+            days -= 1
+            millisecond += Self.millisecondsPerDay
+        }
         let date = CivilDate(daysSinceEpoch: Int(days))
         let second = millisecond / 1000
-        var text: [UInt8] = []
-        text.reserveCapacity(24)
-        text.appendDecimal(Int64(date.year), width: 4)
-        text.append("-", Int64(date.month))
-        text.append("-", Int64(date.day))
-        text.append("T", second / 3600)
-        text.append(":", second / 60 % 60)
-        text.append(":", second % 60)
-        text.append(".", millisecond % 1000, width: 3)
-        text.append(UInt8(ascii: "Z"))
-        return String(decoding: text, as: UTF8.self)
+        return String(unsafeUninitializedCapacity: 32) { text in
+            var count = 0
+            func append(_ field: Int64, width: Int = 2, then separator: Unicode.Scalar) {
+                let rest = UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: text[count...]))
+                count += rest.writeDecimal(field, width: width) + 1
+                text[count - 1] = UInt8(ascii: separator)
+            }
+            append(Int64(date.year), width: 4, then: "-")
+            append(Int64(date.month), then: "-")
+            append(Int64(date.day), then: "T")
+            append(second / 3600, then: ":")
+            append(second / 60 % 60, then: ":")
+            append(second % 60, then: ".")
+            append(millisecond % 1000, width: 3, then: "Z")
+            return count
+        }
     }
 
     /// Parses a date, optionally followed by `T` or a space and a time.
@@ -37,12 +45,5 @@ extension Timestamp {
         guard time.hour < 24, time.minute < 60, time.second < 60, zone.hours < 24, zone.minutes < 60 else { return nil }
         let sinceMidnight = time.nanosecondsSinceMidnight / 1_000_000 - zone.secondsFromUTC * 1000
         self.init(milliseconds: Int64(parsed.date.daysSinceEpoch) * Self.millisecondsPerDay + Int64(sinceMidnight))
-    }
-}
-
-extension [UInt8] {
-    fileprivate mutating func append(_ separator: Unicode.Scalar, _ field: Int64, width: Int = 2) {
-        append(UInt8(ascii: separator))
-        appendDecimal(field, width: width)
     }
 }

@@ -60,7 +60,7 @@ struct MDSFormat: DatasetFormat {
         json.member("format", "mds")
         json.array("hashes") { $0.string("sha256") }
         // The reader rejects a limit beyond its 32-bit offsets.
-        json.member("size_limit", UInt32(clamping: context.options.shardSize ?? Self.defaultShardSize))
+        json.member("size_limit", Int(UInt32(clamping: context.options.shardSize ?? Self.defaultShardSize)))
         json.member("version", 2)
     }
 

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Helpers for writing YAML line by line.
 enum YAML {
     /// A double-quoted scalar. On top of JSON's escapes, it escapes what YAML forbids or treats as a line break.

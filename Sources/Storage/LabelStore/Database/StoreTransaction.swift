@@ -33,6 +33,12 @@ extension StoreTransaction {
         try open.connection.query(sql, arguments)
     }
 
+    func forEachRow(
+        _ sql: String, _ arguments: [any SQLConvertible], _ body: (Row) throws(StoreError) -> Void
+    ) throws(StoreError) {
+        try open.connection.forEachRow(sql, arguments, body)
+    }
+
     func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
         try open.connection.queryOnce(sql, arguments)
     }

@@ -18,8 +18,8 @@ struct StoredLabel: Sendable {
     /// - Parameter annotations: The task's answers. Those that are set aside never support a label.
     func consensus(among annotations: [Annotation]) -> ConsensusLabel {
         // `quorum` compares whole answers. The other voting methods combine them, for example word by word.
-        let wasVotedByParts = QuorumDecision.Method(rawValue: method).map { $0 != .quorum } ?? false
-        let supporters = annotations.filter { !$0.isSetAside && (wasVotedByParts || $0.key == key) }
+        var wasVotedByParts: Bool { QuorumDecision.Method(rawValue: method).map { $0 != .quorum } ?? false }
+        let supporters = annotations.filter { !$0.isSetAside && ($0.key == key || wasVotedByParts) }
         return ConsensusLabel(
             task: task, label: text, key: key, support: support, votes: votes, method: method,
             annotations: supporters.map(\.id), decidedAt: decidedAt)

@@ -9,10 +9,22 @@ package struct VersionExample: Sendable, Hashable {
     /// SHA-256.
     package let group: String
     package let chunk: Chunk
-    package let source: Source
+    package let sharedSource: SharedSource
     package let label: ConsensusLabel
     /// The ID that the item was imported with; nil for a chunk of an upload.
     package let item: String?
+
+    package var source: Source { sharedSource.value }
+}
+
+/// One copy of a source for its many examples. Copying the struct would retain each of its strings.
+package final class SharedSource: Sendable, Hashable {
+    package let value: Source
+
+    package init(_ value: Source) { self.value = value }
+
+    package static func == (left: SharedSource, right: SharedSource) -> Bool { left.value == right.value }
+    package func hash(into hasher: inout Hasher) { hasher.combine(value) }
 }
 
 /// An annotator's answer in a frozen version.
@@ -22,8 +34,7 @@ package struct VersionVote: Sendable, Hashable {
 
     package let annotation: AnnotationID
     package let task: TaskID
-    /// A pseudonym that is stable across versions, such as `annotator-7`.
-    package let annotator: String
+    package let author: UserID
     package let answer: String
     /// The normalised answer.
     package let key: String
@@ -32,10 +43,13 @@ package struct VersionVote: Sendable, Hashable {
     /// Set by `addingPresentations`.
     package internal(set) var presentation: Presentation?
 
+    /// A pseudonym that is stable across versions, such as `annotator-7`.
+    package var annotator: String { Self.pseudonymPrefix.appending(decimal: author.value) }
+
     /// The same vote with a part of its answer, such as one question of a form.
     package func answering(_ answer: String, key: String) -> VersionVote {
         VersionVote(
-            annotation: annotation, task: task, annotator: annotator, answer: answer, key: key, isBlind: isBlind,
+            annotation: annotation, task: task, author: author, answer: answer, key: key, isBlind: isBlind,
             presentation: presentation)
     }
 }

@@ -47,23 +47,24 @@ extension VersionStore {
     ) async throws(StoreError) -> [VersionExample] {
         try await read { (db) throws(StoreError) in
             let supporters = withAnnotations ? try db.supporters(of: version, ordinals) : [:]
-            let rows = try db.all(
+            let examples: [ExampleRow] = try db.fetchAll(
                 """
-                SELECT \(ExampleRow.columns), \(splits == nil ? "COALESCE(d.split, g.split)" : "d.split")
+                SELECT \(ExampleRow.columns(split: splits == nil ? "COALESCE(d.split, g.split)" : "d.split"))
                 FROM version_example d \(splits == nil ? VersionExample.groupJoin : "")
                 JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
                 WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
                 ORDER BY d.ordinal
                 """, version, ordinals.lowerBound, ordinals.upperBound)
-            let examples = try rows.decodeAll(ExampleRow.self, Split?.self)
-            let sources = try db.sources(Set(examples.map { example, _ in example.chunk.source }), in: version)
-            return try examples.map { (example, joinedSplit) throws(StoreError) in
-                guard let source = sources[example.chunk.source], let split = joinedSplit ?? splits?[example.group]
+            let sources = try db.sources(Set(examples.lazy.map(\.chunk.source)), in: version)
+                .mapValues(SharedSource.init)
+            return try examples.map { (example) throws(StoreError) in
+                guard let source = sources[example.chunk.source], let split = example.split ?? splits?[example.group]
                 else {
                     throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
                 }
                 return VersionExample(
-                    ordinal: example.ordinal, split: split, group: example.group, chunk: example.chunk, source: source,
+                    ordinal: example.ordinal, split: split, group: example.group, chunk: example.chunk,
+                    sharedSource: source,
                     label: example.label.consensus(among: supporters[example.label.task] ?? []), item: example.item)
             }
         }
@@ -110,9 +111,8 @@ extension VersionStore {
 
     /// Returns a version's votes for the given tasks, sorted by task and annotation ID.
     package func votes(of version: VersionID, tasks: [TaskID]) async throws(StoreError) -> [VersionVote] {
-        guard !tasks.isEmpty else { return [] }
+        guard let first = tasks.min(), let last = tasks.max() else { return [] }
         return try await read { (db) throws(StoreError) in
-            let (first, last) = (tasks.min()!, tasks.max()!)
             var votes: [VersionVote]
             if last.value - first.value < 2 * Int64(tasks.count) {
                 // Reading a range saves a search of the index for each task.
@@ -166,7 +166,7 @@ extension VersionStore.Transaction {
 
     /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
     fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
-        try query("SELECT \(VersionVote.columns) FROM \(source)", arguments).decodeAll()
+        try fetchAll("SELECT \(VersionVote.columns) FROM \(source)", arguments: arguments)
     }
 }
 
@@ -190,21 +190,28 @@ extension VersionStore {
     }
 }
 
-/// A `VersionExample` without its source and split, which are looked up separately.
+/// A `VersionExample` without its source, which is looked up separately.
 private struct ExampleRow {
     let ordinal: Int
     let group: String
     let label: StoredLabel
     let chunk: Chunk
     let item: String?
+    let split: Split?
 }
 
-extension ExampleRow: RowRecord {
+extension ExampleRow: RowDecodable {
+    static let columnCount = columns(split: "d.split").count
+
     /// Columns of `version_example d`, `chunk c` and `task t`.
-    static let columns: ColumnList = "d.ordinal, d.group_name, \(StoredLabel.columns), \(Chunk.columns), t.item"
+    static func columns(split: String) -> ColumnList {
+        "d.ordinal, d.group_name, \(StoredLabel.columns), \(Chunk.columns), t.item, \(split)"
+    }
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(ordinal: row.next(), group: row.next(), label: row.next(), chunk: row.next(), item: row.next())
+        try self.init(
+            ordinal: row.next(), group: row.next(), label: row.next(), chunk: row.next(), item: row.next(),
+            split: row.next())
     }
 }
 
@@ -221,7 +228,7 @@ extension VersionVote: RowRecord {
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
-            annotation: row.next(), task: row.next(), annotator: Self.pseudonymPrefix + String(row.next(Int64.self)),
+            annotation: row.next(), task: row.next(), author: row.next(),
             answer: row.next(), key: row.next(), isBlind: !row.next(Bool.self))
     }
 }

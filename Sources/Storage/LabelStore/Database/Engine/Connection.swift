@@ -7,6 +7,11 @@ protocol Connection {
 
     func query(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row]
 
+    /// Like `query`, but without a copy of the result. `body` must neither keep its row nor run a statement.
+    func forEachRow(
+        _ sql: String, _ arguments: [any SQLConvertible], _ body: (Row) throws(StoreError) -> Void
+    ) throws(StoreError)
+
     /// Like `query`, but does not keep the prepared statement. For SQL that is built from a request, and so has too many
     /// forms to cache.
     func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row]
@@ -49,7 +54,13 @@ extension Connection {
 extension Connection {
     func fetchAll<Value: RowDecodable>(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> [Value]
     {
-        try query(sql, arguments).decodeAll()
+        try fetchAll(sql, arguments: arguments)
+    }
+
+    func fetchAll<Value: RowDecodable>(_ sql: String, arguments: [any SQLConvertible]) throws(StoreError) -> [Value] {
+        var values: [Value] = []
+        try forEachRow(sql, arguments) { (row) throws(StoreError) in values.append(try row.decode()) }
+        return values
     }
 
     func fetchDictionary<Key: RowDecodable & Hashable, Value: RowDecodable>(

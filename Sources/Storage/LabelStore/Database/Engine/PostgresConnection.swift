@@ -142,6 +142,12 @@ final class PostgresConnection: Connection, @unchecked Sendable {
         try rows(of: result(of: sql, arguments))
     }
 
+    func forEachRow(
+        _ sql: String, _ arguments: [any SQLConvertible], _ body: (Row) throws(StoreError) -> Void
+    ) throws(StoreError) {
+        for row in try query(sql, arguments) { try body(row) }
+    }
+
     func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
         try rows(of: result(of: sql, arguments, prepares: false))
     }

@@ -22,6 +22,14 @@ struct SQLiteConnection: Connection {
         try rows(of: bound(sql, arguments))
     }
 
+    func forEachRow(
+        _ sql: String, _ arguments: [any SQLConvertible], _ body: (Row) throws(StoreError) -> Void
+    ) throws(StoreError) {
+        let statement = try bound(sql, arguments)
+        defer { sqlite3_reset(statement) }
+        while try step(statement) { try body(.current(of: statement, width: Int(sqlite3_column_count(statement)))) }
+    }
+
     func queryOnce(_ sql: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [Row] {
         let statement: Statement
         do {
@@ -40,7 +48,7 @@ struct SQLiteConnection: Connection {
         var values: [SQLValue] = []
         while try step(statement) {
             if values.isEmpty { values.reserveCapacity(Int(width)) }
-            for column in 0..<width { values.append(SQLValue(sqlite: sqlite3_column_value(statement, column))) }
+            for column in 0..<width { values.append(SQLValue(column: Int(column), of: statement)) }
         }
         return Row.rows(of: values, width: Int(width))
     }
@@ -107,13 +115,13 @@ struct SQLiteConnection: Connection {
 
     private func bind(_ arguments: [any SQLConvertible], to prepared: PreparedStatement) throws(StoreError) {
         WorkCounter.statements.add()
-        let (statement, sql) = (prepared.handle, prepared.sql)
+        let statement = prepared.handle
         guard prepared.argumentIndices.count == arguments.count else {
-            throw StoreError(.corrupt, "A statement was given \(arguments.count) arguments: \(sql)")
+            throw StoreError(.corrupt, "A statement was given \(arguments.count) arguments: \(prepared.sql)")
         }
         for (position, index) in prepared.argumentIndices.enumerated() {
             guard arguments.indices.contains(index) else {
-                throw StoreError(.corrupt, "A statement has a parameter $\(index + 1): \(sql)")
+                throw StoreError(.corrupt, "A statement has a parameter $\(index + 1): \(prepared.sql)")
             }
             guard try arguments[index].sql.validated().bind(to: statement, at: Int32(position + 1)) == SQLITE_OK else {
                 throw lastError
@@ -141,15 +149,20 @@ struct SQLiteConnection: Connection {
 }
 
 extension SQLValue {
+    static func isNull(column: Int, of statement: OpaquePointer) -> Bool {
+        sqlite3_column_type(statement, Int32(column)) == SQLITE_NULL
+    }
+
     /// A column's value is "unprotected", which does not matter because only one thread uses a connection at a time.
-    fileprivate init(sqlite value: OpaquePointer) {
+    init(column: Int, of statement: OpaquePointer) {
+        let value = sqlite3_column_value(statement, Int32(column))
         switch sqlite3_value_type(value) {
         case SQLITE_INTEGER: self = .integer(sqlite3_value_int64(value))
         case SQLITE_FLOAT: self = .real(sqlite3_value_double(value))
         case SQLITE_NULL: self = .null
         default:
-            let bytes = UnsafeBufferPointer(
-                start: sqlite3_value_text(value), count: Int(sqlite3_value_bytes(value)))
+            // `sqlite3_value_text` would copy the bytes to end them with a NUL.
+            let bytes = UnsafeRawBufferPointer(start: sqlite3_value_blob(value), count: Int(sqlite3_value_bytes(value)))
             self = .text(String(decoding: bytes, as: UTF8.self))
         }
     }

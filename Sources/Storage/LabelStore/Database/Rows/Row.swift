@@ -11,6 +11,8 @@ internal import QuorumCore
 struct Row: Sendable {
     /// The values of the whole result in row-major order. Rows share this array to avoid an allocation per row.
     private let storage: [SQLValue]
+    /// If set, columns are read from here instead. Such a row never leaves the call of `Connection.forEachRow`.
+    nonisolated(unsafe) private var statement: OpaquePointer?
     private let indices: Range<Int>
     /// The index in `storage` of the next column to read.
     private var cursor: Int
@@ -23,8 +25,18 @@ struct Row: Sendable {
         }
     }
 
+    /// The current row of an SQLite statement. Columns that are skipped are never converted.
+    static func current(of statement: OpaquePointer, width: Int) -> Row {
+        Row(storage: [], statement: statement, indices: 0..<width, cursor: 0)
+    }
+
     /// All columns, read or not.
-    var values: some Collection<SQLValue> { storage[indices] }
+    var values: some Collection<SQLValue> { indices.lazy.map(value) }
+
+    @inline(__always)
+    private func value(at index: Int) -> SQLValue {
+        if let statement { SQLValue(column: index, of: statement) } else { storage[index] }
+    }
 }
 
 // MARK: Reading column by column
@@ -41,13 +53,15 @@ extension Row {
     /// Reads the next column and converts it.
     mutating func nextColumn<Value: ColumnValue>() throws(StoreError) -> Value {
         guard cursor < indices.upperBound else { throw widthMismatch }
-        guard let value = Value(sql: storage[cursor]) else { throw typeMismatch(expected: Value.self) }
+        guard let value = Value(sql: value(at: cursor)) else { throw typeMismatch(expected: Value.self) }
         cursor += 1
         return value
     }
 
     var isNextNull: Bool {
-        if cursor < indices.upperBound, case .null = storage[cursor] { true } else { false }
+        guard cursor < indices.upperBound else { return false }
+        if let statement { return SQLValue.isNull(column: cursor, of: statement) }
+        return if case .null = storage[cursor] { true } else { false }
     }
 
     mutating func skip(_ columnCount: Int) { cursor += columnCount }
@@ -58,7 +72,8 @@ extension Row {
 
     private func typeMismatch(expected: Any.Type) -> StoreError {
         StoreError(
-            .corrupt, "Column \(cursor - indices.lowerBound) of a row holds \(storage[cursor]); expected \(expected).")
+            .corrupt, "Column \(cursor - indices.lowerBound) of a row holds \(value(at: cursor)); expected \(expected)."
+        )
     }
 }
 

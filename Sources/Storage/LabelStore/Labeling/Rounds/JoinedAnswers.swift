@@ -111,11 +111,9 @@ extension Annotation: JoinableAnswer {
 }
 
 extension VersionVote: JoinableAnswer {
-    var author: String { annotator }
-
     func joined(with later: VersionVote, as joined: KeyedAnswer) -> VersionVote {
         VersionVote(
-            annotation: annotation, task: task, annotator: annotator, answer: joined.answer, key: joined.key,
+            annotation: annotation, task: task, author: author, answer: joined.answer, key: joined.key,
             isBlind: isBlind && later.isBlind)
     }
 }
