@@ -43,6 +43,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v87Training(db) },
         Migration { (db) throws(StoreError) in try v88SpellingActions(db) },
         sql(v89DetectedLanguages),
+        Migration { (db) throws(StoreError) in try v90CheapChecks(db) },
     ]
 
     /// A migration that only runs statements.
