@@ -148,9 +148,13 @@ package struct Importer: Sendable {
     }
 
     static func transactions(of items: [ImportedItem]) -> [[ImportedItem]] {
-        var (starts, work) = ([0], 0)
+        var starts = [0]
+        var work = 0
         for index in items.indices {
-            if work >= maxWork { (starts, work) = (starts + [index], 0) }
+            if work >= maxWork {
+                starts.append(index)
+                work = 0
+            }
             work += items[index].work
         }
         return starts.count == 1
@@ -259,7 +263,8 @@ private actor ItemBatches {
                 pending = remaining[...]
                 continue
             }
-            let (rows, answers) = (reader.takeSourcePredictions(), reader.takeRecordingAnswers())
+            let rows = reader.takeSourcePredictions()
+            let answers = reader.takeRecordingAnswers()
             pending = try await (more + matcher.items(for: rows) + matcher.items(for: answers))[...]
         }
         defer { pending = pending.dropFirst(batchSize) }

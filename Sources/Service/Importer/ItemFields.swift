@@ -15,6 +15,9 @@ struct ItemFields {
     var path: String
     let project: Project
     let settings: ImportSettings
+    // Those of the form, which each row asks for.
+    let fieldsOfCells: [FormField]
+    let fieldsInMetadata: [FormField]
     /// One for each question.
     private let spellings: [AnswerSpelling]
     private let mainSpelling: AnswerSpelling?
@@ -23,6 +26,8 @@ struct ItemFields {
         self.path = path
         self.project = project
         self.settings = settings
+        fieldsOfCells = Array(project.form.fieldsOfCells)
+        fieldsInMetadata = project.form.fieldsInMetadata
         spellings = project.questions.map { AnswerSpelling($0) }
         mainSpelling = project.form.mainQuestion.map(AnswerSpelling.init)
     }

@@ -84,4 +84,4 @@ def test_statements_of_a_label_cycle(work, tmp_path):
 
     idle, busy = counts(0), counts(100)
     # A lone answer has its own two transactions. Answers that arrive together share those, and six more statements.
-    assert (busy["statements"] - idle["statements"]) // 100 <= 36
+    assert (busy["statements"] - idle["statements"]) // 100 <= 35

@@ -14,12 +14,13 @@ extension ItemFields {
         -> ImportedContent
     {
         WorkCounter.importedRows.add()
-        let (form, main) = (project.form, project.form.fields[0])
+        let form = project.form
+        let main = form.fields[0]
         func column(_ field: String) -> String { form.role(of: field).map { settings.columns[$0] } ?? field }
         var values: [String: JSONTree] = [:]
         var files: [NewFieldFile] = []
         var guesses: [Message] = []
-        for field in form.fieldsOfCells {
+        for field in fieldsOfCells {
             do throws(CellError) {
                 values[field.name] = try field.value(of: cells[field.name] ?? .null) {
                     guesses.append($0)
@@ -57,7 +58,7 @@ extension ItemFields {
     private func adding(_ values: [String: JSONTree], readFrom cells: [String: JSONTree], to metadata: String?) -> (
         json: String?, notes: [Message]
     ) {
-        let fields = project.form.fieldsInMetadata
+        let fields = fieldsInMetadata
         guard !fields.isEmpty else { return (metadata, []) }
         var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
         var notes: [Message] = []

@@ -4,7 +4,9 @@ internal import QuorumCore
 internal import TableIO
 
 /// The columns that are found by their role, such as IDs or annotators; nil for those the table lacks.
-struct ItemColumns {
+///
+/// It is a class because it is passed on for each row, and a copy would retain all its columns.
+final class ItemColumns {
     let id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
     let source, sourceSHA256, start, end, words: Column?
     /// In a table without a column of annotators, those with the answers of one annotator each, such as `rater_1`.

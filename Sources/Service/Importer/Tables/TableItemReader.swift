@@ -147,7 +147,8 @@ final class TableItemReader: SynchronousItemReader {
     private func nextBatch() throws(ImportError) -> Batch? {
         if let batch, !batch.rows.isEmpty { return batch }
         guard let table = try nextTable() else { return nil }
-        let (names, subject) = (fields.settings.columns, fields.settings.subject)
+        let names = fields.settings.columns
+        let subject = fields.settings.subject
         let form = FormColumns(table, fields.project.form, names)
         let columns = form.roles
         fillsForm =
@@ -177,7 +178,8 @@ final class TableItemReader: SynchronousItemReader {
 
     /// Reports a missing column as such, instead of as an empty field in the first row.
     private func check(_ form: FormColumns, _ table: Table) throws(ImportError) {
-        let (names, columns) = (fields.settings.columns, form.roles)
+        let names = fields.settings.columns
+        let columns = form.roles
         try form.checkChoices(names, in: table, at: fields.path)
         let answers = form.questions.first?.value ?? columns.label
         let label = names.specified(.label) ?? form.form.named.questions.first?.name ?? names.label
@@ -208,17 +210,19 @@ final class TableItemReader: SynchronousItemReader {
     }
 
     private func plainItem(_ batch: Batch, _ index: Int) throws(ImportError) -> ImportedItem {
-        let (columns, content) = (batch.columns, try self.content(batch, index))
+        let columns = batch.columns
+        let content = try self.content(batch, index)
         var given: String? { batch.form.answer(index) }
         var item = ImportedItem(
             row: row,
             reference: try fields.reference(
                 id: columns.id?.cell(index), task: columns.task?.cell(index), content: content, row: row),
             content: content)
-        let names = fields.settings.columns
+        var names: ImportColumns { fields.settings.columns }
         switch fields.settings.subject {
         case .items:
-            let (label, scores) = (columns.prediction?.cell(index), columns.scores?.cell(index))
+            let label = columns.prediction?.cell(index)
+            let scores = columns.scores?.cell(index)
             if label != nil || scores != nil {
                 try addPrediction(label, scores, names.prediction, columns, index, to: &item)
             }

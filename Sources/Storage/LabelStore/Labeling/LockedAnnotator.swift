@@ -35,7 +35,9 @@ extension LockedAnnotator {
         """
 
     fileprivate init(row: inout Row, id: UserID) throws(StoreError) {
-        let (project, json, kind): (ProjectID, String?, TaskKind) = try (row.next(), row.next(), row.next())
+        let project: ProjectID = try row.next()
+        let json: String? = try row.next()
+        let kind: TaskKind = try row.next()
         try self.init(
             id: id, project: project, form: Form.stored(json) ?? Form(asking: QuestionSettings(kind: kind)),
             hasBarredTasks: !row.next(Bool.self),
@@ -65,11 +67,15 @@ extension Leasing {
 extension LabelingStore.Transaction {
     /// - Throws: `.notFound` when there is no such assignment.
     func lockAnnotator(_ annotator: UserID, ofAssignment id: AssignmentID) throws(StoreError) -> LockedAnnotator {
-        let row = try one(
-            "SELECT project FROM assignment WHERE id = $1", id,
-            or: StoreError(.notFound, "There is no assignment \(id)."))
+        var missing: StoreError { StoreError(.notFound, "There is no assignment \(id).") }
+        guard dialect.hasSingleWriter else {
+            let project: ProjectID = try fetchOne("SELECT project FROM assignment WHERE id = $1", id, or: missing)
+            return try lockAnnotator(annotator, in: project)
+        }
         // A single writer needs no lock, and a missing account has no assignment.
-        guard !dialect.hasSingleWriter else { return try self.annotator(annotator, in: row.decode()) }
-        return try lockAnnotator(annotator, in: row.decode())
+        let row = try one(
+            "SELECT \(LockedAnnotator.columns) FROM assignment a JOIN project p ON p.id = a.project WHERE a.id = $1",
+            id, annotator, or: missing)
+        return try row.decode { (row) throws(StoreError) in try LockedAnnotator(row: &row, id: annotator) }
     }
 }

@@ -75,7 +75,7 @@ struct SQLiteConnection: Connection {
     ) throws(StoreError) {
         guard !rows.isEmpty else { return }
         let placeholders = "(" + Array(repeating: "?", count: columns.count).joined(separator: ", ") + ")"
-        let all = Array(repeating: placeholders, count: batchSize).joined(separator: ", ")
+        let all = String(repeating: placeholders + ", ", count: batchSize - 1) + placeholders
         let statement = try prepared(
             "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \(all)"
         ).handle

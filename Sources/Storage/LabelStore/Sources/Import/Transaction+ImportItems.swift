@@ -6,7 +6,7 @@ extension SourceStore.Transaction {
         _ items: inout [ValidatedItem], from file: ImportFile, to project: Project, by actor: UserID?,
         _ counts: inout ImportCounts, at: Timestamp
     ) throws(StoreError) {
-        let newItems = items.filter { $0.isNew }
+        let newItems = items.allSatisfy(\.isNew) ? items : items.filter(\.isNew)
         counts.items = newItems.count
         counts.itemsPresent = items.count { !$0.isNew && $0.content != nil }
         guard !newItems.isEmpty else { return }

@@ -85,19 +85,18 @@ extension PredictionWriting {
     ) throws(StoreError) -> [ItemReference: ExistingItem] {
         var names: [String] = []
         var tasks: [TaskID] = []
+        // A project's first import needs no lookup by name.
+        let hasNames = try exists("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project)
         for item in items {
             switch item.reference {
             case .item(let name):
+                guard hasNames else { continue }
                 names.append(name)
                 names += item.formerIDs
             case .task(let id): tasks.append(id)
             }
         }
         var existing: [ItemReference: ExistingItem] = [:]
-        // Skip the lookup by name on a project's first import.
-        if try !exists("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project) {
-            names = []
-        }
         let byName = try query(names, after: [project]) {
             """
             SELECT \(ExistingItem.columns), t.item FROM task t JOIN chunk c ON c.id = t.chunk
