@@ -115,10 +115,10 @@ bench-pages: ## Load times of every page and of the task searches, in a project 
 	@.venv/bin/python Benchmarks/pages.py --tasks $(or $(TASKS),1000000)
 	@.venv/bin/python Benchmarks/search.py --tasks $(or $(TASKS),1000000)
 
-bench-scale: ## The default report on four shapes of data (BASELINE=another quorum), and on 10 GB in a 4 GB container
+bench-scale: ## The default report on four shapes of data, and on 10 GB in a 4 GB container
 	@scripts/setup.sh
 	@scripts/build.sh release
-	@.venv/bin/python Benchmarks/scale.py shapes $(if $(BASELINE),--baseline $(BASELINE))
+	@.venv/bin/python Benchmarks/scale.py shapes
 	@.venv/bin/python Benchmarks/scale.py container
 
 bench-server: ## Label cycles per second with 1 to 256 clients, 10,000 and 1,000,000 tasks; LABEL_STUDIO=1 compares

@@ -59,7 +59,7 @@ def measure_memory(work: Path, pool: ClipPool, gigabytes: float) -> None:
         written = megabytes(out)
         remove(out)
         rows.append([form, round(run.peak_mb), written / 1000, run.wall, run.cpu])
-    report(f"{clips:,} clips ({gigabytes:g} GB) synced to disk, without the gate (target 300 MB for 20 GB)",
+    report(f"{clips:,} clips ({gigabytes:g} GB) synced to disk, without the gate",
            ["format", "peak MB", "GB written", "seconds", "CPU seconds"], rows)
 
 

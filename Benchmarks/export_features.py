@@ -56,7 +56,7 @@ def measure_kernels(work: Path) -> None:
             difference = numpy.abs(numpy.fromfile(result, numpy.float32) - peer().ravel()).max()
             rows.append([f"{kind}, {backend}", f"{CLIP_SECONDS / ours:,.0f}", f"{CLIP_SECONDS / theirs:,.0f}",
                          theirs / ours, f"{difference:.1e}"])
-    report("Feature kernels on 30 s of speech, times real time per core (target 4,200)",
+    report("Feature kernels on 30 s of speech, times real time per core",
            ["features, peer's backend", "Quorum", "transformers", "ratio", "max difference"], rows)
 
 
@@ -98,4 +98,4 @@ def measure_end_to_end(work: Path, out: Path, clips: int, rounds: int) -> None:
                          f"{clips * CLIP_SECONDS / run.wall:,.0f}", round(run.peak_mb)])
     report(f"Features of {clips:,} FLAC clips of 30 s into a tar, times real time per core "
            "(peers: the faster of datasets and soundfile with soxr, then transformers and webdataset)",
-           ["features", "Quorum", "peers", "ratio (target 2)", "Quorum on all cores", "peak MB"], rows)
+           ["features", "Quorum", "peers", "ratio", "Quorum on all cores", "peak MB"], rows)

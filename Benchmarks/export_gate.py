@@ -18,7 +18,6 @@ from export_data import ClipPool, FrozenProject, frozen_project
 from labeling_store import SQLite
 
 FRAMES_PER_SECOND = 62.5
-TARGET_MB = 300
 # As in AudioProfile+Bytes.swift: the length and levels, the digest, then each frame's word, then its activity.
 DIGEST_START, WORDS_START = 96, 128
 PIECE_FRAMES = 12
@@ -50,7 +49,7 @@ def measure_gate(work: Path, out: Path, seconds: int, rounds: int) -> None:
         project = frozen_project(work / f"data-gate-{length}-{rate}", pool, len(pool.paths))
         rows.append([f"{len(pool.paths):,} of {length} s, {rate:,} Hz", *gate_times(project, out, pool, rounds)])
     report("CPU seconds that the gate adds to an export (floor: decoding with libsndfile)",
-           ["distinct clips", "floor", "first time", "ratio (target 2)", "again", "of floor (target 0.1)", "of first"],
+           ["distinct clips", "floor", "first time", "ratio", "again", "of floor", "of first"],
            rows)
 
 
@@ -115,9 +114,7 @@ def measure_gate_memory(work: Path, hours: int, clip_seconds: int) -> None:
         plain, run = (export(project, folder / "out", rounds, gate=gate) for gate in (False, True))
         shutil.rmtree(folder)
         added = run.cpu - plain.cpu
-        rows.append([f"{size:,g}", f"{clips:,}", added, added / previous if previous else "", round(run.peak_mb),
-                     run.peak_mb / TARGET_MB])
+        rows.append([f"{size:,g}", f"{clips:,}", added, added / previous if previous else "", round(run.peak_mb)])
         previous = added
     report(f"A gate that has kept the fingerprints of clips of {clip_seconds} s, as skewed as those of speech",
-           ["hours", "clips", "CPU seconds of the gate", "growth (target 11)", "peak MB of the export",
-            f"of target ({TARGET_MB} MB for 1,000 h)"], rows)
+           ["hours", "clips", "CPU seconds of the gate", "growth", "peak MB of the export"], rows)

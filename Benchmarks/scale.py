@@ -1,6 +1,6 @@
 """The default report of `quorum measure` on the data of tuning_data.py.
 
-    scale.py shapes [--baseline PROGRAM] [--rounds 3]    Time and memory, in turns with another build
+    scale.py shapes [--rounds 3]                         Time and memory on four shapes of data
     scale.py container [--gigabytes 10] [--limit 4]      Chats without options in a cgroup, and a tenth of them
 
 `container` needs root or systemd, and four times the data's size on disk. It exits with 1 if the report of the tenth
@@ -18,7 +18,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import tuning_data
-from common import Command, report, require_binary, timed
+from common import Command, best, report, require_binary, timed
 
 ROWS = {"chats": 100_000, "preferences": 100_000, "short": 500_000, "wide": 100_000}
 CHATS_PER_GIGABYTE = 580_000
@@ -32,17 +32,13 @@ def megabytes(folder: Path) -> int:
     return sum(file.stat().st_size for file in folder.iterdir()) // 10**6
 
 
-def shapes(folder: Path, baseline: Path | None, rounds: int) -> None:
-    programs = [require_binary(), baseline] if baseline else [require_binary()]
+def shapes(folder: Path, rounds: int) -> None:
     lines = []
     for shape, rows in ROWS.items():
         data = tuning_data.write(shape, rows, folder / shape)
-        turns = [[timed(measure(program, data)) for program in programs] for _ in range(rounds)]
-        ours, *others = (min(runs, key=lambda run: run.cpu) for runs in zip(*turns, strict=True))
-        ratios = [ratio for other in others for ratio in (ours.cpu / other.cpu, ours.peak_mb / other.peak_mb)]
-        lines.append([shape, f"{rows:,}", megabytes(data), ours.wall, ours.cpu, ours.peak_mb, *ratios])
-    header = ["data", "rows", "MB", "wall s", "CPU s", "peak MB", "CPU of baseline's", "memory of baseline's"]
-    report("The default report", header[:len(lines[0])], lines)
+        run = best(measure(require_binary(), data), rounds, by="cpu")
+        lines.append([shape, f"{rows:,}", megabytes(data), run.wall, run.cpu, run.peak_mb])
+    report("The default report", ["data", "rows", "MB", "wall s", "CPU s", "peak MB"], lines)
 
 
 @contextmanager
@@ -84,14 +80,13 @@ def container(folder: Path, gigabytes: float, limit: float) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("workload", choices=["shapes", "container"])
-    parser.add_argument("--baseline", type=Path)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--gigabytes", type=float, default=10)
     parser.add_argument("--limit", type=float, default=4)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp")) as folder:
         if options.workload == "shapes":
-            shapes(Path(folder), options.baseline, options.rounds)
+            shapes(Path(folder), options.rounds)
         else:
             container(Path(folder), options.gigabytes, options.limit)
 

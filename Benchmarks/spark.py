@@ -1,9 +1,9 @@
 """quorum_data.spark.measure on two local executors: is its report the plain command's, and what does it cost?
 
     spark.py [--documents 100000] [--rows 1000000] [--partitions 64] [--generated 24000] [--megabytes 2048] [--scratch]
-             [--baseline CHECKOUT] [small] [corpus] [table] [scaling] [large]
+             [small] [corpus] [table] [scaling] [large]
 
-`small` is 12,000 texts in 20 partitions. `--baseline` also runs the package and the release build of another checkout.
+`small` is 12,000 texts in 20 partitions.
 `corpus` and `table` are the data of measure_peers.py. `scaling` measures generated texts, and ten times as many in ten
 times as many partitions. `large` is 2 GB of them in partitions of 128 MB, and needs about 25 GB of disk. `--scratch`
 exchanges records through a folder. The plain command runs the checks that Spark has run.
@@ -109,13 +109,6 @@ def compare(folder: Path, scratch: bool) -> dict[str, Any]:
     return result | cpu | {"plain": plain, "rows": rows, "differences": found, "maps": maps}
 
 
-def compare_with_baseline(folder: Path, checkout: Path, wall: float) -> None:
-    program = f"QUORUM_BIN={checkout}/.build/release/quorum"
-    timed(["env", program, sys.executable, checkout / "Benchmarks/spark_driver.py", folder])
-    before = json.loads((folder / "spark.json").read_text())["wall"]
-    report(f"{folder.name}: seconds on Spark", ["this build", "baseline", "ratio"], [[wall, before, wall / before]])
-
-
 def summarize(results: dict[str, dict[str, Any]]) -> None:
     report(
         "Seconds, without starting Spark",
@@ -147,7 +140,6 @@ def main() -> None:
     for name, default in ("documents", 100_000), ("rows", 1_000_000), ("partitions", 64), ("generated", 24_000):
         parser.add_argument(f"--{name}", type=int, default=default)
     parser.add_argument("--megabytes", type=int, default=2048)
-    parser.add_argument("--baseline", type=Path)
     parser.add_argument("--scratch", action="store_true")
     options = parser.parse_args()
     if not set(options.workloads) <= set(WORKLOADS) or options.partitions < 4:
@@ -156,8 +148,6 @@ def main() -> None:
 
     with tempfile.TemporaryDirectory() as temporary:
         results = {data.name: compare(data, options.scratch) for data in datasets(Path(temporary), options)}
-        for name in results if options.baseline else ():
-            compare_with_baseline(Path(temporary, name), options.baseline.resolve(), results[name]["wall"])
     summarize(results)
     sys.exit(any(each["differences"] for each in results.values()))
 
