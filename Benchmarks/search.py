@@ -12,7 +12,6 @@ from common import report, require_binary
 from labeling import Server
 from pages import call, median_seconds
 
-GOAL_SECONDS = 0.1
 PHRASES = 20_011
 SYLLABLES = [consonant + vowel for consonant in "bdfgklmnprstvz" for vowel in "aeiou"]
 SEARCHES = {"a word in ten tasks": "zebrafish", "a part of it": "ebraf", "a word in no task": "quagga",
@@ -80,8 +79,8 @@ def main() -> None:
                 scan, expected = measure(project, paths[name])
                 if found != expected:
                     raise SystemExit(f"the index changes the result of {name}")
-                rows.append([name, scan * 1000, with_index * 1000, scan / with_index, with_index / GOAL_SECONDS])
-        report(f"Searching {options.tasks:,} tasks", ["search", "scan ms", "index ms", "speedup", "of 0.1 s"], rows)
+                rows.append([name, scan * 1000, with_index * 1000, scan / with_index])
+        report(f"Searching {options.tasks:,} tasks", ["search", "scan ms", "index ms", "speedup"], rows)
 
 
 if __name__ == "__main__":
