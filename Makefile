@@ -159,7 +159,6 @@ generate: ## Regenerate the Python client, the API reference, the checks' texts 
 	@scripts/build.sh debug --build-tests
 	@QUORUM_UPDATE_SCHEMA=1 scripts/swift-test.sh --filter SchemaTests
 	@.venv/bin/python scripts/generate_api
-	@.venv/bin/python scripts/generate_thresholds.py .build/debug/quorum > docs/reference/checks/thresholds.md
 	@.venv/bin/python scripts/generate_checks.py .build/debug/quorum
 
 format: ## Format the Swift sources

@@ -26,7 +26,6 @@ SEARCH_BOOSTS = {
     "reference/commands/": 0.7,
     # These long tables contain almost every word.
     "reference/checks/index.md": 0.5,
-    "reference/checks/thresholds.md": 0.4,
     "repository/": 0.5,
 }
 SEARCH_TERMS_FILE = REPOSITORY / "scripts/docs_site/search-terms.toml"

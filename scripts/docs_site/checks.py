@@ -9,8 +9,6 @@ import re
 import subprocess
 from pathlib import Path
 
-from generate_thresholds import thresholds
-
 from .markup import escaped, page, section, table, with_links
 from .swift_source import SwiftSource, SwiftType
 
@@ -40,9 +38,24 @@ def generate(program: Path, source: SwiftSource, written: dict[str, str]) -> dic
             "## How it works", method(types[name]), details(row["method"], written),
             "## Thresholds",
             table(["threshold", "default", "meaning"], rows) if rows else "This check has none that you can change.",
-            "`--thresholds FILE` [changes them](../../checking/index.md#change-thresholds)." if rows else "",
+            "`--thresholds FILE` [changes them](../thresholds.md)." if rows else "",
         )
     return pages
+
+
+def thresholds(yaml: str) -> list[tuple[str, str, str, str]]:
+    """Each threshold's check, name, default and meaning. A YAML parser would drop the meanings, which are comments."""
+    rows = []
+    check = meaning = ""
+    for line in yaml.splitlines():
+        if line.startswith("  # "):
+            meaning = line.removeprefix("  # ")
+        elif line.startswith("  "):
+            name, default = line.strip().split(": ")
+            rows.append((check, name, default, meaning))
+        else:
+            check = line.removesuffix(":")
+    return rows
 
 
 def method(check: SwiftType) -> str:

@@ -58,12 +58,6 @@ def test_every_check_is_listed(tmp_path):
     assert sorted(listed) == sorted(check["id"] for check in report["checks"])
 
 
-def test_thresholds_are_current():
-    script = REPOSITORY / "scripts/generate_thresholds.py"
-    generated = subprocess.check_output([sys.executable, script, quorum_binary()])
-    assert (DOCS / "reference/checks/thresholds.md").read_bytes() == generated, "run `make generate`"
-
-
 def test_the_manual_and_the_pages_have_each_checks_own_title_and_advice():
     subprocess.run([sys.executable, REPOSITORY / "scripts/generate_checks.py", quorum_binary(), "--check"], check=True)
 
