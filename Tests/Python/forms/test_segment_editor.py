@@ -239,7 +239,7 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
             for n in range(1000)))
 
     def longest_task(name: str, path: str, first_keys: str) -> float:
-        """In milliseconds of the thread's own time. It is only printed, for docs/reference/labeling/segments.md."""
+        """In milliseconds of the thread's own time. It is only printed, for Benchmarks/README.md."""
         page = new_page(site.base)
         chromium.start_tracing(page=page, categories=["toplevel", "__metadata"])
         log_in(page, name, path)
