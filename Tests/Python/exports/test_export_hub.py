@@ -156,6 +156,13 @@ def test_a_failed_upload_changes_no_file_and_keeps_the_folder(hub, texts, tmp_pa
     assert hub.files() == files_of(tmp_path / "out") | STARTER
 
 
+def test_a_repository_that_needs_xet_is_refused_before_any_upload(hub, exports):
+    hub.large_file_mode = "xet"
+    done = push(hub, exports["speech", "parquet"], code=2)
+    assert '"xet"' in done.stderr and f"hf upload {REPOSITORY} FOLDER . --repo-type dataset" in done.stderr
+    assert (hub.files(), hub.objects) == (STARTER, {})
+
+
 @pytest.mark.parametrize("resumes", [True, False])
 def test_an_interrupted_series_of_commits_has_no_manifest_or_tag(hub, texts, exports, tmp_path, resumes):
     many = extended(exports["text", "jsonl"], tmp_path / "many", {f"notes/{n}.txt": b"%d" % n for n in range(300)})

@@ -39,6 +39,7 @@ class Hub:
         self.storage = LoopbackService(self.handle_storage)
         self.private = True
         self.object_format = "sha1"
+        self.large_file_mode = "lfs"
         self.commits: dict[str, dict[str, bytes]] = {}
         self.refs: dict[str, str] = {}
         self.objects: dict[str, bytes] = {}
@@ -147,7 +148,7 @@ class Hub:
             assert len(base64.b64decode(file["sample"])) == min(file["size"], 512)
             path = file["path"]
             oid = {"oid": object_id(path, self.files()[path], self.object_format)} if path in self.files() else {}
-            mode = "lfs" if is_lfs(path) else "regular"
+            mode = self.large_file_mode if is_lfs(path) else "regular"
             answers.append({"path": path, "uploadMode": mode, "shouldIgnore": False} | oid)
         return Response({"files": answers})
 

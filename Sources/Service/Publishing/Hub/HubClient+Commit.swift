@@ -69,6 +69,14 @@ extension HubClient {
                 throw PublishError(
                     .failed, settings.webURL, "its .gitignore excludes \(file.path)", remedy: "remove that pattern")
             }
+            // A Xet V2 repository answers "xet" for large files, and takes them neither by LFS nor in the commit.
+            guard ["lfs", "regular"].contains(answer.uploadMode) || file.bytes == 0 else {
+                throw PublishError(
+                    .failed, settings.webURL,
+                    "it needs the upload mode \"\(answer.uploadMode)\" for \(file.path), and Quorum has only Git LFS",
+                    remedy: "export to a folder, and run: hf upload \(settings.repository) FOLDER . --repo-type dataset"
+                )
+            }
             // The LFS storage rejects empty files.
             if answer.uploadMode == "lfs", file.bytes > 0 {
                 additions.append((.addLarge(file), answer.oid == file.sha256))
