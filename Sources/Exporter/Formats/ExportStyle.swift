@@ -12,7 +12,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
         switch self {
         case .messages: "write plain texts as chat messages, so that a chat model's template is applied"
         case .emptyPrompts: "keep pairs of chats that share no first turn, which DPO and KTO refuse"
-        case .stringArguments: "write the arguments of tool calls as JSON text, as OpenAI's fine-tuning wants them"
+        case .stringArguments: "write the arguments of tool calls as JSON text instead of objects"
         case .alternativeAnswers: "keep tasks with several spans, of which SQuAD counts any one as a full answer"
         case .captions: "cut subtitles into short cues at sentences, clauses and pauses"
         }
