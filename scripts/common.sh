@@ -34,3 +34,13 @@ pkg_config_folder() {
         *) echo "${search_path%%:*}" ;;
     esac
 }
+
+# install_torch PIP_INSTALL_COMMAND...
+# PyTorch's own index has builds without CUDA, a tenth of the size. A wheel that pip is set up to find locally wins.
+install_torch() {
+    local torch
+    torch=$(grep '^torch==' Tests/requirements.txt)
+    "$@" --no-index --no-deps "$torch" 2>/dev/null ||
+        "$@" --retries 1 --no-deps --index-url https://download.pytorch.org/whl/cpu "$torch" 2>/dev/null ||
+        say "no CPU build of $torch found; taking the default one"
+}

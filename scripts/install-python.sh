@@ -7,22 +7,13 @@ cd "$(dirname "$0")/.."
 # Python compiles the modules that are imported, which are a small part of those installed.
 pip=(.venv/bin/pip install --quiet --disable-pip-version-check --no-compile)
 
-# PyTorch's own index has builds without CUDA, a tenth of the size. A wheel that pip is set up to find locally wins.
-install_torch() {
-    local torch
-    torch=$(grep '^torch==' Tests/requirements.txt)
-    "${pip[@]}" --no-index --no-deps "$torch" 2>/dev/null ||
-        "${pip[@]}" --retries 1 --no-deps --index-url https://download.pytorch.org/whl/cpu "$torch" 2>/dev/null ||
-        say "no CPU build of $torch found; taking the default one"
-}
-
 wanted=$(cat Tests/requirements*.txt Tests/constraints.txt scripts/*/requirements.txt | sha256sum)
 stamp=.venv/.installed${1:+-$1}
 ! grep -qsxF "$wanted" .venv/.installed "$stamp" || exit 0
 
 say "installing Python packages into .venv"
 [ -x .venv/bin/pip ] || /usr/bin/python3 -m venv .venv
-[ "${1:-}" = docs ] || install_torch
+[ "${1:-}" = docs ] || install_torch "${pip[@]}"
 if [ "${1:-}" = docs ]; then
     "${pip[@]}" --requirement scripts/docs_site/requirements.txt
 elif [ "${1:-}" = demo ]; then

@@ -24,14 +24,14 @@ def test_image(debian, wheel, tmp_path):
     shutil.copytree(wheel.parent, debian.root / "wheel")
     for instruction, argument in last_stage():
         if instruction == "RUN":
-            debian.run(argument.removeprefix("--mount=from=wheel,target=/wheel"))
+            debian.run(re.sub(r"--mount=\S+", "", argument))
 
     [port] = free_ports(1)
     debian.user = image["USER"]
-    debian.environment |= dict(pair.split("=") for pair in image["ENV"].split())
+    debian.environment |= dict(pair.split("=", 1) for pair in shlex.split(image["ENV"]))
     debian.environment |= {"QUORUM_HOST": "127.0.0.1", "QUORUM_PORT": str(port)}
     # compose.yaml makes the rest read-only.
-    debian.writable = [image["VOLUME"], "/tmp"]
+    debian.writable = [image["VOLUME"], "/tmp", "/var/tmp"]
     health_check = shlex.join(json.loads(image["HEALTHCHECK"].partition("CMD")[2])).replace(":8080/", f":{port}/")
     with debian.server(shlex.join(json.loads(image["ENTRYPOINT"]) + json.loads(image["CMD"]))) as server:
         debian.run(health_check)

@@ -27,8 +27,13 @@ package enum PythonInterpreters {
     }
 
     /// The command that installs an extra of the Python package.
+    ///
+    /// Where pip cannot do that, as in the container image, `QUORUM_INSTALL_COMMAND` has the command, with `{extra}`.
     package static func installCommand(extra: String) throws -> String {
-        ShellWord.quoted(try candidates().first ?? "python3") + " -m pip install 'quorum-data[\(extra)]'"
+        if let command = ProcessInfo.processInfo.environment["QUORUM_INSTALL_COMMAND"], !command.isEmpty {
+            return command.replacing("{extra}", with: extra)
+        }
+        return ShellWord.quoted(try candidates().first ?? "python3") + " -m pip install 'quorum-data[\(extra)]'"
     }
 
     /// `QUORUM_PYTHON`, which the wheel sets to its own. Otherwise `python3` on the PATH, and that of the checkout.

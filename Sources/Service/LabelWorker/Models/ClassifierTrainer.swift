@@ -45,7 +45,7 @@ struct ClassifierTrainer: Service {
         let data = DataDirectory(path: settings.data)
         // The embedding model needs the operator's Python, caches and proxies.
         let inherited = ProcessInfo.processInfo.environment.filter { name, _ in
-            name == "QUORUM_PYTHON" || name == "QUORUM_MAX_BATCH"
+            ["QUORUM_PYTHON", "QUORUM_INSTALL_COMMAND", "QUORUM_MAX_BATCH"].contains(name)
                 || !["QUORUM_", "AWS_"].contains(where: name.hasPrefix)
         }
         let result = try await data.withScratchFolder(for: "learn") { folder in
