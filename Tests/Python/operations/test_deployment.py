@@ -2,23 +2,28 @@
 
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 import urllib.request
+import venv
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, urlsplit
 
 import pytest
 import yaml
 
 from support.adversity import OwnPostgres
 from support.program import REPOSITORY, quorum_binary
+from support.publish import LoopbackService, Response
 from support.recordings import recording
 from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.storage import free_ports
 
 DOCKERFILE = (REPOSITORY / "Dockerfile").read_text()
+IMAGE_VARIABLES = dict(
+    pair.split("=", 1) for pair in shlex.split(re.search(r"^ENV (.*)", DOCKERFILE.replace("\\\n", ""), re.M)[1]))
 COMPOSE = yaml.safe_load((REPOSITORY / "compose.yaml").read_text())
 UNIT = REPOSITORY / "deploy" / "quorum.service"
 
@@ -38,6 +43,61 @@ def test_systemd_takes_the_unit(tmp_path):
         ["systemd-analyze", "verify", "--man=no", unit], capture_output=True, text=True, check=False)
     own = [line for line in done.stderr.splitlines() if UNIT.name in line]
     assert own == []
+
+
+def test_the_unit_allows_gpus_and_no_other_devices():
+    settings = re.findall(r"^\w+=.*", UNIT.read_text(), re.MULTILINE)
+    assert {"DevicePolicy=closed", "DeviceAllow=char-nvidia* rw"} <= set(settings)
+    assert not any(setting.startswith("PrivateDevices=") for setting in settings)
+
+
+def test_compose_builds_the_image_once_and_never_pulls_it():
+    users = {name: service for name, service in COMPOSE["services"].items() if service["image"] == "quorum"}
+    assert [name for name, service in users.items() if "build" in service] == ["server"]
+    assert [service["pull_policy"] for service in users.values()] == ["never", "never"]
+    assert "server" in users["worker"]["depends_on"]
+
+
+def test_compose_waits_for_the_database_that_listens_on_the_network():
+    assert "--host=127.0.0.1" in COMPOSE["services"]["database"]["healthcheck"]["test"]
+
+
+@pytest.mark.parametrize("name", ["server", "worker"])
+def test_containers_can_spill_to_disk(name):
+    service = COMPOSE["services"][name]
+    assert service["environment"]["TMPDIR"] == "/var/tmp" and "/var/tmp" in service["volumes"]
+
+
+def test_health_checks_bypass_a_proxy(monkeypatch):
+    with LoopbackService(lambda _: Response()) as server, LoopbackService(lambda _: Response(status=502)) as proxy:
+        monkeypatch.setenv("http_proxy", proxy.url)
+        monkeypatch.setenv("no_proxy", "storage")
+        assert is_healthy(urlsplit(server.url).port)
+    assert COMPOSE["services"]["storage"]["environment"]["http_proxy"] == ""
+
+
+@pytest.mark.parametrize("variables, command", [
+    (IMAGE_VARIABLES, "docker build --build-arg EXTRA=models --tag quorum ."),
+    (COMPOSE["services"]["worker"]["environment"], "QUORUM_EXTRA=models docker compose up --build --detach"),
+])
+def test_a_container_without_models_says_how_to_build_one_with_them(tmp_path, monkeypatch, variables, command):
+    assert "\nARG EXTRA=" in DOCKERFILE
+    assert COMPOSE["services"]["server"]["build"]["args"] == {"EXTRA": "${QUORUM_EXTRA:-}"}
+    venv.create(tmp_path / "bare", symlinks=True)
+    monkeypatch.setenv("QUORUM_PYTHON", str(tmp_path / "bare/bin/python"))
+    monkeypatch.setenv("QUORUM_INSTALL_COMMAND", variables["QUORUM_INSTALL_COMMAND"])
+    monkeypatch.setenv("QUORUM_CACHE", str(tmp_path / "cache"))
+    measure = [quorum_binary(), "measure", REPOSITORY / "examples/reviews.csv", "--embed", "team/model"]
+    done = subprocess.run(measure, capture_output=True, text=True, check=False)
+    assert command in " ".join(done.stderr.split()) and "pip install" not in done.stderr
+
+
+def test_the_image_gets_its_extra_from_the_wheel_and_refuses_an_unknown_one():
+    """`echo` stands in for pip."""
+    install = [REPOSITORY / "packaging/install-extra.sh", "echo", "a.whl"]
+    torch, extra = subprocess.check_output([*install, "training"], text=True).splitlines()
+    assert "torch==" in torch and extra.endswith("--constraint Tests/requirements.txt a.whl[training]")
+    assert subprocess.run([*install, "model"], capture_output=True, check=False).returncode == 1
 
 
 def test_what_compose_starts_works_together(postgres, tmp_path):
@@ -99,7 +159,8 @@ def start_storage(folder: Path) -> tuple[subprocess.Popen, str]:
     described = COMPOSE["services"]["storage"]
     own = described["environment"]
     given = COMPOSE["services"]["server"]["environment"]
-    assert own.items() <= given.items() and given["AWS_ENDPOINT_URL"] == "http://storage:8333"
+    assert all(own[name] == given[name] for name in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"))
+    assert given["AWS_ENDPOINT_URL"] == "http://storage:8333"
     folder.mkdir()
     places = {"-dir": folder, "-ip": "127.0.0.1", "-ip.bind": "127.0.0.1"}
     command = [f"{name}={places[name]}" if (name := word.partition("=")[0]) in places else word
@@ -128,11 +189,10 @@ def answers(address: str) -> bool:
 def start(service: str, changes: dict[str, str]) -> subprocess.Popen:
     """A service of the compose file, with what a test has to put elsewhere."""
     described = COMPOSE["services"][service]
-    image = dict(re.findall(r"(QUORUM_[A-Z]+)=(\S+)", re.search(r"^ENV .*", DOCKERFILE, re.MULTILINE).group()))
     own = described["environment"]
-    assert set(changes) <= set(image) | set(own)
+    assert set(changes) <= set(IMAGE_VARIABLES) | set(own)
     environment = {key: value for key, value in os.environ.items() if not key.startswith("QUORUM_")}
-    environment |= image | own | changes
+    environment |= IMAGE_VARIABLES | own | changes
     assert re.search(r'^ENTRYPOINT \["/usr/local/bin/quorum"\]$', DOCKERFILE, re.MULTILINE)
     return subprocess.Popen([quorum_binary(), *described["command"]], env=environment, cwd=REPOSITORY)
 
