@@ -9,6 +9,15 @@ from .components import Component, Part
 
 FILE_NAME = "quorum.cdx.json"
 SOURCE_PACKAGE = "quorum:source-package"
+# The vendor and product by which the National Vulnerability Database knows the parts whose version can be read.
+CPE_PRODUCTS = {
+    "abseil": "abseil:common_libraries",
+    "bzip2": "bzip:bzip2",
+    "curl": "haxx:libcurl",
+    "libxml2": "xmlsoft:libxml2",
+    "openssl": "openssl:openssl",
+    "protobuf": "google:protobuf",
+}
 
 
 def write(components: list[Component], name: str, version: str, license: str, path: Path) -> None:
@@ -43,7 +52,16 @@ def _component(component: Component) -> dict[str, Any]:
     else:
         entry["externalReferences"] = [{"type": "website", "url": component.url}]
     if component.parts:
-        entry["components"] = [_entry(part, f"{component.name}/{part.name}") for part in component.parts]
+        entry["components"] = [_part(part, component) for part in component.parts]
+    return entry
+
+
+def _part(part: Part, component: Component) -> dict[str, Any]:
+    """Parts come from no package registry. A CPE needs a version, or it would match every advisory of the product."""
+    entry = _entry(part, f"{component.name}/{part.name}")
+    entry["purl"] = f"pkg:generic/{part.name.lower()}" + (f"@{part.version}" if part.version else "")
+    if part.version and part.name in CPE_PRODUCTS:
+        entry["cpe"] = f"cpe:2.3:a:{CPE_PRODUCTS[part.name]}:{part.version}:*:*:*:*:*:*:*"
     return entry
 
 
