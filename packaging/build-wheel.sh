@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the wheel and the source of its LGPL libraries into dist/, replacing earlier ones.
-# Run `scripts/setup.sh build` first.
+# Builds the wheel into dist/, with the source of its LGPL libraries and the versions of its Swift packages, replacing
+# earlier ones. Run `scripts/setup.sh build` first.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -11,4 +11,5 @@ if [ ! -x $tools/bin/pyproject-build ]; then
 fi
 rm -f dist/quorum_data-*
 $tools/bin/python -m build --wheel --outdir dist
+$tools/bin/python -B packaging/pin_packages.py dist/quorum_data-*.whl "${QUORUM_PRODUCTS:-.build/release}"
 $tools/bin/python -B packaging/pack_sources.py dist/quorum_data-*.whl

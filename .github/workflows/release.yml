@@ -10,8 +10,7 @@ permissions:
 
 jobs:
   build:
-    # Its glibc is older than Debian 12's, so trying the wheel here also tests the wheel's tag.
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
@@ -20,15 +19,24 @@ jobs:
       - name: Check that the tag is the program's version
         run: grep --fixed-strings "current = \"$GITHUB_REF_NAME\"" Sources/Core/QuorumCore/QuorumVersion.swift
       - name: Build the wheel and the image
+        env:
+          QUORUM_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
         run: |
-          docker build --target wheel --output dist .
-          docker build --tag quorum --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+          docker build --build-arg QUORUM_REPOSITORY_URL --target wheel --output dist .
+          docker build --build-arg QUORUM_REPOSITORY_URL --tag quorum \
+            --label "org.opencontainers.image.source=$QUORUM_REPOSITORY_URL" .
           docker save --output image.tar quorum
+      - name: Check the wheel against PyPI's size limit, before anything is published
+        run: test "$(stat --format %s dist/quorum_data-*.whl)" -le 100000000
       - name: Try both
         run: |
-          python3 -m venv env
-          env/bin/pip install --no-index dist/quorum_data-*.whl
-          env/bin/quorum measure examples/reviews.csv --fail-on none
+          # Its glibc is older than Debian 12's, so this also tests the wheel's tag.
+          docker run --rm --volume "$PWD:/src:ro" ubuntu:22.04 sh -ec '
+            apt-get update
+            apt-get install --yes --no-install-recommends python3-venv
+            python3 -m venv /env
+            /env/bin/pip install --no-index /src/dist/quorum_data-*.whl
+            /env/bin/quorum measure /src/examples/reviews.csv --fail-on none'
           docker run --rm --interactive quorum measure - --fail-on none < examples/reviews.csv
       - uses: actions/upload-artifact@v4
         with:
@@ -38,7 +46,9 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: sources
-          path: dist/*-lgpl-sources.tar
+          path: |
+            dist/*-lgpl-sources.tar
+            dist/*-Package.resolved
           if-no-files-found: error
       - uses: actions/upload-artifact@v4
         with:
@@ -66,8 +76,8 @@ jobs:
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           docker tag quorum "$image:$GITHUB_REF_NAME"
           docker push "$image:$GITHUB_REF_NAME"
-      - name: Create the release with the wheel and the source of its LGPL libraries
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes wheel/*.whl sources/*.tar
+      - name: Create the release with the wheel, the source of its LGPL libraries and its package versions
+        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes wheel/*.whl sources/*.tar sources/*.resolved
 
   pypi:
     # The wheel is not published anywhere before its sources are.

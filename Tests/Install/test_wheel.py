@@ -128,6 +128,13 @@ def test_the_sbom_is_valid_and_lists_every_bundled_file(dist_info, native, compo
     assert {file.at for file in files if not file.name.startswith("libQuorum") and file.suffix != ".txt"} <= listed
     in_arrow = {part["name"]: part.get("version") for part in components["arrow"]["components"]}
     assert in_arrow["curl"] and in_arrow["openssl"] and "mimalloc" in in_arrow
+    assert {"curl", "openssl"} <= {part["name"] for part in components["arrow"]["components"] if "cpe" in part}
+
+
+def test_the_versions_of_the_swift_packages_are_beside_the_wheel(wheel, components):
+    pins = json.loads(next(wheel.parent.glob("quorum_data-*-Package.resolved")).read_text())["pins"]
+    bundled = {name: each["version"] for name, each in components.items() if each["purl"].startswith("pkg:swift/")}
+    assert {pin["identity"]: pin["state"]["version"] for pin in pins} == bundled
 
 
 def test_the_licence_expression_has_exactly_the_licences_of_the_components(dist_info, components):

@@ -11,7 +11,7 @@ from urllib.parse import quote
 
 from . import debian, spdx
 from .archive import Package
-from .inputs import Inputs
+from .inputs import Inputs, swift_packages
 from .native import Library
 from .prerequisites import swift_version
 from .tools import REPOSITORY, BuildError, run
@@ -174,8 +174,7 @@ def _lexbor(inputs: Inputs) -> Component:
 
 def _swift_packages(inputs: Inputs) -> Iterator[Component]:
     build_folder = inputs.products.parents[1]
-    state = json.loads((build_folder / "workspace-state.json").read_text())
-    for package in state["object"]["dependencies"]:
+    for package in swift_packages(inputs.products):
         name, url = package["packageRef"]["identity"], package["packageRef"]["location"]
         version = package["state"]["checkoutState"]["version"]
         checkout = build_folder / "checkouts" / package["subpath"]

@@ -1,9 +1,11 @@
 """Downloads and compiles the parts of the wheel. Nothing here needs root."""
 
+import json
 import os
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from .archive import Archive
 from .tools import REPOSITORY, BuildError, run
@@ -65,6 +67,12 @@ def build_sqlite(archive: Archive) -> Path:
         source = archive.download_source("sqlite3", version, Path(folder, "src"))
         run("packaging/build-sqlite.sh", source, CACHE / "sqlite", capture=False)
     return CACHE / "sqlite"
+
+
+def swift_packages(products: Path) -> list[dict[str, Any]]:
+    """Returns SwiftPM's record of each package that a build used."""
+    state = json.loads((products.parents[1] / "workspace-state.json").read_text())
+    return list(state["object"]["dependencies"])
 
 
 def _library_environment() -> dict[str, str]:
