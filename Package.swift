@@ -41,7 +41,7 @@ let package = Package(
                 "DataMeasures", "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer",
                 "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient",
                 "OTLPTracing", "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity",
-                "TableIO", "Transcripts", "VectorSources", .argumentParser, .logging, .yams,
+                "TableIO", "Transcripts", "VectorSources", "YAMLFiles", .argumentParser, .logging,
             ]),
 
         // The HTTP API and the pages.
@@ -190,14 +190,13 @@ let package = Package(
                 .grdbSQLite,
             ],
             isComputeHeavy: true),
-        .module("Formats/YAMLFiles", uses: ["DatasetReader", "QuorumCore", .yams]),
         .module(
             "Formats/DatasetReader",
             uses: [
                 "CByteScans", "Consensus", "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO",
-                "TextSimilarity",
-                .crypto, .yams,
+                "TextSimilarity", "YAMLFiles", .crypto,
             ]),
+        .module("Formats/YAMLFiles", uses: ["QuorumCore", .yams]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
         .module(
             "Formats/Documents", uses: ["CICU", "CLexbor", "CMarkdown", "CPDFium", "QuorumCore", "TableIO"],

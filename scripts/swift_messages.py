@@ -146,6 +146,8 @@ class Scope:
                 name = re.search(r"\w+\Z", before[-60:])
                 is_subscript = child.bracket == "[" and (bool(name) or before.endswith(("?", HOLE)))
                 called = name[0] if name and not is_subscript else ""
+                # `logger.error` is not one of the functions of that name that take a message.
+                called = "logger" if before.endswith(f"logger.{called}") else called
                 called = {"init": owner, "Self": owner, "append": ""}.get(called, called)
                 yield from self.literals(child, owner, called, is_message and not is_subscript)
 

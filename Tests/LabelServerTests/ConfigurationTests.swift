@@ -144,7 +144,7 @@ import Testing
             ("data: [a, b]", "line 1: data needs a single value"), ("no-passwords: maybe", "set true or false"),
             ("log-level: loud", "line 1: log-level: \"loud\" is not one of"),
             ("just words", "is not a mapping of settings"),
-            ("port: 1\nport: 2", "has port twice"), ("a: [", "is not YAML"),
+            ("port: 1\nport: 2", "the key 'port' is repeated"), ("a: [", "is not YAML"),
             ("oidc-secret: @geheim", "line 1: it is not YAML"), ("oidc-secret: \"geheim", "it is not YAML"),
             ("s3-secret-key: top: geheim", "line 1: it is not YAML"),
             (

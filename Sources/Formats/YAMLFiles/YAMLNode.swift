@@ -26,6 +26,11 @@ package struct YAMLNode {
     package static func mapping(_ members: [Member]) -> YAMLNode { YAMLNode(content: .mapping(members)) }
     package static func number(_ value: Double) -> YAMLNode { .scalar(value.numeral) }
 
+    /// 0 for a value that is not from a file.
+    package var line: Int { if case .line(let line) = origin { line } else { 0 } }
+
+    package var isNull: Bool { if case .null = content { true } else { false } }
+
     package var text: String? {
         if case .scalar(let text) = content { text } else { nil }
     }

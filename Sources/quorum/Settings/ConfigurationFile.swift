@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
-import Yams
+import QuorumCore
+import YAMLFiles
 
 /// A YAML file that maps setting names to values.
 ///
@@ -28,21 +29,18 @@ struct ConfigurationFile {
         } catch {
             throw ValidationError("\(path) cannot be read as a configuration file; choose another with --config.")
         }
-        let root: Node?
+        let root: YAMLNode
         do {
-            root = try Yams.compose(yaml: text)
+            root = try YAMLReader.node(of: text)
         } catch {
-            throw ValidationError("\(path)\(Self.problem(error))")
+            let problem = error.problem?.text ?? "it is nested too deeply; write each setting as \"name: value\""
+            throw ValidationError("\(path), line \(error.line): it is not YAML: \(problem).")
         }
-        guard let root, root.null == nil else {
-            entries = [:]
-            return
-        }
-        guard let mapping = root.mapping else {
+        guard root.isNull || root.members != nil else {
             throw ValidationError("\(path) is not a mapping of settings; write each as \"name: value\" on a line.")
         }
         var entries: [SettingName: Entry] = [:]
-        for (key, node) in mapping {
+        for (key, node) in root.members ?? [] {
             let (name, entry) = try Self.entry(key, node, in: path)
             entries[name] = entry
         }
@@ -51,27 +49,14 @@ struct ConfigurationFile {
 
     subscript(name: SettingName) -> Entry? { entries[name] }
 
-    /// Describes a YAML error without quoting the file, which may contain secrets.
-    private static func problem(_ error: any Error) -> String {
-        switch error as? YamlError {
-        case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
-            .composer(_, let problem, let mark, _):
-            ", line \(mark.line): it is not YAML: \(problem); quote values that contain special characters."
-        case .duplicatedKeysInMapping(let names, _):
-            " has \(names.sorted().joined(separator: ", ")) twice; keep one."
-        default: " is not YAML; write each setting as \"name: value\" on a line."
-        }
-    }
-
-    private static func entry(_ key: Node, _ node: Node, in path: String) throws -> (SettingName, Entry) {
-        let line = key.mark?.line ?? 1
-        let written = key.string ?? ""
+    private static func entry(_ written: String, _ node: YAMLNode, in path: String) throws -> (SettingName, Entry) {
+        let line = node.line
         guard let name = SettingName(rawValue: written) else {
             let known = SettingName.allCases.map(\.rawValue).sorted().joined(separator: ", ")
             throw ValidationError(
                 "\(path), line \(line): there is no setting \"\(written)\"; valid settings: \(known).")
         }
-        guard let text = node.scalar?.string, node.null == nil, !text.isEmpty else {
+        guard let text = node.text, !text.isEmpty else {
             throw ValidationError(
                 "\(path), line \(line): \(written) needs a single value; set one, or remove the line.")
         }

@@ -1,5 +1,5 @@
 internal import QuorumCore
-internal import Yams
+internal import YAMLFiles
 
 /// The `configs` in the front matter of a Hugging Face dataset card (README.md), which list the files of each split.
 package struct HubCard {
@@ -9,8 +9,11 @@ package struct HubCard {
         /// `data_dir`, relative to the README.
         let folder: String?
         /// `data_files`; nil if splits are inferred from file names.
-        let files: Node?
+        let files: YAMLNode?
     }
+
+    /// A card also describes the columns, which takes two levels for each of theirs.
+    private static let maxDepth = 64
 
     private let folder: String
     private let path: String
@@ -21,27 +24,28 @@ package struct HubCard {
         path = folder + "/README.md"
         self.folder = folder
         guard FilePattern.exists(path), let header = Self.header(try TextFile.text(path)) else { return nil }
-        let root: Node?
+        let root: YAMLNode
         do {
-            root = try Yams.compose(yaml: header)
+            root = try YAMLReader.node(of: header, maxDepth: Self.maxDepth)
         } catch {
-            throw DatasetError("bad_yaml", path, "the header is not YAML: \(error)")
+            let problem: Message = error.problem ?? "it is too large or too deeply nested; simplify it"
+            throw DatasetError("bad_yaml", path, "line \(error.line): the header is not YAML: \(problem)")
         }
-        guard let entries = root?.mapping?["configs"]?.sequence else { return nil }
-        configurations = entries.compactMap { entry in
-            guard let mapping = entry.mapping else { return nil }
-            return Configuration(
-                name: mapping["config_name"]?.string ?? "default", isDefault: mapping["default"]?.bool ?? false,
-                folder: mapping["data_dir"]?.string, files: mapping["data_files"])
+        guard let entries = root["configs"]?.elements else { return nil }
+        configurations = entries.filter { $0.members != nil }.map { entry in
+            Configuration(
+                name: entry["config_name"]?.text ?? "default",
+                isDefault: ["true", "yes", "on"].contains(entry["default"]?.text?.lowercased() ?? ""),
+                folder: entry["data_dir"]?.text, files: entry["data_files"].flatMap { $0.isNull ? nil : $0 })
         }
         guard !configurations.isEmpty else { return nil }
     }
 
-    /// The YAML front matter.
+    /// The YAML front matter with its opening line, so that its lines have the numbers of the file.
     private static func header(_ text: String) -> String? {
         let lines = TextFile.lines(of: text)
         guard lines.first == "---", let end = lines.dropFirst().firstIndex(of: "---") else { return nil }
-        return lines[1..<end].joined(separator: "\n")
+        return lines[..<end].joined(separator: "\n")
     }
 
     /// The splits in README order. `data_files` is a pattern, a list of patterns, or a list of splits with patterns.
@@ -72,18 +76,18 @@ package struct HubCard {
         return DataLayout(splits: splits)
     }
 
-    private func entries(_ files: Node) throws(DatasetError) -> [(split: String, patterns: Node)] {
-        if let entries = files.sequence, entries.first?.mapping != nil {
-            var splits: [(split: String, patterns: Node)] = []
+    private func entries(_ files: YAMLNode) throws(DatasetError) -> [(split: String, patterns: YAMLNode)] {
+        if let entries = files.elements, entries.first?.members != nil {
+            var splits: [(split: String, patterns: YAMLNode)] = []
             for entry in entries {
-                guard let split = entry.mapping?["split"]?.string, let patterns = entry.mapping?["path"] else {
+                guard let split = entry["split"]?.text, let patterns = entry["path"] else {
                     throw configurationError(entry, "expected 'split' and 'path' here")
                 }
                 splits.append((split, patterns))
             }
             return splits
         }
-        return files.mapping?.map { ($0.string ?? "", $1) } ?? [("train", files)]
+        return files.members?.map { ($0.key, $0.value) } ?? [("train", files)]
     }
 
     private func chosen(_ name: String?) throws(DatasetError) -> Configuration {
@@ -97,9 +101,9 @@ package struct HubCard {
     }
 
     private func split(
-        _ name: String, _ patterns: Node, of files: Node, in parent: String
+        _ name: String, _ patterns: YAMLNode, of files: YAMLNode, in parent: String
     ) throws(DatasetError) -> DataLayout.Split {
-        let patterns = patterns.sequence.map { $0.compactMap(\.string) } ?? [patterns.string].compactMap { $0 }
+        let patterns = (patterns.elements ?? [patterns]).compactMap(\.text)
         guard !patterns.isEmpty else { throw configurationError(files, "split '\(name)' names no files") }
         if let outside = patterns.first(where: { !DataLayout.isSafeRelativePath($0) }) {
             throw configurationError(files, "'\(outside)' is not a file below this folder; download it")
@@ -109,7 +113,7 @@ package struct HubCard {
         return DataLayout.Split(name: name, files: found, origin: origin)
     }
 
-    private func configurationError(_ node: Node, _ message: Message) -> DatasetError {
-        DatasetError("bad_configuration", path, (node.mark.map { "line \($0.line + 1): " } ?? "") + message)
+    private func configurationError(_ node: YAMLNode, _ message: Message) -> DatasetError {
+        DatasetError("bad_configuration", path, "line \(node.line): \(message)")
     }
 }

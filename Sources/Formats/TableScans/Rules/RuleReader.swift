@@ -1,7 +1,7 @@
-internal import DatasetReader
+package import DatasetReader
 internal import QuorumCore
 internal import TableIO
-package import YAMLFiles
+internal import YAMLFiles
 
 /// Reads the rules of a settings file: its keys `rows`, `columns` and `rules`.
 package struct RuleReader {

@@ -1,10 +1,7 @@
-package import DatasetReader
 internal import QuorumCore
+internal import YAMLFiles
 
 extension YAMLField {
-    /// Aliases let a small file stand for a huge tree.
-    private static let maxSize = 64 << 20
-
     /// Reads a YAML or JSON file.
     ///
     /// - Parameters:
@@ -13,12 +10,12 @@ extension YAMLField {
     package init(contentsOf path: String, code: String, syntaxCode: String? = nil) throws(DatasetError) {
         let text = Self.joiningSurrogates(try TextFile.text(path))
         do {
-            self.init(node: try YAMLReader.node(of: text, maxSize: Self.maxSize), path: "", file: path, code: code)
+            self.init(node: try YAMLReader.node(of: text), path: "", file: path, code: code)
         } catch {
             let problem: Message =
                 error.problem.map { ", column \(error.column): this is neither YAML nor JSON: \($0)" }
-                ?? ": the file can have at most \(YAMLReader.maxDepth) levels and \(Self.maxSize >> 20) MB with its "
-                + "aliases expanded; simplify it"
+                ?? ": the file can have at most \(YAMLReader.maxDepth) levels and \(YAMLReader.maxSize >> 20) MB "
+                + "with its aliases expanded; simplify it"
             throw DatasetError(syntaxCode ?? code, path, "line \(error.line)\(problem)")
         }
     }

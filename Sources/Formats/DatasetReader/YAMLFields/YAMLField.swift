@@ -1,5 +1,5 @@
-package import DatasetReader
 package import QuorumCore
+package import YAMLFiles
 
 /// A value of a YAML file with its path, such as `columns.age.min`. Its errors name the file, the line and that path.
 package struct YAMLField {
@@ -14,10 +14,10 @@ package struct YAMLField {
     }
 
     /// 0 for a value that is not from a file.
-    package var line: Int { if case .line(let line) = node.origin { line } else { 0 } }
+    package var line: Int { node.line }
 
     /// Whether a key has no value.
-    package var isNull: Bool { if case .null = node.content { true } else { false } }
+    package var isNull: Bool { node.isNull }
 
     package func error(_ problem: Message) -> DatasetError {
         if case .option(let name) = node.origin { return DatasetError("usage", name, problem) }
