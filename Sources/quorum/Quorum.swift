@@ -62,16 +62,11 @@ struct Quorum: AsyncParsableCommand {
             FileHandle.standardError.write(Data("error: the file of arguments cannot be read (\(error)).\n".utf8))
             exit(withError: ExitCode(2))
         }
-        if ExportSubcommands.isNamed(by: arguments) {
-            await run(ExportSubcommands.self, arguments: Array(arguments.dropFirst()))
-        } else {
-            await run(Quorum.self, arguments: arguments)
-        }
-    }
-
-    private static func run(_ root: any ParsableCommand.Type, arguments: [String]) async {
+        if MeasureCommand.asksForShortHelp(arguments) { return print(MeasureCommand.shortHelp) }
+        let root: any ParsableCommand.Type =
+            ExportSubcommands.isNamed(by: arguments) ? ExportSubcommands.self : Quorum.self
         do {
-            var command = try root.parseAsRoot(arguments)
+            var command = try parse(arguments, as: root)
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {
@@ -79,8 +74,28 @@ struct Quorum: AsyncParsableCommand {
             }
         } catch {
             guard root.exitCode(for: error) == .validationFailure else { root.exit(withError: error) }
-            FileHandle.standardError.write(Data((root.fullMessage(for: error) + "\n").utf8))
-            exit(withError: ExitCode(2))
+            exitWithUsageError(root.fullMessage(for: error))
         }
+    }
+
+    /// Looks for aliases and mistyped names only after parsing has failed, so that they cost other runs nothing.
+    private static func parse(_ arguments: [String], as root: any ParsableCommand.Type) throws -> any ParsableCommand {
+        do {
+            return try root.parseAsRoot(root == Quorum.self ? arguments : Array(arguments.dropFirst()))
+        } catch {
+            guard root.exitCode(for: error) == .validationFailure else { throw error }
+            let invocation = Invocation(arguments)
+            let resolved = invocation.resolvingAliases
+            if resolved != arguments { return try parse(resolved, as: root) }
+            // In `--label -x`, the word that looks like an option is meant as a value.
+            guard !root.message(for: error).hasPrefix("Missing value"), let message = invocation.unknownNameError
+            else { throw error }
+            exitWithUsageError(message)
+        }
+    }
+
+    private static func exitWithUsageError(_ message: String) -> Never {
+        FileHandle.standardError.write(Data((message + "\n").utf8))
+        exit(withError: ExitCode(2))
     }
 }

@@ -55,7 +55,7 @@ struct ExportContentOptions: ParsableArguments {
     @Option(help: ArgumentHelp("The organisation that made the dataset.", valueName: "name"))
     var creator: String?
 
-    @Option(name: [.long, .customLong("license")], help: "The licence of sources that have none recorded.")
+    @Option(help: "The licence of sources that have none recorded.")
     var licence: String?
 
     var columns: Set<ExtraColumn> { Set(columnSets.joined()) }

@@ -37,7 +37,7 @@ struct SourceDetailOptions: ParsableArguments {
     @Option(help: "The language, such as en or German.")
     var language: String?
 
-    @Option(name: [.long, .customLong("license")], help: "The licence, such as CC-BY-4.0.")
+    @Option(help: "The licence, such as CC-BY-4.0.")
     var licence: String?
 
     @Option(help: ArgumentHelp("Where the consent of the people in it is recorded.", valueName: "reference"))

@@ -92,7 +92,6 @@ struct ConsensusCommand: ParsableCommand {
     var weights: String?
 
     @Option(
-        name: [.long, .customLong("reference")],
         help: ArgumentHelp(
             "Gold labels to score against, in the columns task and label, or as RTTM.", valueName: "file"))
     var gold: String?

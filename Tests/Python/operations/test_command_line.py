@@ -1,0 +1,86 @@
+"""Aliases, suggestions for mistyped names, and the short help."""
+
+import json
+import re
+
+import pytest
+
+from support.lifecycle import quorum
+from support.settings import orders
+
+
+def test_baseline_means_compare(tmp_path):
+    orders(1, 50).to_csv(tmp_path / "data.csv", index=False)
+    command = ["measure", tmp_path / "data.csv", "--checks", "stats.columns"]
+    baseline = tmp_path / "baseline.json"
+    assert quorum(*command, "--write-baseline", baseline).returncode == 0
+    for words in (["--compare", baseline], ["--baseline", baseline], [f"--baseline={baseline}"]):
+        done = quorum(*command, *words, "--json", "-")
+        assert json.loads(done.stdout)["comparison"]["with"] == str(baseline), done.stderr
+
+
+@pytest.mark.parametrize("command, alias, documented", [
+    ("measure", "--baseline", "--compare"),
+    ("mapreduce report", "--baseline", "--compare"),
+    ("consensus", "--annotator", "--worker"),
+    ("consensus", "--reference", "--gold"),
+    ("import", "--worker", "--annotator"),
+    ("import", "--license", "--licence"),
+    ("export", "--license", "--licence"),
+    ("export verify", "--jobs", "--threads"),
+    ("chunk", "--text", "--column"),
+    ("chunk", "--threads", "--jobs"),
+    ("clean", "--write-clean", "--out"),
+    ("evaluate", "--normalize", "--normalise"),
+])
+def test_an_alias_is_accepted_but_not_documented(command, alias, documented):
+    assert f"Missing value for '{documented} " in quorum(*command.split(), alias).stderr
+    listed = re.findall(r"--[\w-]+", " ".join(re.findall(r"^  (--.*?)(?: <|  |$)", help_of(command), re.MULTILINE)))
+    assert documented in listed and alias not in listed
+
+
+def help_of(command: str) -> str:
+    return quorum(*command.split(), "--help").stdout
+
+
+def test_an_operand_is_no_alias():
+    assert "--baseline" in quorum("measure", "--jobs", "1", "--", "--baseline").stderr
+
+
+@pytest.mark.parametrize("line, message", [
+    ("mesure t.csv", "Unknown command 'mesure'. Did you mean 'quorum measure'?"),
+    ("check t.csv", "Unknown command 'check'. Did you mean 'quorum measure'?"),
+    ("eval t.csv", "Unknown command 'eval'. Did you mean 'quorum evaluate'?"),
+    ("user lsit --data d", "Unknown command 'lsit'. Did you mean 'quorum user list'?"),
+    ("export verfy out", "Unknown command 'verfy'. Did you mean 'quorum export verify'?"),
+    ("job frobnicate", "Unknown command 'frobnicate'. The commands are: list, cancel."),
+    ("measure t.csv --lable y", "Unknown option '--lable'. Did you mean '--label'?"),
+    ("measure t.csv -label y", "Unknown option '-label'. Did you mean '--label'?"),
+    ("measure t.csv --fail_on=warn", "Unknown option '--fail_on'. Did you mean '--fail-on'?"),
+    ("measure t.csv --basline b", "Unknown option '--basline'. Did you mean '--compare'?"),
+    ("measure t.csv --rules r.yaml", "Unknown option '--rules'. Did you mean '--settings'?"),
+    ("measure t.csv --out o", "Unknown option '--out'. Did you mean '--html', '--json' or '--write-clean'?"),
+    ("chunk a.wav --output o", "Unknown option '--output'. Did you mean '--out'?"),
+    ("measure t.csv --junit j.xml", "Unknown option '--junit'."),
+    ("measure t.csv --no-progress", "Unknown option '--no-progress'."),
+    ("export --max-support 2", "Unknown option '--max-support'."),
+    ("import t.csv --test u.csv", "Unknown option '--test'."),
+    ("measure t.csv --label -y", "Missing value for '--label <column>'"),
+])
+def test_a_suggestion_does_what_was_meant_or_there_is_none(line, message):
+    done = quorum(*line.split())
+    assert (done.returncode, done.stderr.splitlines()[0]) == (2, f"Error: {message}")
+    assert "\nUsage: quorum" in done.stderr
+
+
+def test_a_file_in_place_of_a_command_leads_to_measure():
+    assert f"Did you mean 'quorum measure {__file__}'?" in quorum(__file__).stderr
+
+
+def test_the_short_help_fits_one_screen_and_the_long_one_has_the_rest():
+    done, long = quorum("measure", "-h"), help_of("measure")
+    lines = done.stdout.splitlines()
+    assert done.returncode == 0 and len(lines) < 24 and max(map(len, lines)) <= 80
+    assert re.findall(r"^[A-Z ]+:$", done.stdout, re.MULTILINE) == ["EXAMPLES:", "COMMON OPTIONS:"]
+    short, declared = (set(re.findall(r"--[\w-]+", text)) for text in (done.stdout, long))
+    assert short < declared
