@@ -55,6 +55,8 @@ public enum Measures {
 
     /// Runs the checks selected in `settings`. The report is deterministic except for `seconds`.
     ///
+    /// If a check stops with an error, the others still run; see `Report.isComplete`.
+    ///
     /// - Parameter progress: Called before each check with its id, the number of completed checks and the total.
     public static func run(
         _ input: Dataset, settings: MeasureSettings = MeasureSettings(),
@@ -121,8 +123,7 @@ public enum Measures {
                 lastReturn = clock.now
             }
             defer { releaseCaches(of: data, after: check) }
-            // Only distributed jobs throw.
-            let outcome = try! ofForm[check.id] ?? check.outcome(on: data)
+            let outcome = ofForm[check.id] ?? check.outcomeOrError(on: data)
             if let onFailure {
                 [check.result(of: outcome)].accepting(
                     settings.acceptances, in: data, copiedRows: copiedRows
@@ -153,6 +154,7 @@ public enum Measures {
         // On much data, the trial would take longer than a few checks.
         let affordsTrial = settings.checks == nil || data.rowCount <= 10_000
         if settings.triesRepair, needsTrial, affordsTrial { withdrawImpossibleRepairs(in: &results, data) }
+        // These throw only in distributed jobs.
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
         let reading = try! ReadingReport(data)
         let elapsed = clock.now - start

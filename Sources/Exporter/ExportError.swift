@@ -9,6 +9,7 @@ package struct ExportError: Explained, Equatable, Sendable, CustomStringConverti
         case invalidManifest = "invalid_manifest"
         case emptyVersion = "empty_version"
         case gateFailed = "gate_failed"
+        case checkError = "check_error"
         case missingMedia = "missing_media"
         case badMedia = "bad_media"
         case invalidSettings = "invalid_settings"

@@ -221,11 +221,14 @@ struct DataComparison {
             // Older baselines have no digests of cells.
             let suspects =
                 changed.isEmpty ? report.snapshot!.inputs.filter { TableTally.half(of: $0) != half } : changed
+            let place =
+                changed.isEmpty && suspects.count > 1
+                ? "some cells; the earlier report does not show in which columns, so write a new baseline"
+                : Wording.list(suspects, limit: Self.maxNames)
             return symptom(
                 "cells", .warn,
                 "about \(Wording.decimal(100 * share, 0)) % of the rows of \(now.name) are as before except in "
-                    + (changed.isEmpty && suspects.count > 1 ? "one or more of " : "")
-                    + Wording.list(suspects, limit: Self.maxNames),
+                    + place,
                 in: [now.name], size: .init(share, unit: "share"))
         }
     }

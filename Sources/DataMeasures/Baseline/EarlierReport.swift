@@ -23,7 +23,7 @@ struct EarlierReport {
         guard FilePattern.exists(path) else {
             throw DatasetError(
                 "not_a_report", path,
-                "this is not a report, but an absent file; write it with \(option: .writeBaseline)")
+                "there is no such baseline; check the path, or write it first with \(option: .writeBaseline)")
         }
         let root = json.map(ReportValue.init(json:))
         guard let root, [Report.schema, Report.baselineSchema].contains(root["schema"]?.stringValue),

@@ -49,6 +49,8 @@ enum CheckOutcome: Codable {
     /// The check does not apply to the dataset, for the stated reason.
     case skipped(String)
     case measured(Measurement)
+    /// The check threw this error, so nothing is known about the data.
+    case aborted(String)
 }
 
 /// What a check found. `values` goes into the JSON report, and `advice` is shown only for a warning or failure.
@@ -79,11 +81,13 @@ struct Measurement: Codable {
     /// The faults that can be accepted, and compared with an earlier report, one by one. They must cover every cause
     /// of the verdict.
     var findings: [Finding] = []
+    /// Empty unless the summary is made of symptoms.
+    var clauses: [Clause] = []
 
     private enum CodingKeys: CodingKey {
         case verdict, isMinor, summary, statement, advice, values, examples, figures, extent, possibleCauses, columns,
             isRepairable,
-            findings
+            findings, clauses
     }
 }
 
@@ -121,6 +125,12 @@ extension NamedCheck {
             CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
                 examples: [], figures: [])
+        case .aborted(let error):
+            // It has no findings, so nothing can accept it.
+            CheckResult(
+                id: id, title: title, verdict: .fail, summary: "\(id) stopped with an error: \(error)",
+                advice: "Run the check again. If the error recurs, report it.", values: .object([]), examples: [],
+                figures: [], error: error)
         case .measured(let measurement):
             CheckResult(
                 id: id, title: title, verdict: measurement.verdict, summary: measurement.summary,
@@ -129,7 +139,8 @@ extension NamedCheck {
                 examples: measurement.examples,
                 figures: measurement.figures, previews: measurement.previews,
                 isRepairable: measurement.isRepairable && measurement.verdict > .pass,
-                findings: measurement.findings.completed(for: measurement.verdict), isMinor: measurement.isMinor,
+                findings: measurement.findings.completed(for: measurement.verdict), clauses: measurement.clauses,
+                isMinor: measurement.isMinor,
                 statement: measurement.statement)
         }
     }

@@ -22,8 +22,7 @@ struct FormOutcomes {
                 settings.heard = nil
             }
             let data = PartitionedData(PartitionedDataset(facet.dataset), settings: settings)
-            // Only distributed jobs throw.
-            return chosen.map { ($0.id, Self.relocating(try! $0.outcome(on: data), from: facet)) }
+            return chosen.map { ($0.id, Self.relocating($0.outcomeOrError(on: data), from: facet)) }
         }
         ofRecordings = Dictionary(uniqueKeysWithValues: run([.readsRecordings], on: input.recordingFacet))
         let hasUtterances = form.questions.contains { question in
@@ -49,12 +48,14 @@ struct FormOutcomes {
     /// nil for a check that runs on the tasks themselves.
     subscript(check: String) -> CheckOutcome? {
         guard let outcomes = ofQuestions[check] else { return ofRecordings[check] }
+        for case (let name, .aborted(let error)) in outcomes { return .aborted("question '\(name)': \(error)") }
         var all: [(name: String, result: Measurement)] = []
         for case (let name, .measured(let result)) in outcomes { all.append((name, result)) }
         guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return outcomes[0].outcome }
         let others = all.filter { $0.result.verdict > .pass && $0.name != worst.name }.map { "'\($0.name)'" }
         var merged = worst.result
         merged.statement = nil
+        merged.clauses = []
         merged.isMinor = all.allSatisfy { $0.result.verdict == .pass || $0.result.isMinor }
         merged.summary = "question '\(worst.name)': \(merged.summary)"
         if !others.isEmpty { merged.summary += "; see also " + others.joined(separator: ", ") }

@@ -28,14 +28,22 @@ struct Symptom: Codable {
     }
 }
 
+/// What a summary says about one symptom, so that it can be said without the symptoms that are accepted.
+struct Clause: Codable, Equatable, Sendable {
+    let text: String
+    let findings: [Finding]
+
+    func describes(_ finding: Finding) -> Bool { findings.contains(where: finding.isSame) }
+}
+
 extension Measurement {
-    private static let maxNamedSymptoms = 3
+    static let maxNamedSymptoms = 3
 
     /// - Parameter sound: The summary if nothing was found.
     init(_ symptoms: [Symptom], otherwise sound: String, exampleLimit: Int) {
         let ordered = symptoms.filter { $0.verdict == .fail } + symptoms.filter { $0.verdict != .fail }
         let named = ordered.prefix(Self.maxNamedSymptoms)
-        let more = ordered.count > named.count ? ["\(Wording.count(ordered.count - named.count)) more"] : []
+        let more = ordered.count > named.count ? [Wording.count(ordered.count - named.count, "more finding")] : []
         var advice: [String] = []
         for symptom in named where !advice.contains(symptom.advice) { advice.append(symptom.advice) }
         let entries = ordered.map { symptom in
@@ -63,7 +71,8 @@ extension Measurement {
             examples: Array(examples.prefix(exampleLimit)),
             figures: more.isEmpty
                 ? [] : [.table(title: "All findings", columns: ["Finding"], rows: ordered.map { [$0.summary] })],
-            rows: lists.isEmpty ? nil : { lists.flatMap { $0() } }, findings: findings)
+            rows: lists.isEmpty ? nil : { lists.flatMap { $0() } }, findings: findings,
+            clauses: ordered.map { Clause(text: $0.summary, findings: $0.findings ?? [$0.finding]) })
     }
 }
 

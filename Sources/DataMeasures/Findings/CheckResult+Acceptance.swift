@@ -83,13 +83,23 @@ extension CheckResult {
         let lapsed = open.compactMap {
             $0.lapse(of: $0.label.isEmpty || findings.count == 1 ? "this" : "the finding \($0.label)")
         }
-        let others = open.filter { $0.standing == nil && !$0.label.isEmpty }.map(\.label)
-        let isMixed = findings.contains(where: \.isAccepted) && !others.isEmpty
-        let rest =
-            isMixed
-            ? ["not accepted: " + others.prefix(5).joined(separator: ", ") + (others.count > 5 ? ", …" : "")] : []
-        result.summary = ([summary] + lapsed + rest).joined(separator: "; ")
+        let lead = findings.contains(where: \.isAccepted) ? summary(of: open) : summary
+        result.summary = ([lead] + lapsed).joined(separator: "; ")
         return result
+    }
+
+    /// A summary that starts with the findings that still count, for a check that also has accepted ones.
+    private func summary(of open: [Finding]) -> String {
+        let own = clauses.filter { clause in open.contains(where: clause.describes) }
+        if open.allSatisfy({ finding in own.contains { $0.describes(finding) } }) {
+            let named = own.prefix(Measurement.maxNamedSymptoms).map(\.text)
+            let more = own.count > named.count ? [Wording.count(own.count - named.count, "more finding")] : []
+            return "not accepted: " + (named + more).joined(separator: "; ")
+        }
+        let labels = open.map(\.label).filter { !$0.isEmpty }
+        guard !labels.isEmpty else { return summary }
+        let list = labels.prefix(5).joined(separator: ", ") + (labels.count > 5 ? ", …" : "")
+        return "not accepted: \(list); including what is accepted, \(summary)"
     }
 }
 

@@ -2,6 +2,7 @@ extension Report {
     /// Whether to train on the data.
     func conclusion(_ problems: [Problem]) -> String {
         if verdict == .skipped { return checks.isEmpty ? "No checks were run." : "Nothing could be measured." }
+        if !isComplete { return "This report is incomplete." }
         if verdict == .fail { return "Do not train on this yet." }
         if problems.first?.severity == .warn || inputs.count > 1 && skippedOverlapChecks {
             return "Look at this before you train."

@@ -20,7 +20,16 @@ extension Report {
         }
         let hasDuplicates = groups.contains { $0.family == .duplicates }
         let notes = checks.filter { !hasDuplicates || !$0.traits.contains(.findsDuplicates) }.compactMap(smallMatter)
-        return (problems + notes).sorted { rank($0) > rank($1) }
+        return checks.compactMap(interruption) + (problems + notes).sorted { rank($0) > rank($1) }
+    }
+
+    /// The problem of a check that stopped with an error.
+    private func interruption(_ check: CheckResult) -> Problem? {
+        guard check.error != nil else { return nil }
+        return Problem(
+            id: check.id, title: "A check that did not finish", severity: .fail, checks: [check.id], splits: [],
+            extent: nil, statement: check.summary + ".", quotes: [], advice: check.advice, repair: .leaves,
+            acceptances: [])
     }
 
     /// The check outside a group whose alarm all of the group only repeats.

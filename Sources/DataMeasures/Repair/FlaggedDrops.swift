@@ -28,6 +28,7 @@ struct FlaggedDrops {
             }
         }
         let report = Measures.run(input, settings: settings, progress: { _, _, _ in }, listRows: collect)
+        if let error = report.incompleteness { throw error }
         for check in report.checks {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")

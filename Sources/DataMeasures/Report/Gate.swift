@@ -34,7 +34,7 @@ public struct Gate: Equatable, Sendable {
     ///   family ignores checks that do not apply.
     /// - `new` matches the findings that the earlier report lacks or that have grown since, and changes of the data.
     /// - The suffixes `:fail`, `:warn` and `:new` narrow a rule: `leakage:fail`, `new:fail`, `leakage:new`.
-    /// - `none` matches nothing.
+    /// - `none` matches no finding.
     public init(parsing list: String) throws(GateError) { try self.init(parsing: list, among: Measures.knownCheckIDs) }
 
     /// - Parameter ids: The checks that a rule may name.
@@ -94,15 +94,16 @@ public struct Gate: Equatable, Sendable {
         return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
     }
 
-    /// Returns the failures in report order.
+    /// Returns the failures in report order. A check that stopped with an error is one, whatever the rules.
     public func failures(in report: Report) -> [Failure] {
         let named = requiredChecks
         let changes = report.comparison?.changes ?? []
         let notChosen = Measures.knownCheckIDs.filter { id in
             named.contains(id) && report[check: id] == nil && !changes.contains { $0.id == id }
         }
-        return report.checks.compactMap { check in
-            rules.lazy.compactMap { $0.failure(of: check, report.comparison) }.first
+        return report.checks.compactMap { check -> Failure? in
+            guard check.error == nil else { return Failure(id: check.id, couldRun: false, reason: check.summary) }
+            return rules.lazy.compactMap { $0.failure(of: check, report.comparison) }.first
         }
             + changes.filter { change in rules.contains { $0.counts(change) } }
             .map { Failure(id: $0.id, couldRun: true, reason: $0.summary) }

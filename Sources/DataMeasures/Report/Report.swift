@@ -104,11 +104,14 @@ public struct CheckResult: Equatable, Sendable {
     public let figures: [Figure]
     /// The id of the check whose warning or failure this one only repeats. Gates count both.
     public internal(set) var cause: String?
+    /// The error that stopped the check, if any. Its verdict is then `fail`, and it fails every gate.
+    public internal(set) var error: String?
     /// The pictures of the first examples.
     var previews: [PairPreview] = []
     /// Whether the cleaned dataset would pass this check.
     var isRepairable = false
     var findings: [Finding] = []
+    var clauses: [Clause] = []
     var isMinor = false
     var statement: String?
     var problemTitle: String?

@@ -172,7 +172,9 @@ package struct SettingsDraft {
         settings.declared = try SettingsFile(YAMLField(node: node, path: "", file: "", code: "internal")) { _ in nil }
             .declarations
         (settings.checks, settings.takesSnapshot) = (Set(RuleCheck.allCases.map(\.id)), false)
-        let broken = Measures.run(input, settings: settings).checks.flatMap { result in
+        let report = Measures.run(input, settings: settings)
+        try report.requireComplete()
+        let broken = report.checks.flatMap { result in
             Set(result.findings.compactMap(\.column)).map { ($0, [RuleCheck.allCases.first { $0.id == result.id }!]) }
         }
         return Dictionary(broken, uniquingKeysWith: +)

@@ -80,6 +80,7 @@ struct DataCheckCommand: ParsableCommand {
             var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
                 status.show(check, fraction: Double(done + 1) / Double(count + 3))
             }
+            try report.requireComplete()
             try rows.publish()
             report.comparison = try data.file?.compare.map { try ReportComparison(report, with: $0) }
             try AtomicFile.write(report.json(), to: output + "/report.json")

@@ -56,6 +56,8 @@ struct MeasuringGate: ExportGate {
             }
         } catch is CancellationError {
             throw ExportError(.cancelled, "export", "it was stopped", remedy: "nothing was written; run it again")
+        } catch let error as ExportError where error.code == .checkError {
+            throw error
         } catch {
             throw ExportError(
                 .badMedia, media.name, "the recordings cannot be read: \(error)",
@@ -89,6 +91,13 @@ struct MeasuringGate: ExportGate {
             status.show("Quality gate, check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(count))
         }
         try recordings.checkComplete()
+        // This is no finding, so a reason cannot accept it.
+        for check in report.checks {
+            guard let error = check.error else { continue }
+            throw ExportError(
+                .checkError, check.id, "the check stopped with an error (\(error)), so the quality gate cannot pass",
+                remedy: "export again, and report the error if it recurs")
+        }
         let failures = rules.failures(in: report).map { failure in
             GateResult.Failure(
                 check: failure.id, summary: failure.couldRun ? failure.reason : "it could not run: \(failure.reason)",

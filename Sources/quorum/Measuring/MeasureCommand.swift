@@ -29,7 +29,7 @@ struct MeasureCommand: AsyncParsableCommand {
             if the data has the columns task, worker and label.
 
             Exits with 0 if nothing failed, 1 if a finding matches --fail-on or a check listed there could not run, \
-            and 2 if the data cannot be measured.
+            and 2 if the data cannot be measured or a check stops with an error.
             """)
 
     @OptionGroup

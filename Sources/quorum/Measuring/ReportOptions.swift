@@ -64,13 +64,16 @@ struct ReportOptions: ParsableArguments {
 
     /// Adds the comparison and the outcome of the gate to a report, and writes its files.
     func write(_ report: inout Report, gate: Gate) throws {
+        let writeBaseline = baselinePath(for: report)
         // The first baseline is compared with itself, so that settings can name it before it exists.
         if let compare, let writeBaseline, !FilePattern.exists(compare),
             URL(filePath: compare).standardizedFileURL.path == URL(filePath: writeBaseline).standardizedFileURL.path
         {
             try AtomicFile.write(report.baseline(), to: writeBaseline)
         }
-        if let compare { report.comparison = try ReportComparison(report, with: compare) }
+        if let compare, report.isComplete || FilePattern.exists(compare) {
+            report.comparison = try ReportComparison(report, with: compare)
+        }
         if let writeBaseline { try AtomicFile.write(report.baseline(), to: writeBaseline) }
         report.gateFailures = gate.failures(in: report)
         if let html { try AtomicFile.write(report.html(), to: html) }
@@ -78,10 +81,13 @@ struct ReportOptions: ParsableArguments {
         if let json { try AtomicFile.write(report.json(), to: json) }
     }
 
+    /// An incomplete report must not replace a baseline.
+    private func baselinePath(for report: Report) -> String? { report.isComplete ? writeBaseline : nil }
+
     func printSummary(_ report: Report, alsoWritten other: String? = nil) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
         print(report.text(style, listsAllChecks: all), terminator: "")
-        for case let path? in [html, markdown, json, writeBaseline, other] { print("Wrote \(path)") }
+        for case let path? in [html, markdown, json, baselinePath(for: report), other] { print("Wrote \(path)") }
     }
 
     func gate() throws -> Gate {
@@ -114,7 +120,10 @@ struct ReportOptions: ParsableArguments {
     }
 
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
+    ///
+    /// - Throws: `DatasetError` if a check has stopped with an error, whatever the gate.
     func enforceGate(_ report: Report, _ gate: Gate) throws {
+        try report.requireComplete()
         try check(gate, against: Set(report.checks.map(\.id)))
         let failures = gate.failures(in: report)
         for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import DatasetReader
+import QuorumCore
 
 /// Options that give separate files for each split.
 struct SplitOptions: ParsableArguments {
@@ -49,6 +50,14 @@ struct SplitOptions: ParsableArguments {
             }
         }
         return splits.filter { !$0.paths.isEmpty }
+    }
+
+    /// For `quorum serve`, `--config` does name a YAML file.
+    func validate() throws {
+        guard let configuration, configuration.hasSuffix(".yaml") || configuration.hasSuffix(".yml") else { return }
+        throw ValidationError(
+            "\(option: .config) chooses a configuration of a Hugging Face dataset; to check data against a settings "
+                + "file, measure it with \(option: .settings, ShellWord.quoted(configuration))")
     }
 
     func checkNames() throws {

@@ -147,7 +147,8 @@ def test_rules_about_splits(tmp_path):
         == "fail: the data has no column 'agee', which line 2 names (it has 'age')"
     )
     assert "no column 'stopp'" in summaries(rules=[{"sql": '"stopp" >= start'}])[0]
-    assert summaries(columns={"age": {"max": 20, "severity": "warn"}})[0].startswith("warn: 'age' is not at most 20")
+    [summary] = summaries(columns={"age": {"max": 20, "severity": "warn"}})
+    assert summary.startswith("warn: 'age' is outside its allowed range (at most 20)")
 
 
 @pytest.mark.parametrize(

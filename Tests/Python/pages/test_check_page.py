@@ -120,7 +120,7 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST), "quorum.yaml": settings})
     finding = open_finding(page, "A broken rule (Ranges)")
-    expect(finding).to_contain_text("'id' is not at most 110 in 1 row of test")
+    expect(finding).to_contain_text("'id' is outside its allowed range (at most 110) in 1 row of test")
     finding.get_by_text("Accept it in the settings file").click()
     expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
     expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()

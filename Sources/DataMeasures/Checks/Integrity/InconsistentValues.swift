@@ -80,12 +80,12 @@ struct InconsistentValues: Check {
         let unconverted = names.filter(whole.isUnconvertedText)
         let codes = Dictionary(zip(unconverted, whole.valueCodes(unconverted))) { first, _ in first }
         // A `Job` is not thread-safe, so each column gets its own job.
-        return parallelMap(names.count, threads: data.settings.threads) { [splits = whole.splits] index in
+        let results = parallelMap(names.count, threads: data.settings.threads) { [splits = whole.splits] index in
             let name = names[index]
             let values = Job().parts { _ in DistinctCells(name, splits, shared: codes[name]) }
-            // Only distributed jobs throw.
-            return try! ColumnAnomalies(name, values, isFreeText: texts.contains(name))
+            return Result { try ColumnAnomalies(name, values, isFreeText: texts.contains(name)) }
         }
+        return try results.map { try $0.get() }
     }
 
     private func specificAdvice(_ found: [ColumnAnomalies]) -> String {

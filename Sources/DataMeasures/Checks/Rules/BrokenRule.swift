@@ -104,7 +104,11 @@ struct BrokenRule {
         }.joined(separator: " and ")
         switch rule.condition {
         case .type(let type): return "\(subject) is not of the type \(type.rawValue) in \(rows), such as \(example)"
-        case .range(let bounds): return "\(subject) is not \(bounds.phrase) in \(rows), such as \(example)"
+        case .range(let bounds):
+            // Such a time can be past its limit although its date is not.
+            let hasOffset = bounds.areTimes && example.drop { $0 != ":" }.contains { $0 == "+" || $0 == "-" }
+            return "\(subject) is outside its allowed range (\(bounds.phrase)) in \(rows), such as \(example)"
+                + (hasOffset ? "; times are compared in UTC" : "")
         case .values: return "\(subject) has a value that is not allowed in \(rows), such as \(example)"
         case .references(_, let source):
             return "\(subject) has a value that is not in \(source) in \(rows), such as \(example)"

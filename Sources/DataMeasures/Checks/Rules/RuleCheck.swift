@@ -54,7 +54,7 @@ enum RuleCheck: String, CaseIterable, Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let rules = data.settings.rules.filter { RuleCheck($0) == self }
         let symptoms: [Symptom]
-        var unchecked = 0
+        var unchecked: [Rule] = []
         switch self {
         case .rows: symptoms = rules.compactMap { rowCount($0, data) }
         case .required:
@@ -64,24 +64,32 @@ enum RuleCheck: String, CaseIterable, Check {
             let scan = try RuleScan(data)
             let checked = rules.filter { !scan.splits(of: $0).isEmpty }
             guard !checked.isEmpty else { return .skipped("the data has none of the columns of these rules") }
-            unchecked = rules.count - checked.count
+            unchecked = rules.filter { !checked.contains($0) }
             if self == .aggregate {
                 symptoms = try checked.flatMap { try BrokenAggregate.symptoms(of: $0, in: scan.splits(of: $0), data) }
             } else {
                 symptoms = try BrokenRule.symptoms(zip(checked, try checked.mapTogether(scan.result)), of: self, data)
             }
         }
-        let count = rules.count - unchecked
+        let count = rules.count - unchecked.count
         let sound =
             self == .required
             ? "no column is absent of the \(Wording.count(count)) that the rules name"
             : "\(count == 1 ? "the rule holds" : "all \(Wording.count(count)) rules hold")"
         var measurement = Measurement(symptoms, otherwise: sound, exampleLimit: data.settings.exampleLimit)
-        if unchecked > 0 { measurement.summary += "; the data lacks the columns of \(Wording.count(unchecked)) more" }
+        if !unchecked.isEmpty { measurement.summary += "; " + (try note(onUnchecked: unchecked, data)) }
         if ![.rows, .required, .aggregate].contains(self), measurement.rows == nil {
             measurement.rows = try data.flaggedRows { _ in [] }
         }
         return .measured(measurement)
+    }
+
+    private func note(onUnchecked rules: [Rule], _ data: PartitionedData) throws -> String {
+        let columns = try RuledColumns(data)
+        let named = Set(rules.flatMap(\.columns)).sorted()
+        let absent = named.filter { name in !data.splits.indices.contains { columns.has(name, in: $0) } }
+        return "\(Wording.count(rules.count, "other rule")) could not be tested, because no split has "
+            + Wording.list(absent.isEmpty ? named : absent)
     }
 
     private func rowCount(_ rule: Rule, _ data: PartitionedData) -> Symptom? {

@@ -195,7 +195,9 @@ struct DatasetAssembly {
         try detection.detectAll(mayHaveParts: votes == nil, suggestsLabel: suggestsLabel)
         roles = detection.roles
         if roles.label == nil, !roles.textIsAnswer, let likely = detection.likelyLabel {
-            notes.append("no label was found; if it is '\(likely)', add \(option: .label, ShellWord.quoted(likely))")
+            notes.append(
+                "no label column was found; add \(option: .label, ShellWord.quoted(likely)) if that is the label, or "
+                    + "\(option: .label, "none") if the data has none")
         }
     }
 

@@ -32,7 +32,9 @@ package struct DataLayout {
     package static func find(_ path: String, configuration: String?) throws(DatasetError) -> DataLayout {
         guard FilePattern.isFolder(path) else {
             guard configuration == nil else {
-                throw DatasetError("no_configuration", path, "only folders with a README.md have configurations")
+                throw DatasetError(
+                    "no_configuration", path,
+                    "only a dataset's folder has configurations; name that folder, or omit \(option: .config)")
             }
             return DataLayout(splits: [Split(name: unnamed, files: try files(path), origin: path)])
         }

@@ -53,7 +53,7 @@ struct InferredLayout {
                 "no_configuration", folder,
                 areAlternatives
                     ? "there is no fold '\(configuration)'; there are: \(folds.joined(separator: ", "))"
-                    : "its README.md has no configurations")
+                    : "it has no README.md that lists configurations; omit \(option: .config)")
         }
         if areAlternatives {
             let chosen = configuration ?? folds[0]

@@ -57,15 +57,16 @@ package struct Bounds: Codable, Equatable, Sendable {
     package let min: Limit?
     package let max: Limit?
 
-    var areTimes: Bool { (min ?? max)?.isTime == true }
+    package var areTimes: Bool { (min ?? max)?.isTime == true }
     var range: ClosedRange<Double> { (min?.value ?? -.infinity)...(max?.value ?? .infinity) }
 
     package func contains(_ count: Int) -> Bool { range.contains(Double(count)) }
 
-    /// Such as "from 0 to 120" or "at least 5".
+    /// Such as "from 0 to 120", "at least 5" or "until 2026-01-31".
     package var phrase: String {
-        guard let min else { return "at most \(max!.text)" }
-        return max.map { $0.text == min.text ? min.text : "from \(min.text) to \($0.text)" } ?? "at least \(min.text)"
+        guard let min else { return (areTimes ? "until " : "at most ") + max!.text }
+        guard let max else { return (areTimes ? "from " : "at least ") + min.text }
+        return max.text == min.text ? min.text : "from \(min.text) to \(max.text)"
     }
 }
 
