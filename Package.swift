@@ -205,7 +205,8 @@ let package = Package(
         .module(
             "Formats/TableIO",
             uses: [
-                "CArchive", "CArrow", "CByteScans", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "QuorumCore", "Tar",
+                "CArchive", "CArrow", "CByteScans", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "DurableFiles",
+                "QuorumCore", "Tar",
             ],
             isComputeHeavy: true),
         .module("Formats/LabelStudioXML", uses: ["CExpat", "QuorumCore"]),

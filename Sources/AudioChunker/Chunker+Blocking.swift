@@ -107,6 +107,6 @@ private func makeFolder(_ path: String) throws(ChunkingError) {
     } catch {
         throw ChunkingError(
             .unwritable, path: path, "it can't be created (\(error.localizedDescription))",
-            remedy: "check that the disk has free space")
+            remedy: "check that the disk has free space", isDiskFull: SystemError.isDiskFull(error))
     }
 }

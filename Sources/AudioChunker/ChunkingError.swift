@@ -30,17 +30,19 @@ public struct ChunkingError: Error, Explained, Equatable, Sendable, CustomString
     public let remedy: String
     /// The problem and the remedy.
     package internal(set) var reason: Message
+    package internal(set) var isDiskFull: Bool
 
     @_disfavoredOverload
     public init(_ code: Code, path: String, _ problem: some StringProtocol, remedy: some StringProtocol) {
         self.init(code, path: path, Message(verbatim: String(problem)), remedy: Message(verbatim: String(remedy)))
     }
 
-    package init(_ code: Code, path: String, _ problem: Message, remedy: Message) {
+    package init(_ code: Code, path: String, _ problem: Message, remedy: Message, isDiskFull: Bool = false) {
         self.code = code
         self.path = path
         self.problem = problem.text
         self.remedy = remedy.text
+        self.isDiskFull = isDiskFull
         reason = "\(problem); \(remedy)"
     }
 

@@ -25,6 +25,7 @@ package struct ExportError: Explained, Equatable, Sendable, CustomStringConverti
     package let remedy: Message
     /// The findings, if the quality gate stopped the export.
     package var gate: GateResult?
+    package internal(set) var isDiskFull = false
 
     package init(_ code: Code, _ subject: String, _ problem: Message, remedy: Message) {
         self.code = code

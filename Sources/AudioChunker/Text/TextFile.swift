@@ -127,5 +127,6 @@ extension ChunkingError {
             code, path: name, parts[0],
             remedy: parts.count > 1 ? parts.dropFirst().joined(separator: "; ") : "check the file")
         if parts.count > 1 { reason = error.reason } else { reason = Message("\(error.reason); check the file") }
+        isDiskFull = error.isDiskFull
     }
 }

@@ -1,4 +1,5 @@
 import CSndfile
+import DurableFiles
 import Foundation
 
 /// Reads adjacent chunks as one stream, and writes spans of it as new chunks with the same samples.
@@ -105,7 +106,8 @@ private final class SoundHandle {
         guard status == 0 else { throw failure }
     }
 
-    private var failure: ChunkSplicer.Failure {
-        ChunkSplicer.Failure(description: "\(path): \(String(cString: sf_strerror(handle)))")
+    private var failure: any Error {
+        if SystemError.isDiskFull(errno) { return FileError.unwritable(path, "write the file") }
+        return ChunkSplicer.Failure(description: "\(path): \(String(cString: sf_strerror(handle)))")
     }
 }

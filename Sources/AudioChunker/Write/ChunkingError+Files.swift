@@ -9,6 +9,7 @@ extension ChunkingError {
             case .unwritable, .full: .unwritable
             }
         self.init(code, path: error.path, error.problem, remedy: error.remedy)
+        isDiskFull = error.code == .full
     }
 }
 

@@ -1,3 +1,4 @@
+import DurableFiles
 import Glibc
 import QuorumCore
 
@@ -57,8 +58,10 @@ final class SampleSpool: Sendable {
     }
 
     private static func failure(_ path: String, _ problem: Message) -> ChunkingError {
-        ChunkingError(
-            .unwritable, path: path, "\(problem) (\(String(cString: strerror(errno))))",
-            remedy: "check the folder's permissions and that the disk has free space")
+        let code = errno
+        return ChunkingError(
+            .unwritable, path: path, "\(problem) (\(SystemError.describe(code)))",
+            remedy: "check the folder's permissions and that the disk has free space",
+            isDiskFull: SystemError.isDiskFull(code))
     }
 }

@@ -1,4 +1,6 @@
 import CSndfile
+import DurableFiles
+import Glibc
 import QuorumCore
 
 /// The file format of audio chunks. Both formats are lossless.
@@ -56,8 +58,10 @@ final class SoundFile {
     }
 
     private static func failure(_ path: String, _ handle: OpaquePointer?) -> ChunkingError {
-        ChunkingError(
+        // libsndfile has one code for all errors of the system, but leaves `errno` set.
+        let isDiskFull = SystemError.isDiskFull(errno)
+        return ChunkingError(
             .unwritable, path: path, "the sound file can't be written (\(String(cString: sf_strerror(handle))))",
-            remedy: "check the folder's permissions and that the disk has free space")
+            remedy: "check the folder's permissions and that the disk has free space", isDiskFull: isDiskFull)
     }
 }

@@ -30,7 +30,7 @@ package struct FileError: Error, Equatable, Sendable, CustomStringConvertible {
     /// - Parameter action: What was attempted, such as "create the folder".
     package static func unwritable(_ path: String, _ action: String) -> FileError {
         let code = errno
-        let isFull = code == ENOSPC || code == EDQUOT
+        let isFull = SystemError.isDiskFull(code)
         let remedy =
             switch code {
             case ENOSPC, EDQUOT: "free some space or choose another folder"

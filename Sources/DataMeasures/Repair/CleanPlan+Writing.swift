@@ -53,11 +53,12 @@ extension CleanPlan {
         } catch let error as FileError {
             throw DatasetError(error)
         } catch let error as TableError {
-            throw DatasetError(error.code.rawValue, error.path, error.reason)
+            throw DatasetError(error.code.rawValue, error.path, error.reason, isDiskFull: error.isDiskFull)
         } catch let error as DatasetError {
             throw error
         } catch {
-            throw DatasetError("unwritable", folder, "cannot be written: \(error)")
+            throw DatasetError(
+                "unwritable", folder, "cannot be written: \(error)", isDiskFull: SystemError.isDiskFull(error))
         }
     }
 

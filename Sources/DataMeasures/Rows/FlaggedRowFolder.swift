@@ -42,7 +42,8 @@ package struct FlaggedRowFolder {
         } catch {
             throw DatasetError(
                 "unwritable", staged.destination,
-                "cannot be written (\(error.localizedDescription)); check that its disk has space")
+                "cannot be written (\(error.localizedDescription)); check that its disk has space",
+                isDiskFull: SystemError.isDiskFull(error))
         }
     }
 
@@ -52,5 +53,7 @@ package struct FlaggedRowFolder {
 }
 
 extension DatasetError {
-    init(_ error: FileError) { self.init("unwritable", error.path, "\(error.problem); \(error.remedy)") }
+    init(_ error: FileError) {
+        self.init("unwritable", error.path, "\(error.problem); \(error.remedy)", isDiskFull: error.code == .full)
+    }
 }

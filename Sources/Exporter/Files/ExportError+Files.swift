@@ -10,6 +10,7 @@ extension ExportError {
             case .unwritable, .full: .unwritable
             }
         self.init(code, error.path, Message(verbatim: error.problem), remedy: Message(verbatim: error.remedy))
+        isDiskFull = error.code == .full
     }
 
     /// The error for a system call on `path` that has just failed and set `errno`.

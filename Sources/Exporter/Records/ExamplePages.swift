@@ -109,5 +109,6 @@ extension ExportError {
     init(store error: StoreError) {
         self.init(
             .store, "database", error.message, remedy: "check the data folder and the database, then run it again")
+        isDiskFull = error.code == .diskFull
     }
 }

@@ -7,16 +7,18 @@ public struct DatasetError: Error, Explained, Equatable, Sendable, CustomStringC
     /// What is wrong and what to do about it.
     public var message: String { reason.text }
     package let reason: Message
+    package let isDiskFull: Bool
 
     @_disfavoredOverload
     public init(_ code: String, _ path: String, _ message: some StringProtocol) {
         self.init(code, path, Message(verbatim: String(message)))
     }
 
-    package init(_ code: String, _ path: String, _ reason: Message) {
+    package init(_ code: String, _ path: String, _ reason: Message, isDiskFull: Bool = false) {
         self.code = code
         self.path = path
         self.reason = reason
+        self.isDiskFull = isDiskFull
     }
 
     public var description: String { explanation.text }

@@ -1,3 +1,4 @@
+internal import DurableFiles
 internal import Glibc
 public import QuorumCore
 
@@ -22,6 +23,7 @@ public struct TableError: Error, Explained, Equatable, Sendable, CustomStringCon
     /// What is wrong, where in the file, and what to do about it.
     public var message: String { reason.text }
     package let reason: Message
+    package let isDiskFull: Bool
     /// The one-based row, not counting the header; nil if the error is about the whole file.
     public let row: Int?
 
@@ -30,11 +32,12 @@ public struct TableError: Error, Explained, Equatable, Sendable, CustomStringCon
         self.init(code, path, Message(verbatim: String(message)), row: row)
     }
 
-    package init(_ code: Code, _ path: String, _ reason: Message, row: Int? = nil) {
+    package init(_ code: Code, _ path: String, _ reason: Message, row: Int? = nil, isDiskFull: Bool = false) {
         self.code = code
         self.path = path
         self.reason = reason
         self.row = row
+        self.isDiskFull = isDiskFull
     }
 
     /// The error for a file whose content does not fit in the memory that this process may use.
@@ -44,6 +47,13 @@ public struct TableError: Error, Explained, Equatable, Sendable, CustomStringCon
         let memory: Message =
             isLimited ? "the memory limit of \(limit.rlim_cur / 1_000_000) MB" : "the available memory"
         return TableError(.unreadable, path, "it expands beyond \(memory); split it into smaller files")
+    }
+
+    /// The error for a write that has just failed. Arrow returns only a text, but leaves `errno` as the system set it.
+    static func unwritable(_ path: String, _ cause: String, errno code: CInt = errno) -> TableError {
+        TableError(
+            .unwritable, path, "cannot be written: \(cause); check the folder and the space on its disk",
+            isDiskFull: SystemError.isDiskFull(code))
     }
 
     public var description: String { explanation.text }

@@ -1,3 +1,4 @@
+import DurableFiles
 import Foundation
 import LabelServices
 import NIOCore
@@ -54,6 +55,6 @@ final class PartialFile: Sendable {
     }
 
     private static func failure() -> any Error {
-        errno == ENOSPC || errno == EDQUOT ? DomainError.diskFull : CocoaError.error(.fileWriteUnknown)
+        SystemError.isDiskFull(errno) ? DomainError.diskFull : CocoaError.error(.fileWriteUnknown)
     }
 }

@@ -12,17 +12,22 @@ package struct ImportError: Explained, Equatable, Sendable, CustomStringConverti
     package let field: String?
     /// What is wrong and what to do.
     package let message: Message
+    package let isDiskFull: Bool
 
-    package init(_ code: String, _ path: String, row: Int? = nil, field: String? = nil, _ message: Message) {
+    package init(
+        _ code: String, _ path: String, row: Int? = nil, field: String? = nil, _ message: Message,
+        isDiskFull: Bool = false
+    ) {
         self.code = code
         self.path = path
         self.row = row
         self.field = field
         self.message = message
+        self.isDiskFull = isDiskFull
     }
 
     init(_ error: TableError) {
-        self.init(error.code.rawValue, error.path, error.reason)
+        self.init(error.code.rawValue, error.path, error.reason, isDiskFull: error.isDiskFull)
     }
 
     init(missingColumn name: String, in table: Table, path: String) {
@@ -37,7 +42,7 @@ package struct ImportError: Explained, Equatable, Sendable, CustomStringConverti
         let isStoreFailure = [.unavailable, .diskFull, .corrupt].contains(error.code)
         self.init(
             isStoreFailure ? "store" : error.code.rawValue, path, row: error.row.map { $0 + 1 }, field: error.field,
-            error.message)
+            error.message, isDiskFull: error.code == .diskFull)
     }
 
     package var description: String { explanation.text }
@@ -54,6 +59,6 @@ package struct ImportError: Explained, Equatable, Sendable, CustomStringConverti
         return ImportError(
             code, path, row: row, field: field,
             "\(message) The first \(rows) rows are imported; after fixing this, import the file again: existing rows "
-                + "are left unchanged.")
+                + "are left unchanged.", isDiskFull: isDiskFull)
     }
 }

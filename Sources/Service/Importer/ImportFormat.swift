@@ -68,7 +68,7 @@ extension ImportFormat {
         } catch let error as TableError {
             throw ImportError(error)
         } catch let error as DatasetError {
-            throw ImportError(error.code, error.path, error.reason)
+            throw ImportError(error.code, error.path, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 

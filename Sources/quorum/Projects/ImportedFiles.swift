@@ -29,7 +29,8 @@ enum ImportedFiles {
             return try await body(path)
         } catch let error as ImportError {
             let place = error.path.replacing(path, with: file)
-            throw ImportError(error.code, place, row: error.row, field: error.field, error.message)
+            throw ImportError(
+                error.code, place, row: error.row, field: error.field, error.message, isDiskFull: error.isDiskFull)
         }
     }
 }

@@ -48,7 +48,7 @@ package struct DataFile: Sendable {
         } catch let error as DatasetError {
             throw error
         } catch let error as TableError {
-            throw DatasetError(error.code.rawValue, error.path, error.reason)
+            throw DatasetError(error.code.rawValue, error.path, error.reason, isDiskFull: error.isDiskFull)
         } catch {
             throw DatasetError("unreadable", path, "cannot be read: \(error)")
         }

@@ -64,7 +64,7 @@ package enum TextFile {
             return (text, table, line)
         } catch {
             guard error.code != .empty else { return ("", Table(columns: []), nil) }
-            throw DatasetError(error.code.rawValue, error.path, error.reason)
+            throw DatasetError(error.code.rawValue, error.path, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 }

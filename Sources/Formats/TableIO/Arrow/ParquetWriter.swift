@@ -1,4 +1,5 @@
 internal import CArrow
+internal import DurableFiles
 internal import Glibc
 internal import QuorumCore
 
@@ -35,8 +36,9 @@ public final class ParquetWriter {
             schema.count, pairs.map { quorum_metadata(key: $0.0, value: $0.1) }, pairs.count, Int64(rowGroupBytes),
             &handle)
         if let message {
+            let error = TableError.unwritable(path, takeMessage(message))
             unlink(partial)
-            throw failure(takeMessage(message))
+            throw error
         }
     }
 
@@ -46,7 +48,7 @@ public final class ParquetWriter {
 
     /// Appends a batch. Its columns are found by name.
     public func write(_ table: Table) throws(TableError) {
-        guard let handle else { throw failure("the file is closed") }
+        guard let handle else { throw TableError.unwritable(path, "the file is closed", errno: 0) }
         var columns: [Column] = []
         for (name, type) in fields.flatMap(\.columns) {
             guard let column = table[name] else {
@@ -61,24 +63,23 @@ public final class ParquetWriter {
         }
         let message = columns.withColumnViews { quorum_parquet_write(handle, $0, Int64(table.rowCount)) }
         if let message {
-            abandon()
-            throw failure(takeMessage(message))
+            defer { abandon() }
+            throw TableError.unwritable(path, takeMessage(message))
         }
     }
 
     /// Writes the footer and moves the file to its final path.
     public func close() throws(TableError) {
-        guard let handle else { throw failure("the file is closed") }
+        guard let handle else { throw TableError.unwritable(path, "the file is closed", errno: 0) }
         if let message = quorum_parquet_finish(handle) {
-            abandon()
-            throw failure(takeMessage(message))
+            defer { abandon() }
+            throw TableError.unwritable(path, takeMessage(message))
         }
         quorum_parquet_writer_free(handle)
         self.handle = nil
         guard synchronize(partial), rename(partial, path) == 0 else {
-            let reason = String(cString: strerror(errno))
-            unlink(partial)
-            throw failure(reason)
+            defer { unlink(partial) }
+            throw TableError.unwritable(path, SystemError.last)
         }
         _ = synchronize(path.contains("/") ? String(path[..<path.lastIndex(of: "/")!]) + "/" : ".")
     }
@@ -95,9 +96,5 @@ public final class ParquetWriter {
         guard descriptor >= 0 else { return false }
         defer { Glibc.close(descriptor) }
         return fsync(descriptor) == 0
-    }
-
-    private func failure(_ reason: String) -> TableError {
-        TableError(.unwritable, path, "cannot be written: \(reason); check the folder and the space on its disk")
     }
 }

@@ -66,7 +66,6 @@ package enum RowCopy {
     }
 
     private static func failure(_ path: String, _ message: UnsafeMutablePointer<CChar>) -> TableError {
-        TableError(
-            .unwritable, path, "cannot be written: \(takeMessage(message)); check the folder and the space on its disk")
+        .unwritable(path, takeMessage(message))
     }
 }

@@ -1,4 +1,5 @@
 internal import CArchive
+internal import DurableFiles
 internal import Glibc
 internal import QuorumCore
 
@@ -45,7 +46,8 @@ package enum Archive {
             guard statvfs(folder, &disk) == 0, disk.f_blocks > 0 else { return }
             let spare = (Double(disk.f_bavail) - 0.05 * Double(disk.f_blocks)) * Double(disk.f_frsize)
             guard Double(size) <= spare else {
-                throw TableError(.unreadable, path, "there is not enough disk space to unpack it; free some")
+                throw TableError(
+                    .unreadable, path, "there is not enough disk space to unpack it; free some", isDiskFull: true)
             }
         }
     }
@@ -170,6 +172,9 @@ package enum Archive {
     }
 
     private static func unwritable(_ member: String, of path: String) -> TableError {
-        TableError(.unreadable, path, "\"\(member)\" cannot be unpacked: \(String(cString: strerror(errno)))")
+        let code = errno
+        return TableError(
+            .unreadable, path, "\"\(member)\" cannot be unpacked: \(SystemError.describe(code))",
+            isDiskFull: SystemError.isDiskFull(code))
     }
 }

@@ -1,3 +1,4 @@
+internal import DurableFiles
 internal import Glibc
 internal import QuorumCore
 
@@ -47,16 +48,16 @@ final class TemporaryFile {
         guard Double(status.f_bavail) >= Self.minFreeFraction * Double(status.f_blocks) else {
             throw TableError(
                 .unreadable, path,
-                "there is not enough space to unpack it in the temporary folder; set TMPDIR to a folder with more space"
-            )
+                "there is not enough space to unpack it in the temporary folder; set TMPDIR to a folder with more space",
+                isDiskFull: true)
         }
     }
 
     private func failure() -> TableError {
-        TableError(
+        let code = errno
+        return TableError(
             .unreadable, path,
-            "cannot be unpacked to a temporary file: \(String(cString: strerror(errno))); set TMPDIR to a folder with "
-                + "free space"
-        )
+            "cannot be unpacked to a temporary file: \(SystemError.describe(code)); set TMPDIR to a folder with "
+                + "free space", isDiskFull: SystemError.isDiskFull(code))
     }
 }

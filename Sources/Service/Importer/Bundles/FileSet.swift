@@ -99,7 +99,7 @@ final class FileSet {
         do {
             return try TextFile.intact(path(of: member), encoding: encoding)
         } catch {
-            throw failure(error.code, in: member, error.reason)
+            throw failure(error.code, in: member, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 
@@ -110,12 +110,13 @@ final class FileSet {
     }
 
     /// - Parameter row: zero-based.
-    func failure(_ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message)
-        -> ImportError
-    {
+    func failure(
+        _ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message,
+        isDiskFull: Bool = false
+    ) -> ImportError {
         ImportError(
             code, isSingleFile || member.isEmpty ? origin : "\(origin): \(member)", row: row.map { $0 + 1 },
-            field: field, message)
+            field: field, message, isDiskFull: isDiskFull)
     }
 
     /// Allows `store` to write what is embedded in a member, which may be compressed.
@@ -146,7 +147,7 @@ final class FileSet {
             }
         } catch {
             let place = prefix.isEmpty ? origin : "\(origin): \(prefix.dropLast())"
-            throw ImportError(error.code.rawValue, place, error.reason)
+            throw ImportError(error.code.rawValue, place, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 

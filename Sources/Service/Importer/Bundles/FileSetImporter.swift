@@ -82,7 +82,8 @@ struct FileSetImporter {
                 let imported: Message = files.isEmpty ? "recordings and documents" : "other files"
                 let message: Message =
                     "\(error.message). Its \(imported) are imported; after fixing this, import it again"
-                throw ImportError(error.code, error.path, row: error.row, field: error.field, message)
+                throw ImportError(
+                    error.code, error.path, row: error.row, field: error.field, message, isDiskFull: error.isDiskFull)
             }
             for (file, _) in checked {
                 let outcome = try await located(in: file.member) {
@@ -206,7 +207,9 @@ struct FileSetImporter {
         do {
             return try await body()
         } catch let error as ImportError {
-            throw set.failure(error.code, in: member, row: error.row.map { $0 - 1 }, field: error.field, error.message)
+            throw set.failure(
+                error.code, in: member, row: error.row.map { $0 - 1 }, field: error.field, error.message,
+                isDiskFull: error.isDiskFull)
         }
     }
 }

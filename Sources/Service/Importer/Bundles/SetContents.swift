@@ -51,7 +51,7 @@ struct SetContents {
         } catch let error as TableError {
             throw ImportError(error)
         } catch let error as DatasetError {
-            throw ImportError(error.code, path, error.reason)
+            throw ImportError(error.code, path, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 

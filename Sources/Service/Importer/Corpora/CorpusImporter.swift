@@ -212,7 +212,7 @@ struct CorpusImporter {
             let reference = try fields.reference(id: example.details.item, task: nil, content: content, row: row)
             return Self.item(reference, content: content, example, row: row)
         } catch {
-            throw set.failure(error.code, in: example.clip.manifest, error.message)
+            throw set.failure(error.code, in: example.clip.manifest, error.message, isDiskFull: error.isDiskFull)
         }
     }
 

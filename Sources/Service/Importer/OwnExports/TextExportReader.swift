@@ -39,7 +39,7 @@ final class TextExportReader: ItemReader {
         do {
             export = try ExportFolder(input.path)
         } catch {
-            throw ImportError(error.code, input.path, error.reason)
+            throw ImportError(error.code, input.path, error.reason, isDiskFull: error.isDiskFull)
         }
         files = try export.map(ExportedFile.all)?[...] ?? [ExportedFile(input)]
     }
