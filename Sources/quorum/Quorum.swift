@@ -78,6 +78,7 @@ struct Quorum: AsyncParsableCommand {
                 try command.run()
             }
         } catch {
+            CommandFailure.reportToServer(error)
             guard root.exitCode(for: error) == .validationFailure else { root.exit(withError: error) }
             FileHandle.standardError.write(Data((root.fullMessage(for: error) + "\n").utf8))
             exit(withError: ExitCode(2))

@@ -6,8 +6,6 @@ import QuorumCore
 import Synchronization
 
 /// Runs the steps of data checks in the background, one at a time, each as `quorum data-check`.
-///
-/// The child process parses untrusted files, so it has a job's limits and no credentials.
 final class DataCheckRunner: Sendable {
     private struct Run {
         let token: UUID
@@ -17,7 +15,6 @@ final class DataCheckRunner: Sendable {
 
     private let data: DataDirectory
     private let processes: ChildProcessRunner
-    private let limits: [String]
     private let logger: Logger
     private let queue = KeyedLock()
     private let runs = Mutex<[DataCheck.ID: Run]>([:])
@@ -25,8 +22,7 @@ final class DataCheckRunner: Sendable {
     init(_ settings: WorkerSettings, data: DataDirectory, logger: Logger) {
         self.data = data
         self.logger = logger
-        processes = ChildProcessRunner(executable: settings.executable, data: data)
-        limits = settings.childLimits
+        processes = ChildProcessRunner(settings, data: data, logger: logger)
     }
 
     func isRunning(_ id: DataCheck.ID) -> Bool { runs.withLock { $0[id] != nil } }
@@ -59,21 +55,17 @@ final class DataCheckRunner: Sendable {
         try await data.withScratchFolder(for: "check") { scratch in
             let (input, output) = (scratch + "/request.json", scratch + "/written")
             try await blocking { try JSONEncoder().encode(request).write(to: URL(filePath: input)) }
-            let result = try await processes.run(["data-check", step, folder, input, output] + limits, in: scratch) {
-                [self] fraction in runs.withLock { $0[id]?.progress = fraction }
+            let job = ChildJob<Output>.dataCheck(step, in: folder, request: input, to: output)
+            let result = try await processes.run(job, in: scratch) { [self] fraction in
+                runs.withLock { $0[id]?.progress = fraction }
             }
-            guard result.isSuccess else {
-                // A message about the data may quote it, so only crashes are logged.
-                if result.endedBySignal { logger.warning("A data check was stopped or crashed") }
-                throw JobFailure(result, subject: "The dataset", redacting: [(data.path, "the data folder")])
-            }
-            try await keep(JSONDecoder().decode(Output.self, from: Data(result.output.utf8)), output)
+            try await keep(result, output)
         }
     }
 
     /// What to tell the user about a step that has failed.
     func message(for error: any Error) -> Message {
-        if let failure = error as? JobFailure { return failure.message }
+        if let failure = error as? CommandFailure { return failure.message }
         logger.error("A data check failed", metadata: ["error": "\(error)"])
         return "The server failed; try again, or ask the operator to check the log."
     }

@@ -251,8 +251,8 @@ struct DataCheckService: Sendable {
                 try await runner.run("unpack", name, on: id, in: scratch) { (members: [DataCheck.File], folder) in
                     _ = try await change(id, of: owner) { try await take(members, from: folder, into: &$0) }
                 }
-            } catch let failure as JobFailure {
-                throw DomainError(.invalid, failure.message)
+            } catch let failure as CommandFailure {
+                throw DomainError(failure, serviceFailure: failure.message)
             }
         }
         return try await check(id, of: owner)

@@ -26,15 +26,10 @@ struct ImportService: Sendable {
     let store: LabelStore
     let data: DataDirectory
     let runner: ChildProcessRunner
-    /// The environment variables that give the child process access to the database and the media storage.
-    let secrets: [String: String]
     let limit: UploadLimit
     /// Where in S3 imports may come from, if anywhere.
     let importFolder: S3Folder?
-    /// The child process's resource limits.
-    let maxMemoryBytes: Int64
-    let maxCPUSeconds: Int
-    private let logger: Logger
+    private let maxMemoryBytes: Int64
     private let lock = KeyedLock()
 
     private var staged: StagedFiles { StagedFiles(data: data) }
@@ -44,14 +39,11 @@ struct ImportService: Sendable {
         logger: Logger
     ) {
         self.importFolder = importFolder
-        self.logger = logger
         self.store = store
         self.data = data
-        runner = ChildProcessRunner(executable: settings.executable, data: data)
-        secrets = settings.secrets
+        runner = ChildProcessRunner(settings, data: data, logger: logger)
         self.limit = limit
         maxMemoryBytes = settings.jobMemory
-        maxCPUSeconds = settings.jobProcessorSeconds
     }
 
     /// - Throws: `DomainError` that names the invalid row and column. Nothing is imported unless it says otherwise.
@@ -117,7 +109,7 @@ struct ImportService: Sendable {
         _ = try await ReceivedFile(bytes, at: file.path, limit: limit, durably: false)
         // Previews have their own queue, so that they do not wait for a long import.
         return try await lock.withLock("preview") {
-            try await run(["--preview"], on: file, in: project, as: TablePreview.self, crashAdvice: "Try again.")
+            try await run(file, in: project, isPreview: true, as: TablePreview.self, crashAdvice: "Try again.")
         }
     }
 
@@ -172,49 +164,33 @@ struct ImportService: Sendable {
         // Imports are disk-bound, so run one at a time.
         try await lock.withLock("import") {
             if file.request.isDryRun {
-                return try await run([], on: file, in: project, as: ImportCheckResult.self, crashAdvice: "Try again.")
+                return try await run(file, in: project, as: ImportCheckResult.self, crashAdvice: "Try again.")
                     .result
             }
             return try await run(
-                ["--actor=\(manager.id)"], on: file, in: project, as: ImportResult.self,
+                file, in: project, by: manager.id, as: ImportResult.self,
                 crashAdvice: "Some rows may have been imported. Import the file again, or in smaller parts; existing "
                     + "rows are kept.")
         }
     }
 
-    /// - Parameter crashAdvice: What to do if the command ends without reporting why. It is also logged.
-    private func run<Output: Decodable>(
-        _ options: [String], on file: TableFile, in project: ProjectID?, as _: Output.Type, crashAdvice: Message
+    /// - Parameter crashAdvice: What to do if the server fails.
+    private func run<Output: Decodable & Sendable>(
+        _ file: TableFile, in project: ProjectID?, by actor: UserID? = nil, isPreview: Bool = false, as _: Output.Type,
+        crashAdvice: Message
     ) async throws -> Output {
-        var command = [
-            "import", file.path, "--data=\(data.path)", "--limit-memory=\(maxMemoryBytes)",
-            "--limit-cpu=\(maxCPUSeconds)", "--json",
-        ]
-        if let project { command.append("--project=\(project)") }
-        let secrets = secrets.merging([ChildEnvironment.filename: file.name]) { $1 }
-        let result = try await runner.run(command + options + file.request.arguments, in: file.folder, secrets: secrets)
-        let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
-        let decoder = APIDecoder.decoder(for: output)
-        if result.isSuccess, let value = try? decoder.decode(Output.self, from: output) { return value }
-        if result.ranOutOfSpace { throw DomainError.diskFull }
-        if result.ranOutOfMemory {
+        let job = ChildJob<Output>.importFile(
+            file.path, in: file.folder, as: file.request, to: project, by: actor, isPreview: isPreview)
+        do {
+            return try await runner.run(job, in: file.folder)
+        } catch let failure as CommandFailure where failure.crash == .allocationFailed {
             let limit: Message = "the memory limit of \(maxMemoryBytes / 1_000_000) MB"
             let kept: Message = Output.self == ImportResult.self ? " Any rows that were imported so far are kept." : ""
             throw DomainError(.invalid, "\(file.name): it expands beyond \(limit); split it into smaller files.\(kept)")
-        }
-        // A crash or an error of the database or storage is the server's failure. Any other error is a problem with the
-        // file.
-
-        guard let reported = result.reportedError, !reported.isServiceFailure else {
-            logger.error("An import failed", metadata: result.metadata(hiding: file.name))
+        } catch let failure as CommandFailure {
             let cause: Message =
-                result.endedBySignal ? "Reading the file was stopped or crashed." : "The server failed."
-            throw DomainError(.failed, "\(cause) \(crashAdvice)")
+                failure.crash != nil ? "Reading the file was stopped or crashed." : "The server failed."
+            throw DomainError(failure, serviceFailure: "\(cause) \(crashAdvice)")
         }
-        let failure = JobFailure(
-            result, subject: Message(verbatim: file.name),
-            redacting: [(file.path, file.name), (file.folder, "the upload"), (data.path, "the data folder")])
-        throw DomainError(.invalid, failure.message, field: reported.field)
     }
-
 }

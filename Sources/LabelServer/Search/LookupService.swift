@@ -22,18 +22,12 @@ struct LookupService: Sendable {
     let search: TaskSearchService
     private let data: DataDirectory
     private let runner: ChildProcessRunner
-    private let secrets: [String: String]
-    private let limits: [String]
-    private let logger: Logger
     private let lock = KeyedLock()
 
     init(_ settings: WorkerSettings, search: TaskSearchService, data: DataDirectory, logger: Logger) {
         self.search = search
         self.data = data
-        self.logger = logger
-        runner = ChildProcessRunner(executable: settings.executable, data: data)
-        secrets = settings.secrets
-        limits = settings.childLimits
+        runner = ChildProcessRunner(settings, data: data, logger: logger)
     }
 
     func find(text: String, among filter: TaskFilterJSON, for reader: MemberContext) async throws -> Result {
@@ -62,8 +56,7 @@ struct LookupService: Sendable {
         return try await data.withScratchFolder(for: "lookup") { folder in
             let (received, decoded) = ("\(folder)/recording", "\(folder)/decoded.wav")
             _ = try await ReceivedFile(recording, at: received, limit: UploadLimit(bytes: maxBytes), durably: false)
-            // The process that parses the untrusted file gets no credentials.
-            _ = try await run("decode", [received, decoded], in: folder, secrets: [:])
+            try await run(.decode(received, to: decoded, in: folder), in: folder)
             let request = LookupRequest(project: reader.project, conditions: filter, text: nil, recording: decoded)
             return try await compare(request, in: folder, for: reader)
         }
@@ -73,8 +66,7 @@ struct LookupService: Sendable {
     {
         let path = "\(folder)/request.json"
         try await blocking { try JSONEncoder().encode(request).write(to: URL(fileURLWithPath: path)) }
-        let printed = try await run("compare", [path, "--data=\(data.path)"], in: folder, secrets: secrets)
-        let output = try JSONDecoder().decode(LookupOutput.self, from: Data(printed.utf8))
+        let output: LookupOutput = try await run(.lookup(path), in: folder)
         let ids = output.matches.map(\.task)
         let found = try await search.store.review.foundTasks(
             ids, in: reader.project, revealing: !reader.role.may(.label), for: reader.user.viewer)
@@ -83,25 +75,13 @@ struct LookupService: Sendable {
             placements: search.store.review.placements(of: ids))
     }
 
-    /// Runs one step of `quorum lookup` and returns what it printed.
-    private func run(
-        _ step: String, _ arguments: [String], in folder: String, secrets: [String: String]
-    ) async throws -> String {
-        let stepFolder = "\(folder)/\(step)"
-        try await blocking {
-            try FileManager.default.createDirectory(atPath: stepFolder, withIntermediateDirectories: false)
+    private func run<Output>(_ job: ChildJob<Output>, in folder: String) async throws -> Output {
+        do {
+            // A lookup uses every processor, so run one at a time.
+            return try await lock.withLock("lookup") { try await runner.run(job, in: folder) }
+        } catch let failure as CommandFailure {
+            throw DomainError(
+                failure, serviceFailure: "The comparison failed; try again, or ask the operator to check the log.")
         }
-        // A lookup uses every processor, so run one at a time.
-        let result = try await lock.withLock("lookup") {
-            try await runner.run(["lookup", step] + arguments + limits, in: stepFolder, secrets: secrets)
-        }
-        if result.isSuccess { return result.output }
-        if result.ranOutOfSpace { throw DomainError.diskFull }
-        logger.warning("A lookup failed", metadata: result.metadata())
-        guard step == "decode" else {
-            throw DomainError(.failed, "The comparison failed; try again, or ask the operator to check the log.")
-        }
-        let failure = JobFailure(result, subject: "The recording", redacting: [(folder, "the upload")])
-        throw DomainError(.invalid, failure.message)
     }
 }

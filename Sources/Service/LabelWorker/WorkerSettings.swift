@@ -1,4 +1,3 @@
-import Foundation
 package import LabelStore
 package import MediaStorage
 package import Publishing
@@ -52,19 +51,5 @@ package struct WorkerSettings: Sendable {
 
     package var location: StoreLocation {
         database.map { .postgres(url: $0) } ?? .sqlite(path: DataDirectory(path: data).database)
-    }
-
-    /// The options that limit the memory and CPU time of a child process.
-    package var childLimits: [String] { ["--limit-memory=\(jobMemory)", "--limit-cpu=\(jobProcessorSeconds)"] }
-
-    /// The environment variables that give a child process access to the database and the file storage.
-    package var secrets: [String: String] { databaseVariables.merging(media.environment) { $1 } }
-
-    /// The environment variables that give a child process access to PostgreSQL: the URL, and libpq's own such as
-    /// `PGPASSWORD`.
-    package var databaseVariables: [String: String] {
-        guard let database else { return [:] }
-        return ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("PG") }
-            .merging([StoreLocation.environmentVariable: database]) { $1 }
     }
 }

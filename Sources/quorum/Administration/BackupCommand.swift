@@ -3,6 +3,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import LabelWorker
+import QuorumCore
 
 /// `quorum backup`: copies a data folder while its server runs.
 struct BackupCommand: AsyncParsableCommand {

@@ -2,6 +2,7 @@ import ArgumentParser
 import LabelStore
 import LabelWorker
 import MediaStorage
+import QuorumCore
 
 /// Options that locate a server's data folder and database.
 struct DataFolderOptions: ParsableArguments {

@@ -180,8 +180,7 @@ struct ChunkCommand: AsyncParsableCommand {
 
     private func failure(_ error: ChunkingError, signal: Int32?) -> CommandFailure {
         guard signal == SIGXCPU else {
-            return CommandFailure(error.code.rawValue, explanation: error.explanation, path: error.path).stopped(
-                by: signal)
+            return CommandFailure(chunking: error).stopped(by: signal)
         }
         return CommandFailure(
             error.code.rawValue,

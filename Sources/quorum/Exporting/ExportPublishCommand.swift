@@ -1,5 +1,6 @@
 import ArgumentParser
 import Publishing
+import QuorumCore
 
 /// `quorum export publish`: copies an existing export to an archive, S3 or the Hugging Face Hub.
 struct ExportPublishCommand: AsyncParsableCommand {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataMeasures
 import Exporter
+import QuorumCore
 
 /// `quorum export verify`: compares an export with its manifest.
 struct ExportVerifyCommand: ParsableCommand {

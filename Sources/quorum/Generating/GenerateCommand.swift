@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataGenerator
 import Foundation
+import QuorumCore
 
 /// `quorum generate`: writes random tables with planted duplicates and leaks.
 struct GenerateCommand: ParsableCommand {

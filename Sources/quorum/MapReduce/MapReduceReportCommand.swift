@@ -2,6 +2,7 @@ import ArgumentParser
 import DataMeasures
 import Foundation
 import MapReduce
+import QuorumCore
 
 /// `quorum mapreduce report`: writes the report of a finished job.
 struct MapReduceReportCommand: ParsableCommand {

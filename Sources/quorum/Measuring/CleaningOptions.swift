@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import QuorumCore
 
 /// Options that say what cleaning may change.
 struct CleaningOptions: ParsableArguments {

@@ -1,5 +1,6 @@
 import DataMeasures
 import DatasetReader
+import QuorumCore
 import SemanticSimilarity
 import TableIO
 

@@ -1,5 +1,6 @@
 import DatasetReader
 import Foundation
+import QuorumCore
 import TableIO
 
 /// The rows that one check flags, read back from the folder of `--rows`.

@@ -1,5 +1,6 @@
 import DatasetReader
 import Foundation
+import QuorumCore
 import SemanticSimilarity
 import VectorSources
 

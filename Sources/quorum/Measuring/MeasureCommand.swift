@@ -3,6 +3,7 @@ import CSystemCalls
 import DataMeasures
 import DatasetReader
 import Foundation
+import QuorumCore
 
 /// `quorum measure`: reports on the quality of a dataset.
 struct MeasureCommand: AsyncParsableCommand {

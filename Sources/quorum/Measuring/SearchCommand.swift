@@ -3,6 +3,7 @@ import AudioMeasures
 import DataMeasures
 import Foundation
 import PictureDecoder
+import QuorumCore
 
 /// `quorum search`: finds the nearest examples in a dataset.
 struct SearchCommand: AsyncParsableCommand {

@@ -7,6 +7,7 @@ import LabelWorker
 import Logging
 import MediaStorage
 import OTLPTracing
+import QuorumCore
 
 /// `quorum serve`: the labeling service.
 struct ServeCommand: AsyncParsableCommand {

@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import LabelWorker
 import OTLPTracing
+import QuorumCore
 
 /// `quorum worker`: runs background jobs in a process separate from the server.
 struct WorkerCommand: AsyncParsableCommand {

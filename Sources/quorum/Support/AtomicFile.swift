@@ -1,4 +1,6 @@
+import DurableFiles
 import Foundation
+import QuorumCore
 
 /// Writes files atomically and durably.
 enum AtomicFile {
@@ -58,9 +60,12 @@ enum AtomicFile {
     }
 
     private static func failure(_ path: String) -> CommandFailure {
-        CommandFailure(
+        let code = errno
+        var failure = CommandFailure(
             "unwritable",
-            "\(path): cannot be written: \(String(cString: strerror(errno))); check that its folder exists, can be "
+            "\(path): cannot be written: \(SystemError.describe(code)); check that its folder exists, can be "
                 + "written to, and has space", path: path)
+        if SystemError.isDiskFull(code) { failure.blame = .diskFull }
+        return failure
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import QuorumCore
 
 /// Standard output as a destination, selected with the path `-`.
 enum StandardOutput {

@@ -13,7 +13,6 @@ struct ChunkJobHandler: Sendable {
     let data: DataDirectory
     let media: any MediaStore
     let runner: ChildProcessRunner
-    let settings: WorkerSettings
 
     func perform(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let job = claim.job
@@ -23,28 +22,18 @@ struct ChunkJobHandler: Sendable {
         // An earlier attempt finished the work but was stopped before it could complete the job.
         if source.state == .ready { return }
         if let companion = try await store.sources.companions(among: [source])[id] {
-            let handler = CompanionJobHandler(
-                store: store, data: data, media: media, runner: runner, settings: settings)
-            return try await handler.perform(claim, source, companion.options, logger: logger)
+            let handler = CompanionJobHandler(store: store, data: data, media: media, runner: runner)
+            return try await handler.perform(claim, source, companion.options)
         }
         let project = try await store.projects.project(source.project)
         try await data.withScratchFolder(for: "job-\(job.id)") { folder in
             let outputFolder = folder + "/out"
             let input = try await media.localPath(of: MediaKey.blob(source.sha256), downloadingTo: folder + "/source")
             let segments = try await store.sources.waitingSegments(of: id)
-            let cutting = try await arguments(for: source.cutting, segments, in: folder)
-            let result = try await runner.run(
-                arguments(for: input, source, of: project, outputFolder: outputFolder) + cutting, in: folder,
-                secrets: [ChildEnvironment.filename: source.filename]
+            let segmentFile = try await write(segments, in: folder)
+            try await runner.run(
+                .chunk(input, of: source, in: project, segments: segmentFile, to: outputFolder), in: folder
             ) { onProgress(.cutting, $0) }
-            guard result.isSuccess else {
-                logger.warning("Chunking failed", metadata: result.metadata(hiding: source.filename))
-                throw JobFailure(
-                    result, subject: Message(verbatim: source.filename),
-                    redacting: [
-                        (input, source.filename), (outputFolder, "the output"), (data.path, "the data folder"),
-                    ], advice: "Convert it to WAV, FLAC or plain text, and upload that.")
-            }
             let manifest = try await blocking { try ChunkManifest.read(directory: outputFolder) }
             try check(manifest, of: source)
             onProgress(.storing, 1)
@@ -91,31 +80,12 @@ struct ChunkJobHandler: Sendable {
         }.value
     }
 
-    /// Values are attached with `=` so that none can be mistaken for an option.
-    private func arguments(for input: String, _ source: Source, of project: Project, outputFolder: String) -> [String] {
-        var arguments = [
-            "chunk", input, "--out=\(outputFolder)", "--json", "--progress", "--jobs=1",
-            "--min=\(project.chunking.minimum)", "--max=\(project.chunking.maximum)",
-            "--pause=\(project.chunking.pause)",
-        ]
-        arguments += settings.childLimits + ["--limit-file-size=\(settings.jobFileSize)"]
-        if let medium = project.medium { arguments.append("--kind=\(medium.rawValue)") }
-        if let stream = source.cutting.stream { arguments.append("--stream=\(stream)") }
-        if project.form.hasPair { arguments.append("--pairs") }
-        if let language = source.details.language { arguments.append("--language=\(language)") }
-        return arguments
-    }
-
-    private func arguments(for cutting: Cutting, _ segments: [Cutting.Segment], in folder: String) async throws
-        -> [String]
-    {
-        guard segments.isEmpty else {
-            let path = folder + "/segments.json"
-            try await blocking { try JSONEncoder().encode(segments).write(to: URL(fileURLWithPath: path)) }
-            return ["--segments=\(path)"]
-        }
-        let flags: [Cutting.Kind: [String]] = [.whole: ["--whole"], .lines: ["--lines"]]
-        return flags[cutting.kind, default: []] + (cutting.splitsChannels ? ["--channels=split"] : [])
+    /// - Returns: The path of a JSON file with the segments, or nil if there are none.
+    private func write(_ segments: [Cutting.Segment], in folder: String) async throws -> String? {
+        guard !segments.isEmpty else { return nil }
+        let path = folder + "/segments.json"
+        try await blocking { try JSONEncoder().encode(segments).write(to: URL(fileURLWithPath: path)) }
+        return path
     }
 
     private func check(_ manifest: ChunkManifest, of source: Source) throws {

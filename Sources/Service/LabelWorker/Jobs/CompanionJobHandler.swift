@@ -1,7 +1,6 @@
 import Foundation
 import LabelServices
 import LabelStore
-import Logging
 import MediaStorage
 import QuorumCore
 
@@ -17,13 +16,12 @@ struct CompanionJobHandler: Sendable {
     let data: DataDirectory
     let media: any MediaStore
     let runner: ChildProcessRunner
-    let settings: WorkerSettings
 
-    func perform(_ claim: JobClaim, _ source: Source, _ options: CompanionOptions, logger: Logger) async throws {
+    func perform(_ claim: JobClaim, _ source: Source, _ options: CompanionOptions) async throws {
         // Two imports for one recording must not overlap, because one may cut it again.
         while true {
             if let lock = try FileLock(data.blobLock("imports-\(source.project)"), .exclusive) {
-                try await importFile(claim, source, options, logger: logger)
+                try await importFile(claim, source, options)
                 _ = consume lock
                 return
             }
@@ -31,9 +29,7 @@ struct CompanionJobHandler: Sendable {
         }
     }
 
-    private func importFile(_ claim: JobClaim, _ source: Source, _ options: CompanionOptions, logger: Logger)
-        async throws
-    {
+    private func importFile(_ claim: JobClaim, _ source: Source, _ options: CompanionOptions) async throws {
         try await data.withScratchFolder(for: "job-\(claim.job.id)") { folder in
             // Formats are told by their extensions. The rest of the name is the uploader's, and stays out of paths.
             let parts = source.filename.lowercased().split(separator: ".")
@@ -51,20 +47,8 @@ struct CompanionJobHandler: Sendable {
                 "licence": details.licence, "consent": details.consent,
             ]
             let request = try ImportRequest(filename: source.filename, values.compactMapValues(\.self))
-            let arguments =
-                ["import", input, "--data=\(data.path)", "--project=\(source.project)", "--json", "--for-upload"]
-                + (cutting.kind == .whole ? ["--whole"] : cutting.kind == .lines ? ["--lines"] : [])
-                + (uploader.map { ["--actor=\($0)"] } ?? []) + request.arguments + settings.childLimits
-            let result = try await runner.run(
-                arguments, in: folder,
-                secrets: settings.secrets.merging([ChildEnvironment.filename: source.filename]) { $1 })
-            let output = Data((result.output.split(separator: "\n").last ?? "").utf8)
-            guard result.isSuccess, let outcome = try? JSONDecoder().decode(Outcome.self, from: output) else {
-                logger.warning("An import failed", metadata: result.metadata(hiding: source.filename))
-                throw JobFailure(
-                    result, subject: Message(verbatim: source.filename),
-                    redacting: [(input, source.filename), (folder, "the upload"), (data.path, "the data folder")])
-            }
+            let outcome: Outcome = try await runner.run(
+                .importUpload(input, in: folder, of: source, as: request, by: uploader), in: folder)
             let progress = outcome.companion ?? CompanionProgress()
             let isUntouched =
                 progress.need == .timedWords && !progress.isAligned

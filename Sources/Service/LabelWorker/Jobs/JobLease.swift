@@ -62,6 +62,8 @@ final class JobLease: Sendable {
                     return .done
                 } catch let failure as JobFailure {
                     return .failed(failure)
+                } catch let failure as CommandFailure {
+                    return .failed(JobFailure(failure.message))
                 } catch {
                     return .interrupted(error)
                 }

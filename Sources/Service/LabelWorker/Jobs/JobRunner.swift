@@ -75,24 +75,23 @@ struct JobRunner: Service {
         return outcome
     }
 
-    /// - Throws: `JobFailure` for a permanent failure. Any other error leads to a retry.
+    /// - Throws: `JobFailure` or `CommandFailure` for a permanent failure. Any other error leads to a retry.
     private func dispatch(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let data = blobs.data
         let media = blobs.media
-        let runner = ChildProcessRunner(executable: settings.executable, data: data)
-        let chunkHandler = ChunkJobHandler(store: store, data: data, media: media, runner: runner, settings: settings)
+        let runner = ChildProcessRunner(settings, data: data, logger: logger)
+        let chunkHandler = ChunkJobHandler(store: store, data: data, media: media, runner: runner)
         let versionHandler = VersionJobHandler(
             store: store, data: data, media: media, runner: runner, settings: settings)
         switch claim.job.kind {
         case .chunk: try await chunkHandler.perform(claim, onProgress: onProgress, logger: logger)
-        case .measure: try await versionHandler.measure(claim, onProgress: onProgress, logger: logger)
+        case .measure: try await versionHandler.measure(claim, onProgress: onProgress)
         case .export: try await versionHandler.export(claim, onProgress: onProgress, logger: logger)
         case .train:
-            try await TrainingJobHandler(versions: versionHandler, claim: claim, onProgress: onProgress, logger: logger)
-                .perform()
+            try await TrainingJobHandler(versions: versionHandler, claim: claim, onProgress: onProgress).perform()
         case .caption:
             try await CaptionJobHandler(blobs: blobs, runner: runner, settings: settings)
-                .perform(claim, onProgress: onProgress, logger: logger)
+                .perform(claim, onProgress: onProgress)
         }
     }
 

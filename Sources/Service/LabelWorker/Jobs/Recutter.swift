@@ -31,15 +31,13 @@ package struct Recutter: Sendable {
     private let data: DataDirectory
     private let media: any MediaStore
     private let runner: ChildProcessRunner
-    private let limits: [String]
     private let logger: Logger
 
     package init(_ settings: WorkerSettings, data: DataDirectory, media: any MediaStore, logger: Logger) {
         self.data = data
         self.media = media
         self.logger = logger
-        runner = ChildProcessRunner(executable: settings.executable, data: data)
-        limits = settings.childLimits
+        runner = ChildProcessRunner(settings, data: data, logger: logger)
     }
 
     /// Stores the new chunks' files, and calls `record` with their spans. The files are removed again if `record`
@@ -89,14 +87,12 @@ package struct Recutter: Sendable {
                 throw Self.failure
             }
             let total = spans.reduce(0) { $0 + $1.endSample - $1.startSample }
-            let lengths = ["--first=\(firstLength)", "--second=\(total - firstLength)"]
-            let result = try await runner.run(["recut", "--out=\(folder)/out"] + inputs + lengths + limits, in: folder)
-            guard result.isSuccess,
-                let levels = try? JSONDecoder().decode([RecutOutput.Levels].self, from: Data(result.output.utf8)),
-                levels.count == spans.count
-            else {
-                logger.error("Cannot move a cut", metadata: ["error": "\(result.errorOutput)"])
-                throw result.errorOutput.contains("No space left on device") ? DomainError.diskFull : Self.failure
+            let levels: [RecutOutput.Levels]
+            do {
+                levels = try await runner.run(
+                    .recut(inputs, first: firstLength, second: total - firstLength, to: folder + "/out"), in: folder)
+            } catch let failure as CommandFailure {
+                throw DomainError(failure, serviceFailure: Self.failure.message)
             }
             let hashes = try await blocking {
                 try RecutOutput.stems.map { try FileSHA256(path: "\(folder)/out/\($0).flac").hexadecimal }

@@ -16,7 +16,8 @@ extension VersionJobHandler {
     func export(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let job = claim.job
         onProgress(.measuring, 0)
-        let (version, project) = try await versionAndProject(of: job)
+        let version = try await frozenVersion(of: job)
+        let project = try await store.projects.project(version.project)
         guard let format = job.format else { throw JobFailure("The job has no format; export again.") }
         var request = try job.options.map { try ExportRequest(storedJSON: $0) } ?? ExportRequest(format: format)
         let name = job.exportName ?? format
@@ -40,7 +41,7 @@ extension VersionJobHandler {
             warn: { logger.warning("Lineage event lost", metadata: ["reason": "\($0)"]) })
         try await lineage.track(identity) {
             let manifest = try await write(
-                request, of: version, to: prefix, claim: claim, onProgress: onProgress, logger: logger)
+                request, of: version, to: prefix, claim: claim, onProgress: onProgress)
             return Publication(manifest: manifest, locations: [ExportLocation("\(media.name)/\(prefix)")])
         }
     }
@@ -51,7 +52,7 @@ extension VersionJobHandler {
         guard let format = ExportFormat(rawValue: request.format) else {
             throw JobFailure("The job has no format; export again.")
         }
-        let audio = StoredAudio(settings, media: media, quorumURL: nil, token: Secret())
+        let audio = StoredAudio(runner, data: data, media: media, quorumURL: nil, token: Secret())
         do {
             try await SpeechModels(settings, store: store, media: media).withModel(name, of: version.project) { model in
                 try await WhisperAligner(model, audio: audio)
@@ -69,14 +70,14 @@ extension VersionJobHandler {
     /// Runs `quorum export` and stores its files.
     private func write(
         _ request: ExportRequest, of version: DatasetVersion, to prefix: String, claim: JobClaim,
-        onProgress: @escaping JobProgressHandler, logger: Logger
+        onProgress: @escaping JobProgressHandler
     ) async throws -> Manifest {
         let job = claim.job
         return try await data.withScratchFolder(resuming: job.id) { folder in
             let output = folder + "/export"
             // A killed attempt may have finished writing, and the command does not overwrite a folder.
             try? await blocking { try FileManager.default.removeItem(atPath: output) }
-            try await runExport(request, of: claim, to: output, recordedAs: prefix, logger: logger) {
+            try await runExport(request, of: claim, to: output, recordedAs: prefix) {
                 onProgress(.writing, $0)
             }
             onProgress(.storing, 1)
@@ -91,21 +92,17 @@ extension VersionJobHandler {
     ///
     /// - Parameter destination: What lineage calls the export.
     func runExport(
-        _ request: ExportRequest, of claim: JobClaim, to output: String, recordedAs destination: String, logger: Logger,
+        _ request: ExportRequest, of claim: JobClaim, to output: String, recordedAs destination: String,
         onProgress: @escaping @Sendable (Double) -> Void
     ) async throws {
-        let (version, project) = try await versionAndProject(of: claim.job)
-        let arguments =
-            try ["export", "--out=\(output)", "--record-as=\(destination)", "--json", "--progress"]
-            + versionArguments(project, version) + request.arguments()
-        let result = try await data.withScratchFolder(for: "job-\(claim.job.id)") { logs in
-            try await runner.run(arguments, in: logs, secrets: settings.secrets, onProgress: onProgress)
+        let version = try await frozenVersion(of: claim.job)
+        let refusal: GateResult? = try await data.withScratchFolder(for: "job-\(claim.job.id)") { logs in
+            try await runner.run(
+                .export(version, as: request, to: output, recordedAs: destination), in: logs, onProgress: onProgress)
         }
-        if result.exitCode == 1, let gate = try? Refusal(storedJSON: result.output).error.gate {
-            try await record(gate, of: claim)
-            throw claim.job.kind == .train ? JobFailure.sharedSound : JobFailure(stoppedBy: gate, version: version)
-        }
-        guard result.isSuccess else { throw failure(result, version, logger) }
+        guard let gate = refusal else { return }
+        try await record(gate, of: claim)
+        throw claim.job.kind == .train ? JobFailure.sharedSound : JobFailure(stoppedBy: gate, version: version)
     }
 
     private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion, by job: JobID)
@@ -148,13 +145,6 @@ extension VersionJobHandler {
     private func record(_ gate: GateResult, of claim: JobClaim) async throws {
         try await store.jobs.recordVerdict(gate.verdict.rawValue, gate: gate.storedJSON(), of: claim)
     }
-}
-
-/// What `quorum export --json` prints if the gate stops it.
-private struct Refusal: Decodable {
-    struct Failure: Decodable { let gate: GateResult }
-
-    let error: Failure
 }
 
 extension JobFailure {

@@ -1,7 +1,6 @@
 import Foundation
 import LabelServices
 import LabelStore
-import Logging
 import MediaStorage
 import Publishing
 import QuorumCore
@@ -15,26 +14,18 @@ struct VersionJobHandler: Sendable {
     let settings: WorkerSettings
 
     /// Writes the report of a version.
-    func measure(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
+    func measure(_ claim: JobClaim, onProgress: @escaping JobProgressHandler) async throws {
         let job = claim.job
         onProgress(.measuring, 0)
-        let (version, project) = try await versionAndProject(of: job)
+        let version = try await frozenVersion(of: job)
         try await data.withScratchFolder(for: "job-\(job.id)") { folder in
             let outputFolder = folder + "/report"
             try await blocking {
                 try FileManager.default.createDirectory(atPath: outputFolder, withIntermediateDirectories: false)
             }
-            let result = try await runner.run(
-                ["measure"] + versionArguments(project, version) + [
-                    "--json=\(outputFolder)/report.json", "--html=\(outputFolder)/report.html",
-                    "--rows=\(folder)/rows", "--findings=\(outputFolder)/findings.json", "--progress",
-                ],
-                in: folder, secrets: settings.secrets
-            ) { onProgress(.measuring, $0) }
-            // Exit code 1 means that the data failed a check, which is still a valid report.
-            guard [0, 1].contains(result.exitCode),
-                FileManager.default.fileExists(atPath: outputFolder + "/findings.json")
-            else { throw failure(result, version, logger) }
+            try await runner.run(.measure(version, to: outputFolder, rows: folder + "/rows"), in: folder) {
+                onProgress(.measuring, $0)
+            }
             let summary = try await blocking {
                 let report = try Data(contentsOf: URL(fileURLWithPath: outputFolder + "/report.json"))
                 return try JSONDecoder().decode(ReportSummary.self, from: report)
@@ -65,19 +56,9 @@ struct VersionJobHandler: Sendable {
         }.value
     }
 
-    func versionAndProject(of job: Job) async throws -> (DatasetVersion, Project) {
+    func frozenVersion(of job: Job) async throws -> DatasetVersion {
         guard let id = job.version else { throw JobFailure("The job has no version; run it again.") }
-        let version = try await store.versions.version(id)
-        return (version, try await store.projects.project(version.project))
-    }
-
-    func versionArguments(_ project: Project, _ version: DatasetVersion) -> [String] {
-        ["--data=\(data.path)", "--project=\(project.id)", "--version=\(version.digest)"]
-    }
-
-    func failure(_ result: ChildProcessRunner.Result, _ version: DatasetVersion, _ logger: Logger) -> JobFailure {
-        logger.warning("Command failed", metadata: result.metadata())
-        return JobFailure(result, subject: Message(verbatim: version.name), redacting: [(data.path, "the data folder")])
+        return try await store.versions.version(id)
     }
 }
 

@@ -43,18 +43,12 @@ struct ClassifierTrainer: Service {
 
     private func train(_ claim: TrainingClaim, logger: Logger) async throws -> BuiltInModel.Failure? {
         let data = DataDirectory(path: settings.data)
-        // The embedding model needs the operator's Python, caches and proxies.
-        let inherited = ProcessInfo.processInfo.environment.filter { name, _ in
-            name == "QUORUM_PYTHON" || name == "QUORUM_MAX_BATCH"
-                || !["QUORUM_", "AWS_"].contains(where: name.hasPrefix)
+        let runner = ChildProcessRunner(settings, data: data, logger: logger)
+        do {
+            try await data.withScratchFolder(for: "learn") { try await runner.run(.learn(claim), in: $0) }
+            return nil
+        } catch let failure as CommandFailure {
+            return ["no_runtime", "model_failed"].contains(failure.code) ? .embeddings : .crashed
         }
-        let result = try await data.withScratchFolder(for: "learn") { folder in
-            try await ChildProcessRunner(executable: settings.executable, data: data).run(
-                ["learn", "\(claim.project)", "\(claim.attempt)", "--data=\(data.path)"], in: folder,
-                secrets: inherited.merging(settings.databaseVariables) { $1 })
-        }
-        guard !result.isSuccess else { return nil }
-        logger.error("Training failed", metadata: result.metadata())
-        return ["no_runtime", "model_failed"].contains(result.reportedError?.code) ? .embeddings : .crashed
     }
 }

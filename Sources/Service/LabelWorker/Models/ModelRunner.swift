@@ -99,7 +99,9 @@ struct ModelRunner: Service {
         if let objection = question.objection(to: model.settings.api) {
             throw ModelError(.rejected, detail: objection.text)
         }
-        let audio = StoredAudio(settings, media: media, quorumURL: model.quorumURL, token: token)
+        let data = DataDirectory(path: settings.data)
+        let runner = ChildProcessRunner(settings, data: data, logger: logger)
+        let audio = StoredAudio(runner, data: data, media: media, quorumURL: model.quorumURL, token: token)
         var prompted = model.settings
         if let localModel, prompted.prompt == nil {
             prompted.prompt = localModel.prompt(

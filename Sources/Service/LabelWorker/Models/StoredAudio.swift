@@ -11,18 +11,16 @@ struct StoredAudio: ModelAudio {
     private let data: DataDirectory
     private let media: any MediaStore
     private let runner: ChildProcessRunner
-    private let limits: [String]
     private let quorumURL: String
     private let token: Secret
 
     /// - Parameter token: Lets the model's server download the tasks that it is answering.
-    init(_ settings: WorkerSettings, media: any MediaStore, quorumURL: String?, token: Secret) {
+    init(_ runner: ChildProcessRunner, data: DataDirectory, media: any MediaStore, quorumURL: String?, token: Secret) {
         self.media = media
         self.quorumURL = quorumURL ?? ""
         self.token = token
-        data = DataDirectory(path: settings.data)
-        runner = ChildProcessRunner(executable: settings.executable, data: data)
-        limits = settings.childLimits
+        self.data = data
+        self.runner = runner
     }
 
     func wav(of chunks: [AudioSpan]) async throws -> [UInt8] {
@@ -36,8 +34,13 @@ struct StoredAudio: ModelAudio {
                 }
             }
             let output = folder + "/window.wav"
-            let result = try await runner.run(["join-chunks", "--out=\(output)"] + inputs + limits, in: folder)
-            guard result.isSuccess else { throw ModelError(.unreadableAudio, detail: "its file is missing or damaged") }
+            do {
+                try await runner.run(.joinChunks(inputs, to: output), in: folder)
+            } catch let failure as CommandFailure {
+                // A full disk says nothing about the audio, so it must not count against the task.
+                if failure.blame == .diskFull { throw DomainError.diskFull }
+                throw ModelError(.unreadableAudio, detail: "its file is missing or damaged")
+            }
             return try await blocking { try [UInt8](Data(contentsOf: URL(filePath: output))) }
         }
     }

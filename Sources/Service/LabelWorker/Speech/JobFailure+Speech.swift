@@ -1,8 +1,4 @@
-import DurableFiles
-import Foundation
-import MediaStorage
 import QuorumCore
-import Subprocess
 
 extension JobFailure {
     static let sharedSound = JobFailure(
@@ -18,25 +14,5 @@ extension JobFailure {
         return JobFailure(
             "The server's disk is too full to train this model, which needs about \(gigabytes) GB. Your transcripts "
                 + "are safe; free some space, and train again.")
-    }
-}
-
-extension Error {
-    var isLackOfSpace: Bool {
-        (self as? FileError)?.code == .full || (self as? MediaError)?.code == .full
-            || (self as? CocoaError)?.code == .fileWriteOutOfSpace
-    }
-}
-
-extension ChildProcessRunner.Result {
-    /// Ctrl-C and service managers signal every process, so a child can end before its worker has begun to stop.
-    ///
-    /// - Throws: `CancellationError` in that case, so that the job is resumed instead of failed.
-    func checkShutdown() async throws {
-        guard [SIGINT, SIGTERM].contains(where: { status == .signaled($0) || status == .exited(128 + $0) }) else {
-            return
-        }
-        try await Task.sleep(for: .seconds(15))
-        throw CancellationError()
     }
 }

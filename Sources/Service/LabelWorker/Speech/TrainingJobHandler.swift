@@ -1,25 +1,19 @@
+import DurableFiles
 import Foundation
 import LabelServices
 import LabelStore
-import Logging
 import MediaStorage
 import ModelClient
 import ModelRuntime
 import QuorumCore
-import Subprocess
 
 /// Exports a version, trains Whisper on it, compares the model with its base and stores it.
 ///
 /// The export and the model appear in the job's folder only when they are complete, so a later attempt skips them.
 struct TrainingJobHandler: Sendable {
-    /// The exit codes of `quorum_data/whisper/_job.py`.
-    private static let diskFull: Int32 = 3
-    private static let outOfMemory: Int32 = 4
-
     let versions: VersionJobHandler
     let claim: JobClaim
     let onProgress: JobProgressHandler
-    let logger: Logger
 
     private var job: Job { claim.job }
     private var store: LabelStore { versions.store }
@@ -45,11 +39,11 @@ struct TrainingJobHandler: Sendable {
                 let result = try await score(in: folder, question: request.question)
                 onProgress(.storing, 1)
                 try await publish(folder + "/model", base: base, result: result)
-            } catch  where error.isLackOfSpace {
+            } catch  where Self.isLackOfSpace(error) {
                 throw JobFailure.tooLittleSpace(for: cost)
             }
         } keepingIf: { error in
-            guard !(error is JobFailure) else { return false }
+            guard !(error is JobFailure || error is CommandFailure) else { return false }
             // A new task, because a shutdown has cancelled this one.
             return (try? await Task { try await store.jobs.isValid(claim) }.value) ?? true
         }
@@ -62,41 +56,37 @@ struct TrainingJobHandler: Sendable {
         let free = try FileManager.default.attributesOfFileSystem(forPath: folder)[.systemFreeSize] as? NSNumber
         guard free?.intValue ?? .max >= cost.diskBytes else { throw JobFailure.tooLittleSpace(for: cost) }
         try await versions.runExport(
-            request, of: claim, to: output, recordedAs: "training \(job.id)", logger: logger,
+            request, of: claim, to: output, recordedAs: "training \(job.id)",
             onProgress: begin(.writing, cost))
     }
 
     private func runPython(_ arguments: [String], as stage: JobStage, _ cost: TrainingCost) async throws {
-        let runner = ChildProcessRunner(
-            executable: try await PythonExtra.training.interpreter(), module: "quorum_data.whisper._job", data: data)
-        let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-            try await runner.run(
-                arguments, in: logs, secrets: PythonInterpreters.environment, onProgress: begin(stage, cost))
-        }
-        try await result.checkShutdown()
-        switch result.status {
-        case .exited(0): return
-        case .exited(Self.diskFull): throw JobFailure.tooLittleSpace(for: cost)
-        case .exited(Self.outOfMemory), .signaled(SIGKILL): throw JobFailure.tooLittleMemory
-        default: throw try await versions.failure(result, versions.versionAndProject(of: job).0, logger)
+        let step = try await ChildJob<Void>.whisper(
+            arguments, on: versions.frozenVersion(of: job), interpreter: PythonExtra.training.interpreter(),
+            variables: PythonInterpreters.environment)
+        do {
+            try await data.withScratchFolder(for: "job-\(job.id)") { logs in
+                try await versions.runner.run(step, in: logs, onProgress: begin(stage, cost))
+            }
+        } catch let failure as CommandFailure where failure.crash == .killed {
+            throw JobFailure.tooLittleMemory
         }
     }
 
     private func score(in folder: String, question: String?) async throws -> TrainingResult {
-        let (version, project) = try await versions.versionAndProject(of: job)
-        var arguments = ["evaluation", "training", folder + "/before.jsonl", folder + "/after.jsonl"]
-        arguments += versions.versionArguments(project, version)
-        if let question { arguments.append("--question=\(question)") }
-        let result = try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-            try await versions.runner.run(arguments, in: logs, secrets: versions.settings.secrets)
+        let version = try await versions.frozenVersion(of: job)
+        return try await data.withScratchFolder(for: "job-\(job.id)") { logs in
+            try await versions.runner.run(.scoreTraining(in: folder, on: version, question: question), in: logs)
         }
-        try await result.checkShutdown()
-        guard result.isSuccess else { throw versions.failure(result, version, logger) }
-        return try TrainingResult(storedJSON: result.output)
+    }
+
+    private static func isLackOfSpace(_ error: any Error) -> Bool {
+        (error as? CommandFailure)?.blame == .diskFull || (error as? MediaError)?.code == .full
+            || SystemError.isDiskFull(error)
     }
 
     private func publish(_ model: String, base: LocalWhisper, result: TrainingResult) async throws {
-        let (version, _) = try await versions.versionAndProject(of: job)
+        let version = try await versions.frozenVersion(of: job)
         let origin = try ["base_model": base.name, "version": version.name, "digest": version.digest].storedJSON()
         try await blocking { try Data(origin.utf8).write(to: URL(filePath: model + "/quorum.json")) }
         let megabytes = try LocalWhisper(folder: model).megabytes
