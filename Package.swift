@@ -254,7 +254,7 @@ let package = Package(
         // Value types, files, memory and outgoing requests.
         .module("Core/OutboundHTTP", uses: ["QuorumCore", .httpClient, .nioCore, .nioHTTP1, .nioPosix, .nioSSL]),
         .module("Core/BoundedMemory", uses: ["CFileHeap", "CSystemCalls", "QuorumCore"]),
-        .module("Core/DurableFiles", uses: ["CSystemCalls"]),
+        .module("Core/DurableFiles", uses: ["CSystemCalls", "QuorumCore"]),
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
         .module("Core/Tar"),
         .module("Core/CoreAlgorithms", uses: ["CByteScans", "CSystemCalls"], isComputeHeavy: true),

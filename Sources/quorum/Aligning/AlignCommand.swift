@@ -2,6 +2,7 @@ import ArgumentParser
 import BatchPrediction
 import DataMeasures
 import Documents
+import DurableFiles
 import Foundation
 import ModelClient
 import QuorumCore

@@ -1,4 +1,5 @@
 import DatasetReader
+import DurableFiles
 import Foundation
 import QuorumCore
 import TableIO

@@ -1,5 +1,6 @@
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import Foundation
 import LabelWorker
 import QuorumCore

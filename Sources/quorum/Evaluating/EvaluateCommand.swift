@@ -1,6 +1,7 @@
 import ArgumentParser
 import AudioMeasures
 package import DataMeasures
+import DurableFiles
 import Foundation
 import QuorumCore
 

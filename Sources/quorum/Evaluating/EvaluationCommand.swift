@@ -3,6 +3,7 @@ import AudioChunker
 import AudioMeasures
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import Foundation
 import LabelServices
 import QuorumCore

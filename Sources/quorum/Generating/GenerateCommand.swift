@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataGenerator
+import DurableFiles
 import Foundation
 import QuorumCore
 

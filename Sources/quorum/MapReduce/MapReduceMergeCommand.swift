@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import DurableFiles
 import MapReduce
 
 /// `quorum mapreduce merge`: ends a round.

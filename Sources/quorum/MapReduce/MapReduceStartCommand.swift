@@ -1,6 +1,7 @@
 import ArgumentParser
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import Foundation
 import MapReduce
 import QuorumCore

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CSystemCalls
 import DataMeasures
+import DurableFiles
 import MapReduce
 
 /// `quorum mapreduce task`: runs one task of a round.

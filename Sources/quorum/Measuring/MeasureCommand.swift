@@ -2,6 +2,7 @@ import ArgumentParser
 import CSystemCalls
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import Foundation
 import QuorumCore
 

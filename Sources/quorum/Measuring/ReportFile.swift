@@ -1,3 +1,4 @@
+import DurableFiles
 import Foundation
 
 /// Decides which files a report may overwrite.

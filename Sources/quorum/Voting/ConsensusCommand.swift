@@ -1,5 +1,6 @@
 import ArgumentParser
 import DataMeasures
+import DurableFiles
 import Foundation
 import QuorumCore
 

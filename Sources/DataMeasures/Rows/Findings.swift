@@ -1,10 +1,10 @@
-import DataMeasures
-import DatasetReader
-import Foundation
-import QuorumCore
+package import DatasetReader
+internal import DurableFiles
+internal import Foundation
+package import QuorumCore
 
 /// `findings.json`: the rows that a report's checks flag, whatever their verdicts, as its page shows and repairs them.
-struct Findings: Encodable {
+package struct Findings: Encodable {
     struct Finding: Encodable {
         /// The numbers of flagged rows: in all, by split, by kind of flaw and by column.
         let rows: Int
@@ -49,7 +49,7 @@ struct Findings: Encodable {
     }
 
     /// The checks that doubt the label of every row that they flag.
-    static let labelChecks = Measures.checkIDs(with: .doubtsLabels)
+    package static let labelChecks = Measures.checkIDs(with: .doubtsLabels)
     /// The checks whose groups are copies of one recording, which should have one label.
     private static let recordingChecks = Measures.checkIDs(with: .readsRecordings)
     private static let maxExampleRows = 24
@@ -66,7 +66,7 @@ struct Findings: Encodable {
     /// - Parameters:
     ///   - folder: The folder with the flagged rows.
     ///   - tasks: For a version, the task of each row of each split.
-    init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
+    package init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
         if tasks == nil { firstValues = Self.firstValues(of: report, input) }
         for check in report.checks where check.verdict != .skipped {
             let flagged = try FlaggedRows(of: check.id, in: folder, about: input)
@@ -83,7 +83,7 @@ struct Findings: Encodable {
         }
     }
 
-    func write(to path: String) throws {
+    package func write(to path: String) throws {
         let encoder = JSONEncoder()
         encoder.keyEncodingStrategy = .convertToSnakeCase
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

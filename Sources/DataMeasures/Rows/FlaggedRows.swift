@@ -1,14 +1,14 @@
-import DatasetReader
-import Foundation
-import QuorumCore
-import TableIO
+package import DatasetReader
+internal import Foundation
+internal import QuorumCore
+internal import TableIO
 
 /// The rows that one check flags, read back from the folder of `--rows`.
-struct FlaggedRows {
+package struct FlaggedRows {
     /// A row of a dataset, by the indices of its split and of the row in that split's table.
-    struct Address: Hashable {
-        let split: Int
-        let row: Int
+    package struct Address: Hashable {
+        package let split: Int
+        package let row: Int
     }
 
     struct Line {
@@ -23,7 +23,7 @@ struct FlaggedRows {
     private(set) var lines: [Line] = []
 
     /// A check that lists no rows has no lines.
-    init(of check: String, in folder: String, about input: Dataset) throws {
+    package init(of check: String, in folder: String, about input: Dataset) throws {
         let path = "\(folder)/\(check).csv"
         guard FileManager.default.fileExists(atPath: path) else { return }
         let splits = Dictionary(uniqueKeysWithValues: input.splits.enumerated().map { ($1.name, $0) })
@@ -60,8 +60,10 @@ struct FlaggedRows {
         }
     }
 
-    /// The distinct rows of the lines that match, in order.
-    func rows(where matches: (Line) -> Bool = { _ in true }) -> [Address] {
+    /// The distinct rows, in order.
+    package func rows() -> [Address] { lines.map(\.address).distinct }
+
+    func rows(where matches: (Line) -> Bool) -> [Address] {
         lines.filter(matches).map(\.address).distinct
     }
 
@@ -74,7 +76,7 @@ struct FlaggedRows {
 
 extension Array where Element: Hashable {
     /// The elements without repeats, in order.
-    var distinct: Self {
+    package var distinct: Self {
         var seen: Set<Element> = []
         return filter { seen.insert($0).inserted }
     }
@@ -82,7 +84,7 @@ extension Array where Element: Hashable {
 
 extension Dataset {
     /// What a model is given for a row: its text, or else a line for each column.
-    func inputText(at address: FlaggedRows.Address) -> String? {
+    package func inputText(at address: FlaggedRows.Address) -> String? {
         let split = splits[address.split]
         let parts = roles.schema.joinedInput.map(\.source).distinct
         let compared = comparedColumns.filter { $0 != roles.label?.column }

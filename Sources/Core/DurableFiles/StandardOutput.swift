@@ -1,14 +1,14 @@
-import Foundation
-import QuorumCore
+internal import Foundation
+internal import QuorumCore
 
 /// Standard output as a destination, selected with the path `-`.
-enum StandardOutput {
-    static let name = "-"
+package enum StandardOutput {
+    package static let name = "-"
 
     /// Whether one of the files goes to standard output, in which case nothing else may be printed there.
     ///
     /// - Throws: `CommandFailure` if more than one does.
-    static func isTaken(by files: [(option: String, path: String?)]) throws -> Bool {
+    package static func isTaken(by files: [(option: String, path: String?)]) throws -> Bool {
         let options = files.filter { $0.path == name }.map(\.option)
         guard options.count < 2 else {
             throw CommandFailure(
@@ -18,7 +18,7 @@ enum StandardOutput {
         return !options.isEmpty
     }
 
-    static func write(_ content: some Collection<UInt8>) throws {
+    package static func write(_ content: some Collection<UInt8>) throws {
         do {
             try FileHandle.standardOutput.write(contentsOf: Data(content))
         } catch {

@@ -1,20 +1,19 @@
-import DurableFiles
-import Foundation
-import QuorumCore
+internal import Foundation
+internal import QuorumCore
 
 /// Writes files atomically and durably.
-enum AtomicFile {
+package enum AtomicFile {
     /// Writes to a temporary file in the same folder, syncs it, and renames it.
     ///
     /// Symbolic links are followed, and an existing file keeps its permissions. Devices and pipes are written directly.
     ///
     /// - Parameter path: The destination, or `-` for standard output.
-    static func write(_ content: some Collection<UInt8>, to path: String) throws {
+    package static func write(_ content: some Collection<UInt8>, to path: String) throws {
         try write(to: path) { append in try append(Array(content)) }
     }
 
     /// Writes the content that `produce` passes to its argument, piece by piece.
-    static func write(to path: String, _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void) throws {
+    package static func write(to path: String, _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void) throws {
         guard path != StandardOutput.name else { return try produce { try StandardOutput.write($0) } }
         let target = URL(filePath: path).resolvingSymlinksInPath().path
         var status = stat()
