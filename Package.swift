@@ -36,12 +36,12 @@ let package = Package(
         .module(
             "quorum",
             uses: [
-                "ActiveLearning", "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures",
-                "BatchPrediction", "BoundedMemory", "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator",
-                "DataMeasures", "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer",
-                "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient",
-                "OTLPTracing", "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity",
-                "TableIO", "Transcripts", "VectorSources", .argumentParser, .logging, .yams,
+                "ActiveLearning", "AudioChunker", "AudioImport", "AudioMeasures", "BatchPrediction", "BoundedMemory",
+                "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader",
+                "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
+                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP",
+                "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO", "Transcripts",
+                "VectorSources", "VersionMeasures", .argumentParser, .logging, .yams,
             ]),
 
         // The HTTP API and the pages.
@@ -55,7 +55,14 @@ let package = Package(
                 .hummingbird, .jwtKit, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
             ]),
 
-        // These connect a module to FFmpeg or Hummingbird, so that the module itself builds without them.
+        // These connect a module to the store, FFmpeg or Hummingbird, so that the module itself builds without them.
+        .module(
+            "Adapters/VersionMeasures",
+            uses: [
+                "AudioAnalysis", "AudioFeatures", "AudioMeasures", "CoreAlgorithms", "DataMeasures", "DatasetReader",
+                "DurableFiles", "Exporter", "LabelServices", "LabelStore", "MediaStorage", "PictureDecoder",
+                "QuorumCore", "TableIO",
+            ]),
         .module(
             "Adapters/AudioImport",
             uses: [

@@ -6,6 +6,7 @@ import LabelStore
 import LabelWorker
 import QuorumCore
 import TableIO
+import VersionMeasures
 
 /// The tables of a data check, read from the current folder as its user chose.
 struct UploadedDataset {

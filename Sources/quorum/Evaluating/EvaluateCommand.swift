@@ -4,6 +4,7 @@ package import DataMeasures
 import DurableFiles
 import Foundation
 import QuorumCore
+import VersionMeasures
 
 /// `quorum evaluate`: scores and compares models' predictions.
 struct EvaluateCommand: AsyncParsableCommand {
@@ -94,7 +95,7 @@ struct EvaluateCommand: AsyncParsableCommand {
                 settings.isThorough = thorough
                 let tables = try files.map { try ModelPredictions(path: $0, column: prediction) }
                 let version =
-                    data.frozen.isSpecified ? try await EvaluatedVersion.load(data.frozen, models: model) : nil
+                    data.frozen.isSpecified ? try await data.frozen.evaluatedVersion(models: model) : nil
                 let evaluation =
                     try version.map {
                         try $0.evaluate($0.held + tables, on: input, options: options, settings: settings)

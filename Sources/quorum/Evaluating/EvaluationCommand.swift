@@ -8,6 +8,7 @@ import Foundation
 import LabelServices
 import QuorumCore
 import TableIO
+import VersionMeasures
 
 /// `quorum evaluation`: the child processes with which the server compares models on a version.
 struct EvaluationCommand: ParsableCommand {
@@ -63,8 +64,7 @@ struct EvaluationCommand: ParsableCommand {
             try await limits.run {
                 let request: EvaluationRequest = try decoded(folder.request)
                 let files: [String] = try decoded(folder.names)
-                let version = try await EvaluatedVersion.load(
-                    frozen, models: request.models.filter { !files.contains($0) })
+                let version = try await frozen.evaluatedVersion(models: request.models.filter { !files.contains($0) })
                 let uploaded = try files.enumerated().map { number, name in
                     ModelPredictions(
                         try DatasetFiles.read(folder.table(number)), origin: name, model: name,
@@ -105,7 +105,7 @@ struct EvaluationCommand: ParsableCommand {
 
         func run() async throws {
             try await CommandFailure.reporting(json: true) {
-                let version = try await EvaluatedVersion.load(frozen, models: [])
+                let version = try await frozen.evaluatedVersion(models: [])
                 let models = try [before, after].map { try ModelPredictions(path: $0, column: "prediction") }
                 var options = EvaluationOptions()
                 options.kind = .text

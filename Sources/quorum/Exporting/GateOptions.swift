@@ -4,6 +4,7 @@ import Exporter
 import Foundation
 import LabelStore
 import MediaStorage
+import VersionMeasures
 
 /// Options that decide which findings stop an export.
 struct GateOptions: ParsableArguments {
@@ -39,7 +40,7 @@ struct GateOptions: ParsableArguments {
         return MeasuringGate(
             rules: try Self.rules(failOn), failOn: failOn, reason: accept?.trimmingCharacters(in: .whitespaces),
             store: store,
-            media: media, threads: threads, isQuiet: isQuiet)
+            media: media, threads: threads, status: GateStatusLine(isQuiet: isQuiet))
     }
 
     private static func rules(_ failOn: String) throws -> Gate {
@@ -53,5 +54,33 @@ struct GateOptions: ParsableArguments {
             throw ValidationError("--fail-on: an export has no earlier report to compare with; omit new")
         }
         return rules
+    }
+}
+
+/// Shows the gate's progress and result on standard error.
+private struct GateStatusLine: GateStatus {
+    private let isQuiet: Bool
+    private let line: StatusLine
+
+    init(isQuiet: Bool) {
+        self.isQuiet = isQuiet
+        line = StatusLine(isShown: !isQuiet, printsLines: false)
+    }
+
+    func show(_ step: String, fraction: Double) { line.show(step, fraction: fraction) }
+
+    func clear() { line.clear() }
+
+    func show(_ result: GateResult, seconds: Double) {
+        guard !isQuiet else { return }
+        var lines = ["Quality gate: \(result.summary)"]
+        if result.verdict != .notChecked { lines[0] += String(format: " (%.2f s)", seconds) }
+        // A refusal lists its findings itself.
+        if !result.stopsExport {
+            // Even if the recordings pass, their summary says how many were too short to compare by sound.
+            let shown = result.checks.filter { $0.verdict != .pass || $0.id == "leakage.audio" }
+            lines += shown.map { "  \($0.id): \($0.summary)" }
+        }
+        FileHandle.standardError.write(Data(lines.map { TerminalText.plain($0) + "\n" }.joined().utf8))
     }
 }

@@ -4,6 +4,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import VersionMeasures
 
 /// `quorum lookup`: the child processes with which the server answers "Is this in the data?".
 struct LookupCommand: ParsableCommand {

@@ -4,6 +4,7 @@ import DatasetReader
 import Importer
 import QuorumCore
 import TableIO
+import VersionMeasures
 
 /// Options that select a dataset and the roles of its columns.
 struct DataOptions: ParsableArguments {

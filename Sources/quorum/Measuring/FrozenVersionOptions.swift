@@ -5,6 +5,7 @@ import Exporter
 import LabelStore
 import MediaStorage
 import QuorumCore
+import VersionMeasures
 
 /// Options that select a frozen version of a project.
 struct FrozenVersionOptions: ParsableArguments {
@@ -59,6 +60,14 @@ struct FrozenVersionOptions: ParsableArguments {
         let (folder, project, version) = try location()
         return try await folder.withStore { store in
             try await store.versions.acceptedProblems(of: store.version(version, ofProject: project).id)
+        }
+    }
+
+    /// The details of the version's examples, and what these models have predicted for them.
+    func evaluatedVersion(models: [String]) async throws -> EvaluatedVersion {
+        let (folder, project, version) = try location()
+        return try await folder.withStore { store in
+            try await EvaluatedVersion.load(store.version(version, ofProject: project), models: models, from: store)
         }
     }
 

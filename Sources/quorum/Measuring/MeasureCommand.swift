@@ -5,6 +5,7 @@ import DatasetReader
 import DurableFiles
 import Foundation
 import QuorumCore
+import VersionMeasures
 
 /// `quorum measure`: reports on the quality of a dataset.
 struct MeasureCommand: AsyncParsableCommand {

@@ -1,8 +1,10 @@
+import AudioFeatures
 import AudioMeasures
-import DataMeasures
-import DatasetReader
-import Exporter
-import MediaStorage
+package import DataMeasures
+package import DatasetReader
+package import Exporter
+import Foundation
+package import MediaStorage
 import QuorumCore
 import Synchronization
 
@@ -10,7 +12,7 @@ import Synchronization
 ///
 /// Remote recordings are downloaded into memory shortly before they are needed. `read` blocks while it waits for one,
 /// so it must not run on the cooperative pool.
-final class StoredRecordings: AudioReading {
+package final class StoredRecordings: AudioReading {
     private struct State {
         /// The keys whose download has not started, in the order that checks read them.
         var upcoming: ArraySlice<String>
@@ -23,7 +25,7 @@ final class StoredRecordings: AudioReading {
     private static let maxPrefetched = 8
 
     /// What the paths of the recordings start with.
-    let folder: String
+    package let folder: String
     let media: any MediaStore
     private let state: Mutex<State>
 
@@ -33,7 +35,7 @@ final class StoredRecordings: AudioReading {
         folder = "\(media.name)/\(MediaKey.media.dropLast())"
     }
 
-    convenience init(of version: VersionTable, in media: any MediaStore) {
+    package convenience init(of version: VersionTable, in media: any MediaStore) {
         self.init(version.splits.flatMap { version.mediaKeys[$0.split] ?? [] }.compactMap { $0 }, in: media)
     }
 
@@ -52,13 +54,13 @@ final class StoredRecordings: AudioReading {
     func cancel() { state.withLock { $0.isCancelled = true } }
 
     /// Throws if recordings were skipped, because the storage failed or reading was cancelled.
-    func checkComplete() throws {
+    package func checkComplete() throws {
         let (isCancelled, error) = state.withLock { ($0.isCancelled, $0.storageError) }
         if isCancelled { throw CancellationError() }
         if let error { throw error }
     }
 
-    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+    package func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
         guard case .file(let path) = recording, let key = key(of: path) else {
             return try AudioFileReader().read(recording, body)
         }
@@ -97,6 +99,37 @@ final class StoredRecordings: AudioReading {
             case .file(let path): .file(path)
             case .stream(let stream): .bytes(try await stream.collect())
             }
+        }
+    }
+}
+
+/// Decodes stored chunks. Most are short FLAC files, which FFmpeg is slow to open.
+private struct ChunkReader: AudioReading {
+    /// Longer recordings are streamed by FFmpeg, so that memory does not grow with them.
+    private static let maxSamples = 1 << 21
+    private static let maxBytes = 3 * maxSamples
+    /// Short enough to stay in the processor's cache while it is measured.
+    private static let blockLength = 1 << 14
+
+    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+        guard let waveform = Self.decodeWhole(recording) else { return try AudioFileReader().read(recording, body) }
+        for start in stride(from: 0, to: waveform.samples.count, by: Self.blockLength) {
+            let samples = Array(waveform.samples[start...].prefix(Self.blockLength))
+            body(AudioBlock(samples: samples, channels: 1, rate: waveform.sampleRate))
+        }
+    }
+
+    private static func decodeWhole(_ recording: Recording) -> Waveform? {
+        func decode(_ bytes: UnsafeRawBufferPointer) -> Waveform? {
+            Waveform(monoFLAC: bytes, maxSamples: maxSamples)
+        }
+        switch recording {
+        case .bytes(let bytes): return bytes.withUnsafeBytes(decode)
+        case .section: return nil
+        case .file(let path):
+            var status = stat()
+            guard stat(path, &status) == 0, (1...maxBytes).contains(status.st_size) else { return nil }
+            return FileManager.default.contents(atPath: path)?.withUnsafeBytes(decode)
         }
     }
 }

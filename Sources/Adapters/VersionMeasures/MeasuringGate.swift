@@ -1,15 +1,22 @@
-import DataMeasures
+package import DataMeasures
 import DatasetReader
 import DurableFiles
-import Exporter
+package import Exporter
 import Foundation
-import LabelStore
-import MediaStorage
+package import LabelStore
+package import MediaStorage
 import PictureDecoder
 import QuorumCore
 
+/// Where the quality gate reports what it is doing, and what it has found.
+package protocol GateStatus: Sendable {
+    func show(_ step: String, fraction: Double)
+    func clear()
+    func show(_ result: GateResult, seconds: Double)
+}
+
 /// The quality gate of exports, built from the checks of `quorum measure`.
-struct MeasuringGate: ExportGate {
+package struct MeasuringGate: ExportGate {
     private static let maxExampleIDs = 3
     private static let textOverlapChecks = Measures.checkIDs(with: .comparesTexts).intersection(
         Measures.checkIDs(with: .findsCopies))
@@ -22,9 +29,22 @@ struct MeasuringGate: ExportGate {
     let store: LabelStore
     let media: any MediaStore
     let threads: Int
-    let isQuiet: Bool
+    let status: any GateStatus
 
-    func check(_ rows: ExportedRows) async throws(ExportError) -> GateResult {
+    package init(
+        rules: Gate, failOn: String, reason: String?, store: LabelStore, media: any MediaStore, threads: Int,
+        status: any GateStatus
+    ) {
+        self.rules = rules
+        self.failOn = failOn
+        self.reason = reason
+        self.store = store
+        self.media = media
+        self.threads = threads
+        self.status = status
+    }
+
+    package func check(_ rows: ExportedRows) async throws(ExportError) -> GateResult {
         let start = ContinuousClock.now
         let accepted = try await rows.acceptedProblems()
         var result = GateResult.notChecked
@@ -33,7 +53,7 @@ struct MeasuringGate: ExportGate {
             result = try await measure(rows.table(withVotes: needsVotes), accepting: accepted)
         }
         if !accepted.isEmpty { result.accepted = accepted.map { GateResult.Accepted($0) } }
-        if !isQuiet { show(result, seconds: (ContinuousClock.now - start) / .seconds(1)) }
+        status.show(result, seconds: (ContinuousClock.now - start) / .seconds(1))
         return result
     }
 
@@ -81,7 +101,6 @@ struct MeasuringGate: ExportGate {
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
         (settings.pictures, settings.takesSnapshot) = (FFmpegPictureReader(), false)
         settings.accept(accepted)
-        let status = StatusLine(isShown: !isQuiet, printsLines: false)
         defer { status.clear() }
         let (report, ids) = try Measures.run(input, settings: settings, listingIDs: Self.maxExampleIDs) {
             check, done, count in
@@ -99,18 +118,6 @@ struct MeasuringGate: ExportGate {
             checks.append(.singleSplit)
         }
         return GateResult(failOn: failOn, checks: checks, failures: failures, reason: reason)
-    }
-
-    private func show(_ result: GateResult, seconds: Double) {
-        var lines = ["Quality gate: \(result.summary)"]
-        if result.verdict != .notChecked { lines[0] += String(format: " (%.2f s)", seconds) }
-        // A refusal lists its findings itself.
-        if !result.stopsExport {
-            // Even if the recordings pass, their summary says how many were too short to compare by sound.
-            let shown = result.checks.filter { $0.verdict != .pass || $0.id == "leakage.audio" }
-            lines += shown.map { "  \($0.id): \($0.summary)" }
-        }
-        FileHandle.standardError.write(Data(lines.map { TerminalText.plain($0) + "\n" }.joined().utf8))
     }
 }
 

@@ -1,36 +1,32 @@
-import DataMeasures
+package import DataMeasures
+package import DatasetReader
 import Exporter
-import LabelStore
-import QuorumCore
+package import LabelStore
+package import QuorumCore
 import TableIO
 
 /// What a project adds to the evaluation of a version: its models' predictions, and the details of each example.
-struct EvaluatedVersion {
+package struct EvaluatedVersion {
     /// The predictions of the models that were asked for, in that order.
-    private(set) var held: [ModelPredictions] = []
+    package private(set) var held: [ModelPredictions] = []
     private let examples: [ExampleDetails]
     private let glossary: [String]
 
     /// The task of each example, by its ID.
-    var tasks: [String: TaskID] { Dictionary(examples.map { ($0.key, $0.task) }) { first, _ in first } }
+    package var tasks: [String: TaskID] { Dictionary(examples.map { ($0.key, $0.task) }) { first, _ in first } }
 
-    static func load(_ frozen: FrozenVersionOptions, models: [String]) async throws -> Self {
-        let (folder, project, name) = try frozen.location()
-        return try await folder.withStore { store in
-            let version = try await store.version(name, ofProject: project)
-            var loaded = Self(
-                examples: try await ExampleDetails.load(
-                    version, of: store.versions.project(of: version.id), from: store),
-                glossary: try await store.projects.transcriptionAids(of: version.project).glossary)
-            if !models.isEmpty { try await checkLabels(of: version, in: store) }
-            for model in models {
-                try loaded.add(await store.versions.predictions(by: model, for: version), by: model)
-            }
-            return loaded
+    package static func load(_ version: DatasetVersion, models: [String], from store: LabelStore) async throws -> Self {
+        var loaded = Self(
+            examples: try await ExampleDetails.load(version, of: store.versions.project(of: version.id), from: store),
+            glossary: try await store.projects.transcriptionAids(of: version.project).glossary)
+        if !models.isEmpty { try await checkLabels(of: version, in: store) }
+        for model in models {
+            try loaded.add(await store.versions.predictions(by: model, for: version), by: model)
         }
+        return loaded
     }
 
-    func evaluate(
+    package func evaluate(
         _ predictions: [ModelPredictions], on input: MeasureInput, options: EvaluationOptions, settings: MeasureSettings
     ) throws -> Evaluation {
         var options = options

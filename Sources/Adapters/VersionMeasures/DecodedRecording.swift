@@ -5,7 +5,7 @@ import Foundation
 import QuorumCore
 
 /// The samples of a short recording, mixed down to one channel.
-struct DecodedRecording {
+package struct DecodedRecording {
     private static let maxMinutes = 10
     private static let rates = 1000...192_000
 
@@ -13,7 +13,7 @@ struct DecodedRecording {
     private var rate = 0
 
     /// - Throws: `CommandFailure` if the file is not a recording or is too long.
-    init(at path: String) throws {
+    package init(at path: String) throws {
         var (samples, rate, isTooLong) = ([Float](), 0, false)
         do {
             try AudioFileReader().read(.file(path)) { block in
@@ -40,7 +40,7 @@ struct DecodedRecording {
     }
 
     /// Writes a WAV file of 32-bit floating-point samples.
-    func write(to path: String) throws {
+    package func write(to path: String) throws {
         var file = Data()
         func append<Number: FixedWidthInteger>(_ numbers: Number...) {
             for number in numbers { withUnsafeBytes(of: number.littleEndian) { file.append(contentsOf: $0) } }

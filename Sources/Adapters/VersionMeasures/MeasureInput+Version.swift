@@ -1,6 +1,7 @@
-import DataMeasures
-import DatasetReader
-import Exporter
+package import DataMeasures
+package import DatasetReader
+package import Exporter
+package import LabelStore
 import QuorumCore
 
 extension MeasureInput {
@@ -8,7 +9,7 @@ extension MeasureInput {
     ///
     /// - Parameter media: What the paths of recordings start with; nil if their storage is not accessible.
     /// - Parameter copies: The folder with the files of a form's fields, if that is another.
-    init(_ version: VersionTable, media: String?, copies: String? = nil) {
+    package init(_ version: VersionTable, media: String?, copies: String? = nil) {
         self.init(rowsOf: version, media: media, copies: copies)
         testOrigin = version.version.testOrigin
         toleratesModelLabels = testOrigin == nil
@@ -55,5 +56,11 @@ extension MeasureInput {
             comparisonNote: text == nil ? MeasureInput.rowsAreRecordings : nil,
             bookkeeping: VersionTable.bookkeepingColumns)
         if version.inputSources.isEmpty { self = readingChats(threads: 1) }
+    }
+}
+
+extension MeasureSettings {
+    package mutating func accept(_ problems: [AcceptedProblem]) {
+        for problem in problems { accept(problem.decision.entries, reason: problem.decision.reason) }
     }
 }

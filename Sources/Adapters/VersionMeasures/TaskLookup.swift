@@ -2,27 +2,33 @@ import DataMeasures
 import DatasetReader
 import Exporter
 import Foundation
-import LabelServices
-import LabelStore
-import MediaStorage
-import QuorumCore
+package import LabelServices
+package import LabelStore
+package import MediaStorage
+package import QuorumCore
 import TableIO
 
 /// Compares a text or a recording with a project's tasks, as `quorum search` does with the rows of a dataset.
-struct TaskLookup {
+package struct TaskLookup {
     private static let batchSize = 50_000
     /// A text that has less in common with a task is not a copy of it.
     private static let minTextScore = 0.5
     /// A task has up to four texts, and one further match shows that there are more than are listed.
     private static let limit = 4 * LookupOutput.maxMatches + 1
 
-    let store: LabelStore
-    let project: Project
-    let filter: TaskFilter
+    private let store: LabelStore
+    private let project: Project
+    private let filter: TaskFilter
+
+    package init(store: LabelStore, project: Project, filter: TaskFilter) {
+        self.store = store
+        self.project = project
+        self.filter = filter
+    }
 
     private var threads: Int { ProcessInfo.processInfo.activeProcessorCount }
 
-    func find(text: String) async throws -> LookupOutput {
+    package func find(text: String) async throws -> LookupOutput {
         var (matches, compared, last) = ([LookupOutput.Match](), 0, TaskID?.none)
         while let batch = try await store.review.texts(
             in: project, matching: filter, after: last, limit: Self.batchSize)
@@ -43,7 +49,7 @@ struct TaskLookup {
         return LookupOutput(best.filter { listed.insert($0.task).inserted }, compared: compared)
     }
 
-    func find(recording path: String, in media: any MediaStore) async throws -> LookupOutput {
+    package func find(recording path: String, in media: any MediaStore) async throws -> LookupOutput {
         let chunks = try await store.review.recordings(in: project, matching: filter)
         guard !chunks.isEmpty else { return LookupOutput([], compared: 0) }
         let reader = StoredRecordings(chunks.map(\.key), in: media)

@@ -1,13 +1,15 @@
-import DurableFiles
-import Exporter
+package import DurableFiles
+package import Exporter
 import Foundation
-import MediaStorage
+package import MediaStorage
 
 extension ScratchFolder {
     private static let maxDownloads = 8
 
     /// Local copies of the files in a form's fields, or nil if none is in remote storage.
-    static func copyingFields(of version: VersionTable, from media: any MediaStore) async throws -> ScratchFolder? {
+    package static func copyingFields(of version: VersionTable, from media: any MediaStore) async throws
+        -> ScratchFolder?
+    {
         guard media.isRemote, !version.fileKeys.isEmpty else { return nil }
         let folder = try ScratchFolder(in: FileManager.default.temporaryDirectory.path, purpose: "quorum-fields")
         let keys: [String] = version.fileKeys.sorted().filter { !$0.split(separator: "/").contains("..") }
