@@ -37,11 +37,11 @@ let package = Package(
             "quorum",
             uses: [
                 "ActiveLearning", "AudioChunker", "AudioImport", "AudioMeasures", "BatchPrediction", "BoundedMemory",
-                "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator", "DataMeasures", "DatasetReader",
-                "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
-                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP",
-                "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO", "Transcripts",
-                "VectorSources", "VersionMeasures", .argumentParser, .logging, .yams,
+                "Consensus", "CoreAlgorithms", "CSystemCalls", "DataChecks", "DataGenerator", "DataMeasures",
+                "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer",
+                "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing",
+                "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO",
+                "Transcripts", "VectorSources", "VersionMeasures", .argumentParser, .logging, .yams,
             ]),
 
         // The HTTP API and the pages.
@@ -56,6 +56,12 @@ let package = Package(
             ]),
 
         // These connect a module to the store, FFmpeg or Hummingbird, so that the module itself builds without them.
+        .module(
+            "Adapters/DataChecks",
+            uses: [
+                "DataMeasures", "DatasetReader", "DurableFiles", "LabelStore", "LabelWorker", "QuorumCore", "TableIO",
+                "VersionMeasures",
+            ]),
         .module(
             "Adapters/VersionMeasures",
             uses: [

@@ -1,14 +1,9 @@
 import ArgumentParser
 import AudioChunker
-import AudioMeasures
-import DataMeasures
-import DatasetReader
-import DurableFiles
+import DataChecks
 import Foundation
 import LabelWorker
-import PictureDecoder
 import QuorumCore
-import TableIO
 
 /// `quorum data-check`: the child processes with which the server checks and corrects an uploaded dataset.
 struct DataCheckCommand: ParsableCommand {
@@ -48,17 +43,7 @@ struct DataCheckCommand: ParsableCommand {
         @OptionGroup var step: Step
 
         func run() async throws {
-            try await step.run { (name: String, _, output) in
-                var allowance = Archive.Allowance()
-                allowance.add(packedBytes: try Self.size(of: name))
-                return try Archive.unpack(name, into: output, &allowance).sorted().map {
-                    DataCheck.File(name: $0, bytes: try Self.size(of: "\(output)/\($0)"))
-                }
-            }
-        }
-
-        private static func size(of path: String) throws -> Int64 {
-            Int64(try URL(filePath: path).resourceValues(forKeys: [.fileSizeKey]).fileSize ?? 0)
+            try await step.run { (name: String, _, output) in try DataCheckCommand.steps.unpack(name, into: output) }
         }
     }
 
@@ -70,34 +55,9 @@ struct DataCheckCommand: ParsableCommand {
         @OptionGroup var step: Step
 
         func run() async throws {
-            try await step.run { (run: DataCheck.Run, _, output) in try measure(run, into: output) }
-        }
-
-        private func measure(_ run: DataCheck.Run, into output: String) throws -> DataCheck.Outcome {
-            let status = StatusLine(isShown: false, printsLines: true)
-            let data = try UploadedDataset(run.settings, accepting: run.accepted, cleaningInto: output + "/clean")
-            let (input, settings) = (data.input, data.settings)
-            let rows = try FlaggedRowFolder(output + "/rows")
-            var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
-                status.show(check, fraction: Double(done + 1) / Double(count + 3))
+            try await step.run { (run: DataCheck.Run, _, output) in
+                try DataCheckCommand.steps.measure(run, into: output)
             }
-            try rows.publish()
-            report.comparison = try data.file?.compare.map { try ReportComparison(report, with: $0) }
-            try AtomicFile.write(report.json(), to: output + "/report.json")
-            try AtomicFile.write(report.html(), to: output + "/report.html")
-            try Findings(of: report, rowsIn: output + "/rows", about: input, tasks: nil)
-                .write(to: output + "/findings.json")
-            var outcome = DataCheck.Outcome()
-            if let doubted = try DoubtedRows(rowsIn: output + "/rows", about: input) {
-                try doubted.write(to: output + "/doubted")
-                (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
-            }
-            (outcome.cleaned, outcome.notCleaned) = try data.clean(rowsIn: output + "/rows", listedAs: "clean")
-            if run.settings.checkCleaned == true, let cleaned = outcome.cleaned {
-                // The report and the cleaned files are of use even if the settings do not fit those files.
-                outcome.remaining = try? data.problems(remainingIn: cleaned)
-            }
-            return outcome
         }
     }
 
@@ -109,24 +69,15 @@ struct DataCheckCommand: ParsableCommand {
 
         func run() async throws {
             try await step.run { (request: DataCheck.Correction, folder, output) in
-                let labels = request.labels
-                let doubted = try DoubtedRows(readFrom: folder + "/results/doubted")
-                let status = StatusLine(isShown: false, printsLines: true)
-                let changes = doubted.changes(given: labels)
-                var result = DataCheck.Corrected()
-                result.settled = doubted.cells.indices.count { labels[DoubtedRows.item($0)] != nil }
-                result.changed = changes.count
-                for (done, file) in doubted.files.enumerated() {
-                    status.show("Correcting", fraction: Double(done) / Double(doubted.files.count + 1))
-                    let copy = try CorrectedFile(file, changes: changes.filter { $0.cell.file == file }, in: output)
-                    result.files.append("corrected/" + copy.name)
-                    if copy.isConverted { result.converted.append("corrected/" + copy.name) }
-                }
-                let data = try UploadedDataset(request.settings, cleaningInto: output + "/clean")
-                (result.cleaned, result.notCleaned) = try data.clean(
-                    with: changes, rowsIn: folder + "/results/rows", listedAs: "corrected/clean")
-                return result
+                try DataCheckCommand.steps.correct(request, in: folder, into: output)
             }
         }
+    }
+
+    private static var steps: DataCheckSteps {
+        let status = StatusLine(isShown: false, printsLines: true)
+        return DataCheckSteps(
+            measureSettings: { try CheckOptions.parse([]).settings(memory: nil, file: $0) },
+            onProgress: { status.show($0, fraction: $1) })
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import AudioChunker
 import AudioMeasures
+import DataChecks
 import DataMeasures
 import DatasetReader
 import DurableFiles

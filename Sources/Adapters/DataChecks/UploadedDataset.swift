@@ -1,4 +1,3 @@
-import ArgumentParser
 import DataMeasures
 import DatasetReader
 import Foundation
@@ -17,14 +16,17 @@ struct UploadedDataset {
     /// Where the cleaned splits go.
     let cleanFolder: String
 
-    init(_ chosen: DataCheck.Settings, accepting accepted: [AcceptedProblem] = [], cleaningInto folder: String) throws {
+    init(
+        _ chosen: DataCheck.Settings, accepting accepted: [AcceptedProblem] = [], cleaningInto folder: String,
+        measureSettings: (SettingsFile?) throws -> MeasureSettings
+    ) throws {
         let file = try chosen.settingsFile.map { try SettingsFile(uploaded: $0) }
         do {
             input = try Self.load(chosen, file, cleaningInto: folder, renamed: [:])
         } catch {
             throw file?.locating(error) ?? error
         }
-        var settings = try CheckOptions.parse([]).settings(memory: nil, file: file)
+        var settings = try measureSettings(file)
         settings.accept(accepted)
         // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
         if input.hasRecordingPaths { settings.audio = nil }
@@ -74,4 +76,25 @@ struct UploadedDataset {
         return try DatasetFiles.load(
             table, roles: roles, references: references, options: options, threads: threads)
     }
+}
+
+extension SettingsFile {
+    /// Reads an uploaded settings file in the current folder, which holds the uploads.
+    ///
+    /// An upload has lost its folder, so only the last component of a path counts. It is matched against the names of
+    /// the regular files here, and so can reach nothing else, not even through a link.
+    fileprivate init(uploaded name: String) throws {
+        let uploads = try FileManager.default.contentsOfDirectory(atPath: ".").sorted().filter { name in
+            (try? FileManager.default.attributesOfItem(atPath: name))?[.type] as? FileAttributeType == .typeRegular
+        }
+        guard uploads.contains(name) else { throw DatasetError("unreadable", name, "it is gone; upload it again") }
+        try self.init(contentsOf: name) { path in
+            let last = String(path.split(separator: "/").last ?? "")
+            let found = uploads.contains(last) ? [last] : uploads.filter { $0 != name && fnmatch(last, $0, 0) == 0 }
+            return found.isEmpty ? nil : found
+        }
+    }
+
+    /// The files that it names for another purpose than to be checked.
+    fileprivate var auxiliaryFiles: Set<String> { Set(references + [terms, lexicon, compare].compactMap(\.self)) }
 }

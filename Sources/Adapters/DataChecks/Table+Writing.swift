@@ -1,5 +1,5 @@
 import Foundation
-import TableIO
+package import TableIO
 
 extension Table {
     private static let maxClasses = 100_000
@@ -20,7 +20,7 @@ extension Table {
     }
 
     /// Writes the columns as they were read. Media and the names of Hugging Face classes are restored.
-    func writeParquet(to path: String, classLabels: ClassLabels?) throws {
+    package func writeParquet(to path: String, classLabels: ClassLabels?) throws {
         let media = columns.filter { $0.name.hasSuffix(".bytes") }.map { String($0.name.dropLast(".bytes".count)) }
             .filter { self[$0 + ".path"] != nil }
         var features: [String: Any] = [:]
