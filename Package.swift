@@ -38,10 +38,10 @@ let package = Package(
             uses: [
                 "ActiveLearning", "AudioChunker", "AudioImport", "AudioMeasures", "BatchPrediction", "BoundedMemory",
                 "Consensus", "CoreAlgorithms", "CSystemCalls", "DataChecks", "DataGenerator", "DataMeasures",
-                "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer",
-                "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing",
-                "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO",
-                "Transcripts", "VectorSources", "VersionMeasures", .argumentParser, .logging, .yams,
+                "DatasetReader", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
+                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP",
+                "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO", "Transcripts",
+                "TurnVoting", "VectorSources", "VersionMeasures", .argumentParser, .logging, .yams,
             ]),
 
         // The HTTP API and the pages.
@@ -95,6 +95,9 @@ let package = Package(
                 "SemanticSimilarity", "Statistics", "TextSimilarity", "VectorSources",
             ],
             isComputeHeavy: true),
+        .module(
+            "Service/TurnVoting",
+            uses: ["Consensus", "DataMeasures", "Diarisation", "QuorumCore", "TableIO", "Transcripts"]),
         .module(
             "Service/LabelWorker",
             uses: [

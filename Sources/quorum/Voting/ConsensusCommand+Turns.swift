@@ -3,6 +3,7 @@ import DataMeasures
 import Foundation
 import QuorumCore
 import TableIO
+import TurnVoting
 
 /// Voting on the speaker turns of RTTM files.
 extension ConsensusCommand {

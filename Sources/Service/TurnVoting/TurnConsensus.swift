@@ -1,21 +1,21 @@
 import Consensus
 import Diarisation
-import QuorumCore
+package import QuorumCore
 
 /// The vote of several RTTM files on each of their recordings.
-struct TurnConsensus {
+package struct TurnConsensus {
     let inputs: [TurnFile]
     let policy: QuorumPolicy?
     /// The names of all recordings, sorted.
     let names: [String]
-    private(set) var result: TurnFile
+    package private(set) var result: TurnFile
     /// The recordings that the policy does not settle, which the result lacks.
     private(set) var unsettled: [(name: String, quorum: SegmentQuorum)] = []
     /// For the result and then each input, on the same recordings.
     private(set) var scores: [(path: String, errors: DiarisationErrors)] = []
-    private(set) var notes: [String]
+    package private(set) var notes: [String]
 
-    init(_ inputs: [TurnFile], policy: QuorumPolicy?, out: String) throws {
+    package init(_ inputs: [TurnFile], policy: QuorumPolicy?, out: String) throws {
         self.inputs = inputs
         self.policy = policy
         names = Set(inputs.flatMap(\.recordings.keys)).sorted()
@@ -34,7 +34,7 @@ struct TurnConsensus {
     }
 
     /// - Parameter collar: In milliseconds.
-    mutating func score(with gold: TurnFile, collar: Int) throws {
+    package mutating func score(with gold: TurnFile, collar: Int) throws {
         guard names.contains(where: { gold.recordings[$0] != nil }) else {
             throw CommandFailure(
                 "no_overlap", "\(gold.path): it has none of the recordings (\(Self.listed(names))); use the same names",

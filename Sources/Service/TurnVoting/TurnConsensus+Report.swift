@@ -1,12 +1,12 @@
 import Consensus
-import DataMeasures
+package import DataMeasures
 import Diarisation
 import Foundation
 import QuorumCore
 
 extension TurnConsensus {
     /// A short summary for a terminal.
-    var text: String {
+    package var text: String {
         var lines = ["\(names.count) recording\(names.count == 1 ? "" : "s") from \(inputs.count) files, by \(method)"]
         if let policy {
             lines.append(
@@ -24,7 +24,7 @@ extension TurnConsensus {
         return (lines + notes).map { TerminalText.plain($0) + "\n" }.joined()
     }
 
-    func report(collar: Double) -> ReportValue {
+    package func report(collar: Double) -> ReportValue {
         let files = inputs.map { file -> ReportValue in
             ["file": .text(file.path), "missing": .list(names.filter { file.recordings[$0] == nil }.map { .text($0) })]
         }

@@ -3,7 +3,7 @@ import TableIO
 import Transcripts
 
 /// The speaker turns in an RTTM file.
-struct TurnFile {
+package struct TurnFile: Sendable {
     /// Matching speakers takes cubic time.
     private static let maxSpeakers = 500
 
@@ -13,7 +13,7 @@ struct TurnFile {
     /// What was left out or assumed in reading it.
     var notes: [String] = []
 
-    var rttm: String {
+    package var rttm: String {
         func seconds(_ time: Int) -> String { "\(time / 1000)." + String(1000 + time % 1000).dropFirst() }
         var text = ""
         for (name, turns) in recordings.sorted(by: { $0.key < $1.key }) {
@@ -27,7 +27,7 @@ struct TurnFile {
 }
 
 extension TurnFile {
-    init(reading path: String, encoding: String?) throws {
+    package init(reading path: String, encoding: String?) throws {
         let file = try TranscriptFile(path, format: .rttm, options: TableOptions(encoding: encoding))
         self.init(path: path, notes: (file.notes + file.losses).map(\.text))
         var (empty, unnamed, hasChannels) = (0, 0, false)
