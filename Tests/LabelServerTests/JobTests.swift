@@ -6,7 +6,7 @@ import Testing
 /// Jobs whose child process fails, crashes or hangs.
 @Suite struct JobTests {
     @Test(arguments: [
-        ("kill -SEGV $$", "crashed"), ("kill -KILL $$", "more processor time or memory"),
+        ("kill -KILL $$", "more processor time or memory"),
         ("exit 0", "see its log for job"),
         ("echo 'error: broken' >&2; exit 2", "broken"),
         // The input file is the first string in the file of arguments.

@@ -4,6 +4,8 @@ import ctypes
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -188,6 +190,87 @@ class Fault:
     def _write(self, value: int) -> None:
         with open(self.file, "r+b" if self.file.exists() else "wb") as file:
             file.write(value.to_bytes(8, sys.byteorder, signed=True))
+
+
+CHILD_FAULT = r"""
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+static int (*next_execve)(const char *, char *const[], char *const[]);
+static int is_job;
+
+static void read_start(const char *path, char *text, size_t capacity) {
+    int file = open(path, O_RDONLY);
+    ssize_t count = read(file, text, capacity - 1);
+    text[count > 0 ? count : 0] = 0;
+    close(file);
+}
+
+/* The file CONTROL has the fault, the command and perhaps its step. A job has its step in its file of arguments. */
+__attribute__((constructor)) static void start(int count, char **words) {
+    next_execve = dlsym(RTLD_NEXT, "execve");
+    is_job = getenv("QUORUM_PARENT") != NULL;
+    if (!is_job || count != 3 || !strchr(words[2], '=')) return;
+    const char *arguments = strchr(words[2], '=') + 1;
+    char text[64], fault[32] = "", command[32] = "", step[32] = "";
+    read_start(CONTROL, text, sizeof text);
+    sscanf(text, "%31s %31s %31s", fault, command, step);
+    read_start(arguments, text, sizeof text);
+    if (!strcmp(fault, "none") || strcmp(words[1], command) || strncmp(text + 2, step, strlen(step))) return;
+    if (!strcmp(fault, "crash")) {
+        setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+        raise(SIGSEGV);
+    }
+    if (!strcmp(fault, "report")) {
+        for (int file = 1; file <= 2; file++) fallocate(file, FALLOC_FL_KEEP_SIZE, 0, 1 << 16);
+    }
+    /* The filler is removed with the job's folder. */
+    static char path[4096], block[1 << 16];
+    snprintf(path, sizeof path, "%s.filler", arguments);
+    int filler = open(path, O_WRONLY | O_CREAT | O_APPEND, 0600);
+    while (write(filler, block, sizeof block) > 0) {}
+    close(filler);
+}
+
+/* A server gives its jobs an environment of their own. */
+int execve(const char *path, char *const words[], char *const environment[]) {
+    char *extended[1024];
+    int count = 0;
+    for (; environment[count] && count < 1022; count++) extended[count] = environment[count];
+    if (!is_job) extended[count++] = "LD_PRELOAD=" LIBRARY;
+    extended[count] = NULL;
+    return next_execve(path, words, extended);
+}
+"""
+
+
+class ChildFault:
+    """What happens to the jobs of a server that is started with `environment`, and has its data on a `SmallDisk`."""
+
+    def __init__(self, folder: Path):
+        source, library = folder / "child.c", folder / "child.so"
+        self.file = folder / "fault"
+        source.write_text(CHILD_FAULT)
+        paths = [f'-DCONTROL="{self.file}"', f'-DLIBRARY="{library}"']
+        subprocess.run(["gcc", "-shared", "-fPIC", *paths, "-o", library, source, "-ldl"], check=True)
+        self.file.write_text("none")
+        self.environment = {"LD_PRELOAD": str(library)}
+
+    @contextmanager
+    def during(self, fault: str, command: str) -> Iterator[None]:
+        """The fault is `none`, `crash`, `full` (the disk), or `report`: full but for standard output and error."""
+        self.file.write_text(f"{fault} {command}")
+        try:
+            yield
+        finally:
+            self.file.write_text("none")
 
 
 class SmallDisk:
