@@ -1,3 +1,4 @@
+import DataMeasures
 import DatasetReader
 import DurableFiles
 import Foundation

@@ -1,10 +1,10 @@
-import Foundation
+internal import Foundation
 package import TableIO
 
 extension Table {
     private static let maxClasses = 100_000
 
-    var csv: [UInt8] {
+    package var csv: [UInt8] {
         var bytes: [UInt8] = []
         let delimiter = UInt8(ascii: separator == UInt8(ascii: ";") ? ";" : ",")
         func append(_ cells: [String?]) {
