@@ -47,9 +47,11 @@ extension ChildJob {
 
         // Erasure does not reach the log, so an error about the data is given only by its code.
         var errors = failure.code
-        if failure.blame != .input, reported?.blame != .input {
+        if let reported, reported.blame != .input, failure.blame != .input {
             // The message of a failed import begins with the file or the member that was being read.
-            errors = reported.map { "\($0.code): \($0.description.split(separator: ": ").last ?? "")" } ?? output.errors
+            errors += ": \(reported.description.split(separator: ": ").last ?? "")"
+        } else if reported == nil, failure.blame == .service {
+            errors = output.errors
         }
         if let filename { errors.replace(filename, with: "(file)") }
         logger.log(
