@@ -1,5 +1,5 @@
 package import DataMeasures
-package import DatasetReader
+import DatasetReader
 import Exporter
 package import LabelStore
 package import QuorumCore

@@ -1,6 +1,6 @@
 import AudioMeasures
 package import DataMeasures
-package import DatasetReader
+import DatasetReader
 import DurableFiles
 import Foundation
 package import LabelServices
