@@ -36,12 +36,12 @@ let package = Package(
         .module(
             "quorum",
             uses: [
-                "ActiveLearning", "AudioAnalysis", "AudioChunker", "AudioFeatures", "AudioImport", "AudioMeasures",
-                "BatchPrediction", "BoundedMemory", "Consensus", "CoreAlgorithms", "CSystemCalls", "DataGenerator",
-                "DataMeasures", "DatasetReader", "Diarisation", "Documents", "DurableFiles", "Exporter", "Importer",
-                "LabelServer", "LabelServices", "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient",
-                "OTLPTracing", "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity",
-                "TableIO", "Transcripts", "VectorSources", "YAMLFiles", .argumentParser, .logging,
+                "ActiveLearning", "AudioChunker", "AudioImport", "AudioMeasures", "BatchPrediction", "BoundedMemory",
+                "Consensus", "CoreAlgorithms", "CSystemCalls", "DataChecks", "DataGenerator", "DataMeasures",
+                "DatasetReader", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
+                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP",
+                "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO", "Transcripts",
+                "TurnVoting", "VectorSources", "VersionMeasures", "YAMLFiles", .argumentParser, .logging,
             ]),
 
         // The HTTP API and the pages.
@@ -55,7 +55,20 @@ let package = Package(
                 .hummingbird, .jwtKit, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
             ]),
 
-        // These connect a module to FFmpeg or Hummingbird, so that the module itself builds without them.
+        // These connect a module to the store, FFmpeg or Hummingbird, so that the module itself builds without them.
+        .module(
+            "Adapters/DataChecks",
+            uses: [
+                "DataMeasures", "DatasetReader", "DurableFiles", "LabelStore", "LabelWorker", "QuorumCore", "TableIO",
+                "VersionMeasures",
+            ]),
+        .module(
+            "Adapters/VersionMeasures",
+            uses: [
+                "AudioAnalysis", "AudioFeatures", "AudioMeasures", "CoreAlgorithms", "DataMeasures", "DatasetReader",
+                "DurableFiles", "Exporter", "LabelServices", "LabelStore", "MediaStorage", "PictureDecoder",
+                "QuorumCore", "TableIO",
+            ]),
         .module(
             "Adapters/AudioImport",
             uses: [
@@ -82,6 +95,9 @@ let package = Package(
                 "SemanticSimilarity", "Statistics", "TextSimilarity", "VectorSources",
             ],
             isComputeHeavy: true),
+        .module(
+            "Service/TurnVoting",
+            uses: ["Consensus", "DataMeasures", "Diarisation", "QuorumCore", "TableIO", "Transcripts"]),
         .module(
             "Service/LabelWorker",
             uses: [
@@ -204,7 +220,8 @@ let package = Package(
         .module(
             "Formats/TableIO",
             uses: [
-                "CArchive", "CArrow", "CByteScans", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "QuorumCore", "Tar",
+                "CArchive", "CArrow", "CByteScans", "CExpat", "CICU", "CoreAlgorithms", "CZlib", "DurableFiles",
+                "QuorumCore", "Tar",
             ],
             isComputeHeavy: true),
         .module("Formats/LabelStudioXML", uses: ["CExpat", "QuorumCore"]),
@@ -252,7 +269,7 @@ let package = Package(
         // Value types, files, memory and outgoing requests.
         .module("Core/OutboundHTTP", uses: ["QuorumCore", .httpClient, .nioCore, .nioHTTP1, .nioPosix, .nioSSL]),
         .module("Core/BoundedMemory", uses: ["CFileHeap", "CSystemCalls", "QuorumCore"]),
-        .module("Core/DurableFiles", uses: ["CSystemCalls"]),
+        .module("Core/DurableFiles", uses: ["CSystemCalls", "QuorumCore"]),
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
         .module("Core/Tar"),
         .module("Core/CoreAlgorithms", uses: ["CByteScans", "CSystemCalls"], isComputeHeavy: true),

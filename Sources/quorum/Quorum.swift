@@ -73,6 +73,7 @@ struct Quorum: AsyncParsableCommand {
                 try command.run()
             }
         } catch {
+            CommandFailure.reportToServer(error)
             guard root.exitCode(for: error) == .validationFailure else { root.exit(withError: error) }
             exitWithUsageError(root.fullMessage(for: error))
         }

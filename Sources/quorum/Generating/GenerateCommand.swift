@@ -1,6 +1,8 @@
 import ArgumentParser
 import DataGenerator
+import DurableFiles
 import Foundation
+import QuorumCore
 
 /// `quorum generate`: writes random tables with planted duplicates and leaks.
 struct GenerateCommand: ParsableCommand {

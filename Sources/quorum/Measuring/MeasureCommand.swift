@@ -2,7 +2,10 @@ import ArgumentParser
 import CSystemCalls
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import Foundation
+import QuorumCore
+import VersionMeasures
 
 /// `quorum measure`: reports on the quality of a dataset.
 struct MeasureCommand: AsyncParsableCommand {

@@ -1,10 +1,10 @@
-import Foundation
-import TableIO
+internal import Foundation
+package import TableIO
 
 extension Table {
     private static let maxClasses = 100_000
 
-    var csv: [UInt8] {
+    package var csv: [UInt8] {
         var bytes: [UInt8] = []
         let delimiter = UInt8(ascii: separator == UInt8(ascii: ";") ? ";" : ",")
         func append(_ cells: [String?]) {
@@ -20,7 +20,7 @@ extension Table {
     }
 
     /// Writes the columns as they were read. Media and the names of Hugging Face classes are restored.
-    func writeParquet(to path: String, classLabels: ClassLabels?) throws {
+    package func writeParquet(to path: String, classLabels: ClassLabels?) throws {
         let media = columns.filter { $0.name.hasSuffix(".bytes") }.map { String($0.name.dropLast(".bytes".count)) }
             .filter { self[$0 + ".path"] != nil }
         var features: [String: Any] = [:]

@@ -1,18 +1,19 @@
-import Foundation
+internal import Foundation
+internal import QuorumCore
 
 /// Writes files atomically and durably.
-enum AtomicFile {
+package enum AtomicFile {
     /// Writes to a temporary file in the same folder, syncs it, and renames it.
     ///
     /// Symbolic links are followed, and an existing file keeps its permissions. Devices and pipes are written directly.
     ///
     /// - Parameter path: The destination, or `-` for standard output.
-    static func write(_ content: some Collection<UInt8>, to path: String) throws {
+    package static func write(_ content: some Collection<UInt8>, to path: String) throws {
         try write(to: path) { append in try append(Array(content)) }
     }
 
     /// Writes the content that `produce` passes to its argument, piece by piece.
-    static func write(to path: String, _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void) throws {
+    package static func write(to path: String, _ produce: (_ append: ([UInt8]) throws -> Void) throws -> Void) throws {
         guard path != StandardOutput.name else { return try produce { try StandardOutput.write($0) } }
         let target = URL(filePath: path).resolvingSymlinksInPath().path
         var status = stat()
@@ -58,9 +59,12 @@ enum AtomicFile {
     }
 
     private static func failure(_ path: String) -> CommandFailure {
-        CommandFailure(
+        let code = errno
+        var failure = CommandFailure(
             "unwritable",
-            "\(path): cannot be written: \(String(cString: strerror(errno))); check that its folder exists, can be "
+            "\(path): cannot be written: \(SystemError.describe(code)); check that its folder exists, can be "
                 + "written to, and has space", path: path)
+        if SystemError.isDiskFull(code) { failure.blame = .diskFull }
+        return failure
     }
 }
