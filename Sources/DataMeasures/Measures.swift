@@ -244,7 +244,9 @@ extension Report {
         self.copiedRows = copiedRows
         acceptances = data.settings.acceptances
         unlabeledSplits = data.unlabeledSplits
-        (declared, self.snapshot) = (data.settings.declared, snapshot)
-        (thresholds, ranAllChecks) = (data.settings.thresholds, data.settings.checks == nil)
+        declared = data.settings.declared
+        self.snapshot = snapshot
+        thresholds = data.settings.thresholds
+        ranAllChecks = data.settings.checks == nil
     }
 }

@@ -44,7 +44,8 @@ import TextSimilarity
     /// Words are read eight bytes at a time, except near the end of a text and after other letters than ASCII.
     @Test(arguments: ["Inter_nationalisation2Days", "abcdéfghijklmnopqrStuv", "İstanbullularımızdan"])
     func aWordHasOneHashWhereverItStands(longest: String) {
-        var (hasher, hashes) = (WordHasher(), Set<[UInt64]>())
+        var hasher = WordHasher()
+        var hashes = Set<[UInt64]>()
         for length in 1...longest.count {
             let word = String(longest.prefix(length))
             for text in [word, word + "         ", "—  " + word.lowercased() + "…"] {

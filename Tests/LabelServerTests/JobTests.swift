@@ -70,7 +70,8 @@ import Testing
                     try await admin.get("projects/\(project)/jobs").json["jobs"].list.reversed()
                 }
                 while try await jobs()[0]["progress"].number != 0.25 { try await Task.sleep(for: .milliseconds(20)) }
-                let (running, waiting) = (try await jobs()[0], try await jobs()[1])
+                let running = try await jobs()[0]
+                let waiting = try await jobs()[1]
                 #expect([running["state"], running["stage"], running["attempt"]] == ["running", "cutting", 1])
                 #expect([waiting["state"], waiting["progress"]] == ["queued", 0])
                 for job in [waiting, running] {

@@ -106,7 +106,8 @@ struct DispatchStoreTests {
     func longHistory(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 3, chunks: 270)
-            let (busy, other) = (world.people[0], world.people[1])
+            let busy = world.people[0]
+            let other = world.people[1]
             var served = try await world.serve(busy)
             var count = 0
             while let task = served {

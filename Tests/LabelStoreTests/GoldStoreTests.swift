@@ -124,7 +124,8 @@ struct GoldStoreTests {
     func pause(database: Database) async throws {
         let rules = GoldPolicy(rate: 0.5, minAccuracy: 0.6, minAnswers: 15)
         try await withGold(database, gold: 20, items: 60, rules) { world in
-            let (bad, good) = (world.people[0], world.people[1])
+            let bad = world.people[0]
+            let good = world.people[1]
             var paused = false
             while !paused {
                 do {

@@ -55,7 +55,8 @@ struct LineageStoreTests {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 2, chunks: 3)
             try await world.settleAll()
-            let (project, version) = (world.project.id, try await world.freeze())
+            let project = world.project.id
+            let version = try await world.freeze()
             var export = NewExport(
                 version: version, format: "jsonl", options: "{}", destination: "/before", manifestSHA256: "0",
                 verdict: "fail", reason: "speaker-0 repeats words", examples: OrdinalSet([1, 2, 3]))

@@ -55,7 +55,8 @@ struct WebhookStoreTests {
             #expect(try await world.store.webhooks.drainWebhookOutbox(at: World.now) == 0)
             var payloads: [String] = []
             while let message = try await claim(world) { payloads.append(message.delivery.payload) }
-            let (first, second) = (world.tasks[0].id, world.tasks[1].id)
+            let first = world.tasks[0].id
+            let second = world.tasks[1].id
             #expect(payloads.count == 2)
             #expect(payloads.contains { $0.contains("\"tasks\":[{\"task\":\(first)},{\"task\":\(second)}]") })
             #expect(payloads.contains { $0.contains("\"digest\":\"\(version.digest)\"") })

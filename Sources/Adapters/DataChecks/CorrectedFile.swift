@@ -52,7 +52,8 @@ struct CorrectedFile {
     }
 
     private static func applying(_ edits: [Edit], to bytes: [UInt8]) -> [UInt8] {
-        var (result, position): ([UInt8], Int) = ([], 0)
+        var result: [UInt8] = []
+        var position: Int = 0
         for edit in edits.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
             result += bytes[position..<edit.range.lowerBound]
             result += edit.bytes

@@ -33,7 +33,8 @@ package struct DataCheckSteps {
     package func measure(_ run: DataCheck.Run, into output: String) throws -> DataCheck.Outcome {
         let data = try UploadedDataset(
             run.settings, accepting: run.accepted, cleaningInto: output + "/clean", measureSettings: measureSettings)
-        let (input, settings) = (data.input, data.settings)
+        let input = data.input
+        let settings = data.settings
         let rows = try FlaggedRowFolder(output + "/rows")
         var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
             onProgress(check, Double(done + 1) / Double(count + 3))
@@ -48,7 +49,8 @@ package struct DataCheckSteps {
         var outcome = DataCheck.Outcome()
         if let doubted = try DoubtedRows(rowsIn: output + "/rows", about: input) {
             try doubted.write(to: output + "/doubted")
-            (outcome.doubtedRows, outcome.doubtedTasks) = (doubted.cells.joined().count, doubted.cells.count)
+            outcome.doubtedRows = doubted.cells.joined().count
+            outcome.doubtedTasks = doubted.cells.count
         }
         (outcome.cleaned, outcome.notCleaned) = try data.clean(rowsIn: output + "/rows", listedAs: "clean")
         if run.settings.checkCleaned == true, let cleaned = outcome.cleaned {

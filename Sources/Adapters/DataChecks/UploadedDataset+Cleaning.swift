@@ -43,7 +43,10 @@ extension UploadedDataset {
                 },
                 rows: Dictionary(uniqueKeysWithValues: zip(plan.splits, plan.rows.map(\.count))), dropped: dropped,
                 moved: plan.changes.count - dropped)
-            if !changes.isEmpty { (cleaned.relabeled, cleaned.converted) = (changes.count, isConverted) }
+            if !changes.isEmpty {
+                cleaned.relabeled = changes.count
+                cleaned.converted = isConverted
+            }
             return (cleaned, nil)
         } catch let error as DatasetError where error.code != "unwritable" {
             return (nil, error.code)
@@ -106,7 +109,8 @@ extension UploadedDataset {
     {
         guard !changes.isEmpty else { return (try body(input), false) }
         let manager = FileManager.default
-        let (uploads, copies) = (manager.currentDirectoryPath, cleanFolder + "-input")
+        let uploads = manager.currentDirectoryPath
+        let copies = cleanFolder + "-input"
         try manager.copyItem(atPath: uploads, toPath: copies)
         defer {
             _ = manager.changeCurrentDirectoryPath(uploads)

@@ -30,7 +30,10 @@ struct UploadedDataset {
         settings.accept(accepted)
         // A path in an uploaded table names a file on its user's machine, so it must not be opened on this one.
         if input.hasRecordingPaths { settings.audio = nil }
-        (self.chosen, self.file, self.settings, cleanFolder) = (chosen, file, settings, folder)
+        self.chosen = chosen
+        self.file = file
+        self.settings = settings
+        cleanFolder = folder
     }
 
     /// - Parameter renamed: The tables that have another name here than they were uploaded with.

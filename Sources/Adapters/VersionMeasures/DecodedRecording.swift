@@ -14,7 +14,9 @@ package struct DecodedRecording {
 
     /// - Throws: `CommandFailure` if the file is not a recording or is too long.
     package init(at path: String) throws {
-        var (samples, rate, isTooLong) = ([Float](), 0, false)
+        var samples = [Float]()
+        var rate = 0
+        var isTooLong = false
         do {
             try AudioFileReader().read(.file(path)) { block in
                 rate = block.rate
@@ -36,7 +38,8 @@ package struct DecodedRecording {
                 "no_sound",
                 explanation: "The file has no audio that can be read; choose a recording such as WAV, FLAC or MP3.")
         }
-        (self.samples, self.rate) = (samples, rate)
+        self.samples = samples
+        self.rate = rate
     }
 
     /// Writes a WAV file of 32-bit floating-point samples.

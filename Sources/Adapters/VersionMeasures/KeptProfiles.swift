@@ -30,7 +30,9 @@ final class KeptProfiles: ProfileKeeping {
     private let batch = Mutex<[Chunk]>([])
 
     init(of version: VersionTable, reading recordings: StoredRecordings, in store: LabelStore, threads: Int) {
-        (self.recordings, self.store, self.threads) = (recordings, store, threads)
+        self.recordings = recordings
+        self.store = store
+        self.threads = threads
         tasksByKey = version.splits.reduce(into: [:]) { tasks, each in
             for case (let key?, let task) in zip(version.mediaKeys[each.split] ?? [], version.tasks[each.split] ?? []) {
                 tasks[key] = task

@@ -101,7 +101,8 @@ package struct MeasuringGate: ExportGate {
         let omitted = input.roles.textIsAnswer ? Self.textOverlapChecks.subtracting(rules.requiredChecks) : []
         var settings = MeasureSettings(
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
-        (settings.pictures, settings.takesSnapshot) = (FFmpegPictureReader(), false)
+        settings.pictures = FFmpegPictureReader()
+        settings.takesSnapshot = false
         settings.accept(accepted)
         defer { status.clear() }
         let (report, ids) = try Measures.run(input, settings: settings, listingIDs: Self.maxExampleIDs) {

@@ -29,7 +29,9 @@ package struct TaskLookup {
     private var threads: Int { ProcessInfo.processInfo.activeProcessorCount }
 
     package func find(text: String) async throws -> LookupOutput {
-        var (matches, compared, last) = ([LookupOutput.Match](), 0, TaskID?.none)
+        var matches = [LookupOutput.Match]()
+        var compared = 0
+        var last = TaskID?.none
         while let batch = try await store.review.texts(
             in: project, matching: filter, after: last, limit: Self.batchSize)
         {

@@ -80,7 +80,9 @@ package struct TaskVerdict: Sendable {
             let (decision, votes) = question.replay(
                 history.answers, policy: policy, openPrefix: history.openPrefixLength)
             switch decision.outcome {
-            case .open(let wanted): (state, self.wanted) = (.open, wanted)
+            case .open(let wanted):
+                state = .open
+                self.wanted = wanted
             case .contested: state = .contested
             case .settled(let key, let support):
                 state = .settled
@@ -89,7 +91,10 @@ package struct TaskVerdict: Sendable {
                     method: decision.method.rawValue)
             }
         }
-        if !history.hasContent, state == .open || state == .contested { (state, wanted) = (.discarded, 0) }
+        if !history.hasContent, state == .open || state == .contested {
+            state = .discarded
+            wanted = 0
+        }
     }
 
     /// Has the annotators answer the questions that a label lacks.

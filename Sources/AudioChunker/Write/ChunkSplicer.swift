@@ -33,7 +33,8 @@ package final class ChunkSplicer {
         let files = ChunkFiles(stem: stem, format: .flac)
         let file = try SoundHandle(files.sound, mode: SFM_WRITE, info: format)
         var waveform = WaveformPeaks(sampleRate: Int(format.samplerate))
-        var (peakSquare, energy) = (0.0, 0.0)
+        var peakSquare = 0.0
+        var energy = 0.0
         for start in stride(from: 0, to: count, by: Self.blockLength) {
             let samples = try read(min(Self.blockLength, count - start))
             try file.write(samples)

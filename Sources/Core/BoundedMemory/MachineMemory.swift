@@ -27,7 +27,8 @@ package struct MachineMemory: Sendable {
     package init?() {
         let machine = KernelFile("/proc/meminfo")
         guard let free = machine["MemAvailable:"], let total = machine["MemTotal:"] else { return nil }
-        (available, ceiling) = (free * 1024, total * 1024)
+        available = free * 1024
+        ceiling = total * 1024
         var swap = (machine["SwapTotal:"] ?? 0) * 1024
         var memoryAndSwap = Int.max
         for line in KernelFile("/proc/self/cgroup").lines {
@@ -57,6 +58,7 @@ package struct MachineMemory: Sendable {
         let statistics = KernelFile("\(group)/memory.stat")
         let cache = hierarchy.cacheFields.reduce(0) { $0 + (statistics[$1] ?? 0) }
         let used = max(0, (KernelFile("\(group)/\(hierarchy.usage)").number ?? 0) - cache)
-        (available, ceiling) = (min(available, max(0, limit - used)), min(ceiling, limit))
+        available = min(available, max(0, limit - used))
+        ceiling = min(ceiling, limit)
     }
 }

@@ -40,7 +40,8 @@ public struct MemoryBound: Sendable {
     package init(fitting machine: MachineMemory, folder: String?) {
         bytes = max(machine.available, Self.minBytes)
         let preferred = getenv("TMPDIR").map { String(cString: $0) }.flatMap { file_heap_room($0) > 0 ? $0 : nil }
-        (self.machine, self.folder) = (machine, folder ?? preferred ?? "/var/tmp")
+        self.machine = machine
+        self.folder = folder ?? preferred ?? "/var/tmp"
     }
 
     /// The most that a run can hold, in memory and on disk.

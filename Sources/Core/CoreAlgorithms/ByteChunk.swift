@@ -33,7 +33,8 @@ package struct ByteChunk {
     /// The mask of the ASCII characters from `first` to `last`.
     @inlinable @inline(__always)
     package func matches(_ first: Unicode.Scalar, _ last: Unicode.Scalar) -> UInt64 {
-        let (low, ones) = (bits & 0x7F7F_7F7F_7F7F_7F7F, 0x0101_0101_0101_0101 as UInt64)
+        let low = bits & 0x7F7F_7F7F_7F7F_7F7F
+        let ones = 0x0101_0101_0101_0101 as UInt64
         let fromFirst = low &+ ones &* UInt64(0x80 &- first.value)
         let aboveLast = low &+ ones &* UInt64(0x7F &- last.value)
         return fromFirst & ~aboveLast & ~bits & 0x8080_8080_8080_8080
@@ -73,7 +74,8 @@ extension UnsafeRawBufferPointer {
 
     /// Decodes the UTF-8 sequence at `position` and moves past it. A byte that starts none yields U+FFFD.
     package func nextScalar(at position: inout Int) -> Unicode.Scalar {
-        let (start, lead) = (position, self[position])
+        let start = position
+        let lead = self[position]
         position += 1
         let length = (~lead).leadingZeroBitCount
         guard length > 0 else { return Unicode.Scalar(lead) }

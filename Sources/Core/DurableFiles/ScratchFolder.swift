@@ -21,7 +21,8 @@ package final class ScratchFolder: Sendable {
         try FolderTree.makeParent(of: path)
         guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw .unwritable(path, "create the folder") }
         // In a shared directory such as /tmp, another user could have created the folder to read its files.
-        var (folder, parent) = (stat(), stat())
+        var folder = stat()
+        var parent = stat()
         guard lstat(path, &folder) == 0, folder.st_mode & S_IFMT == S_IFDIR, stat(path + "/..", &parent) == 0,
             parent.st_mode & S_ISVTX == 0 || folder.st_uid == geteuid()
         else {

@@ -20,7 +20,8 @@ struct DataComparison {
     private let overlaps: [String: SampleOverlap]
 
     init(_ report: Report, since earlier: EarlierReport) {
-        (self.report, self.earlier) = (report, earlier)
+        self.report = report
+        self.earlier = earlier
         let current = report.snapshot?.splits ?? []
         splits = current.compactMap { now in earlier.split(now.name, among: current.count).map { (now, $0) } }
         columns = splits.filter { $0.now.rows > 0 && $0.before.rows > 0 }.flatMap { pair in
@@ -93,9 +94,8 @@ struct DataComparison {
         func changed(_ kind: String, _ verdict: Verdict, _ state: String, _ find: (Pair) -> [String]) -> [Symptom] {
             let found = splits.map(find)
             return found.indices.filter { !found[$0].isEmpty && found.firstIndex(of: found[$0]) == $0 }.map { index in
-                let (names, places) = (
-                    found[index], found.indices.filter { found[$0] == found[index] }.map { splits[$0].now.name }
-                )
+                let names = found[index]
+                let places = found.indices.filter { found[$0] == found[index] }.map { splits[$0].now.name }
                 let subject =
                     names.count == 1
                     ? "the column '\(names[0])' is" : "the columns \(Wording.list(names, limit: Self.maxNames)) are"
@@ -112,7 +112,8 @@ struct DataComparison {
             return names.filter { !others.contains($0) }
         }
         let retyped = symptoms { column in
-            let (now, before) = (column.now, column.before)
+            let now = column.now
+            let before = column.before
             if ![nil, now.type, RecordedColumn.emptyType].contains(before.type), now.type != RecordedColumn.emptyType {
                 return ("type", .fail, "had the type \(before.type!), and has \(now.type) now", .whole)
             }
@@ -161,14 +162,16 @@ struct DataComparison {
 
     private var missingChanges: [Symptom] {
         let tested = columns.compactMap { pair -> (ColumnVersions, before: Double, p: Double)? in
-            let (rows, now) = ((before: pair.split.before.rows, now: pair.split.now.rows), pair.now.tally.kinds.missing)
+            let rows = (before: pair.split.before.rows, now: pair.split.now.rows)
+            let now = pair.now.tally.kinds.missing
             guard let before = pair.before.missing.map({ min($0, rows.before) }), before + now > 0 else { return nil }
             let test = ChiSquare.independence([[before, rows.before - before], [now, rows.now - now]])
             let p = ChiSquare.survival(test.statistic / pair.now.designEffect, freedom: 1)
             return (pair, Double(before) / Double(rows.before), p)
         }
         return Self.significant(tested, p: \.p).compactMap { pair, before, _ in
-            let (name, now) = (pair.now.name, Double(pair.now.tally.kinds.missing) / Double(pair.split.now.rows))
+            let name = pair.now.name
+            let now = Double(pair.now.tally.kinds.missing) / Double(pair.split.now.rows)
             guard abs(now - before) >= threshold(DataChange.warnMissing, name) else { return nil }
             return symptom(
                 nil, Verdict(fails: now - before >= threshold(DataChange.failMissing, name), warns: true),

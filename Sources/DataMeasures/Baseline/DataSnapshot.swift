@@ -88,7 +88,8 @@ struct DataSnapshot: Equatable, Sendable {
             }
             return Split(name: split.name, rows: split.rowCount, columns: columns, samples: tally.samples)
         }
-        (label, self.inputs) = (data.labelColumn, inputs.sorted())
+        label = data.labelColumn
+        self.inputs = inputs.sorted()
         self.targets = Set(
             [label, transcript].compactMap(\.self) + data.schema.targetColumns + data.schema.target.map(\.source)
         )

@@ -29,7 +29,9 @@ struct Growth {
 
     /// A failure in mostly the same rows may grow only as its split does, and by no more than `maxExtraGrowth`.
     func exceeds(_ size: Finding.Size, _ earlier: Finding.Size, isFailure: Bool) -> Bool {
-        let (now, before, novelty) = (size.value, earlier.value, novelty ?? 1)
+        let now = size.value
+        let before = earlier.value
+        let novelty = novelty ?? 1
         guard now > before else { return false }
         guard let total = size.total.map({ Double(max(1, $0)) }) else {
             return now > 1.05 * before + novelty * (before / 4 + 0.05)
@@ -65,8 +67,10 @@ struct SampleOverlap {
         }
         let labeled = pairs.filter { $0.hasSameRows(as: $1) && $0.targets != 0 && $1.targets != 0 }
         novelty = 1 - Double(pairs.count) / Double(entries.count)
-        (compared, relabeled) = (labeled.count, labeled.count { $0.targets != $1.targets })
-        let (same, single) = (pairs.count { $0.hasSameRows(as: $1) }, pairs.count { $0.now.rows == 1 })
+        compared = labeled.count
+        relabeled = labeled.count { $0.targets != $1.targets }
+        let same = pairs.count { $0.hasSameRows(as: $1) }
+        let single = pairs.count { $0.now.rows == 1 }
         isIntact = pairs.count >= 30 && 10 * same >= 9 * entries.count && 2 * single >= pairs.count
         conflicts = earlier.entries.count { $0.key <= bound && $0.value.hasConflict }
     }

@@ -99,7 +99,8 @@ struct FormOutcomes {
     /// Makes an outcome refer to the form's own rows, and releases the data of the facet.
     private static func relocating(_ outcome: CheckOutcome, from facet: Dataset.Facet) -> CheckOutcome {
         guard case .measured(var result) = outcome else { return outcome }
-        (result.extent, result.possibleCauses) = ([], [])
+        result.extent = []
+        result.possibleCauses = []
         guard let flagged = result.rows?() else { return .measured(result) }
         let rows = flagged.map { own in
             let origin = facet.origins[own.split]

@@ -69,7 +69,10 @@ struct ChancePairs: Sendable {
         differingInOne = parallelMap(columns.count, threads: threads) {
             Self.excess(pairs.count(without: columns[$0]), over: equal, pairs.weight)
         }
-        (self.pairs, self.equal, self.columns, self.threads) = (pairs, equal, columns, threads)
+        self.pairs = pairs
+        self.equal = equal
+        self.columns = columns
+        self.threads = threads
         twins = pairs.matches()
         nearMisses = parallelMap(columns.count, threads: threads) { [self] in findNearMisses(in: $0) }
     }
@@ -91,8 +94,10 @@ struct ChancePairs: Sendable {
     /// Appends the combination of two columns and frees their hashes.
     private mutating func merge(_ closest: ColumnPair) {
         let column = AgreeingPairs.sum(columns[closest.a], columns[closest.b])
-        (columns[closest.a], columns[closest.b]) = ([], [])
-        (nearMisses[closest.a], nearMisses[closest.b]) = (nil, nil)
+        columns[closest.a] = []
+        columns[closest.b] = []
+        nearMisses[closest.a] = nil
+        nearMisses[closest.b] = nil
         columns.append(column)
         pairs.prune(by: columns.filter { !$0.isEmpty })
         differingInOne.append(Self.excess(pairs.count(without: column), over: equal, pairs.weight))
@@ -101,9 +106,13 @@ struct ChancePairs: Sendable {
 
     /// Fills in `differingInTwo` and `limits` for the column pairs.
     private mutating func measure(_ columnPairs: [ColumnPair]) {
-        let (pairs, columns, differingInOne, equal) = (pairs, columns, differingInOne, equal)
+        let pairs = pairs
+        let columns = columns
+        let differingInOne = differingInOne
+        let equal = equal
         let counts = parallelMap(columnPairs.count, threads: threads) { index in
-            let (a, b) = (columnPairs[index].a, columnPairs[index].b)
+            let a = columnPairs[index].a
+            let b = columnPairs[index].b
             return max(0, pairs.count(without: columns[a], columns[b]) - differingInOne[a] - differingInOne[b] - equal)
         }
         for (columnPair, count) in zip(columnPairs, counts) { differingInTwo[columnPair] = count }
@@ -117,7 +126,9 @@ struct ChancePairs: Sendable {
         let matches = pairs.matches(without: columns[columnPair.a], columns[columnPair.b])
         func estimate(by rowsByValue: [ArraySlice<Int32>]) -> Double {
             rowsByValue.reduce(0) { sum, rows in
-                var (a, b, others) = (0, 0, 0)
+                var a = 0
+                var b = 0
+                var others = 0
                 for row in rows {
                     a += Int(first.counts[Int(row)])
                     b += Int(second.counts[Int(row)])
@@ -165,9 +176,9 @@ struct ChancePairs: Sendable {
 
     /// The lower confidence bound of an estimate, using the log-scale variance of a product of counts.
     private func lowerBound(_ columnPair: ColumnPair) -> Double {
-        let (a, b, d) = (
-            differingInOne[columnPair.a], differingInOne[columnPair.b], differingInTwo[columnPair]! + pairs.weight
-        )
+        let a = differingInOne[columnPair.a]
+        let b = differingInOne[columnPair.b]
+        let d = differingInTwo[columnPair]! + pairs.weight
         guard let limit = limits[columnPair] else { return 0 }
         let margin = Self.deviations * (pairs.weight * (1 / a + 1 / b + 1 / d)).squareRoot()
         return min(estimate(columnPair) * exp(-margin), limit)

@@ -125,7 +125,8 @@ extension ComparedColumn {
             }
             @inline(__always) func fold(_ word: (Int) -> UInt64) {
                 if width == 1, validity.isEmpty {
-                    let (hashes, first) = (hashes, rows.lowerBound)
+                    let hashes = hashes
+                    let first = rows.lowerBound
                     for index in hashes.indices {
                         hashes[index] = ByteHash.hash(word: word(first &+ index), seed: hashes[index])
                     }

@@ -41,7 +41,8 @@ struct RowGroups: Sendable {
             }
         // Most rows are unique, and need no place in the table.
         let repeated = (hashes.count == 1 ? hashes[0] : hashes.flatMap { $0 }).possiblyRepeatedIndices
-        var (nextRepeated, rowsBefore) = (0, 0)
+        var nextRepeated = 0
+        var rowsBefore = 0
         var capacity = 16
         while capacity < repeated.count * 2 { capacity *= 2 }
         let mask = capacity - 1

@@ -87,8 +87,11 @@ extension Acceptance {
     /// - Parameter given: A reason to use instead of the entry's own.
     init(_ field: YAMLField, reason given: String? = nil) throws {
         let mapping = try YAMLMapping(field)
-        let (check, reason, size) = (mapping["check"] ?? mapping["problem"], mapping["reason"], mapping["size"])
-        (column, kind) = (try mapping["column"]?.text(), try mapping["kind"]?.text())
+        let check = mapping["check"] ?? mapping["problem"]
+        let reason = mapping["reason"]
+        let size = mapping["size"]
+        column = try mapping["column"]?.text()
+        kind = try mapping["kind"]?.text()
         splits = try mapping["splits"].map { Set(try $0.texts()) }
         until = try mapping["until"].map(Self.day)
         line = field.line

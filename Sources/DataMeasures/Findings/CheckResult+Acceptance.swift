@@ -76,7 +76,9 @@ extension CheckResult {
         var result = self
         result.verdict = verdictOfOpenFindings
         guard result.verdict > .pass else {
-            (result.summary, result.advice, result.isRepairable) = ("accepted: " + summary, nil, false)
+            result.summary = "accepted: " + summary
+            result.advice = nil
+            result.isRepairable = false
             return result
         }
         let open = findings.filter(\.isOpen)

@@ -17,7 +17,9 @@ struct Finding: Codable, Equatable, Sendable {
         var total: Int?
 
         init(_ value: Double, unit: String, total: Int? = nil) {
-            (self.value, self.unit, self.total) = (value.isFinite ? max(0, value) : 0, unit, total)
+            self.value = value.isFinite ? max(0, value) : 0
+            self.unit = unit
+            self.total = total
         }
 
         init(rows: Int, of total: Int) { self.init(Double(rows), unit: Self.rowsUnit, total: total) }
@@ -79,7 +81,8 @@ extension [Finding] {
     /// None is worse than its check's verdict. If none is as bad, one for the whole check is added, so that
     /// accepting the others cannot hide what caused that verdict.
     func completed(for verdict: Verdict) -> [Finding] {
-        var (merged, indices) = ([Finding](), [Finding.Identity: Int]())
+        var merged = [Finding]()
+        var indices = [Finding.Identity: Int]()
         for var finding in self where finding.size.value > 0 || finding.verdict > .pass {
             finding.verdict = Swift.min(finding.verdict, verdict)
             guard let index = indices[finding.identity] else {

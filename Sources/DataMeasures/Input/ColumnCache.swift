@@ -115,7 +115,9 @@ final class ColumnCache {
     }
 
     private func computeProfiles() -> [[ColumnProfile]] {
-        let (splits, cached, commonTypes) = (splits, codes, commonTypes)
+        let splits = splits
+        let cached = codes
+        let commonTypes = commonTypes
         let columns = Dictionary(grouping: splits.flatMap(\.table.columns), by: \.name)
         // Text columns take longest, so start them first to balance the threads.
         let names = columns.keys.sorted { a, b in

@@ -64,7 +64,8 @@ extension RowSample {
     func features<Converted: Sendable>(
         _ kinds: [(name: String, kind: FeatureKind)], in tables: [Int], _ convert: @Sendable (Feature) -> Converted?
     ) -> [Converted] {
-        let (splits, rows) = (tables.map { data.input[table: $0] }, rows)
+        let splits = tables.map { data.input[table: $0] }
+        let rows = rows
         return parallelMap(kinds.count, threads: data.settings.threads) { index in
             let (name, kind) = kinds[index]
             return convert(Feature(splits.map { $0.table[name]! }, rows: rows, kind: kind))

@@ -79,7 +79,8 @@ final class MeasuredData: MeasurementContext {
     func similarRows(_ scope: SimilarityScope) -> SimilarRows {
         if let cached = similar[scope] { return cached }
         let computed = SimilarRows(similarityTexts(scope), threads: settings.threads)
-        (similar[scope], joinedTexts[scope]) = (computed, nil)
+        similar[scope] = computed
+        joinedTexts[scope] = nil
         return computed
     }
 

@@ -68,7 +68,8 @@ extension MeasurementContext {
 
     /// The columns with the text of the input and of the target.
     var textColumns: [String] {
-        let (text, answer) = (roles.text?.column, roles.answer?.column)
+        let text = roles.text?.column
+        let answer = roles.answer?.column
         return [text, answer == text ? nil : answer].compactMap { $0 }.filter(hasColumn)
     }
 

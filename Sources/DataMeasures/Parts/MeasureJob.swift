@@ -34,11 +34,18 @@ package struct MeasureJob: Codable {
         self.cleaning = cleaning
         self.layout = layout
         self.roles = roles
-        (separator, hasHeader) = (options.tables.separator, options.tables.hasHeader)
-        (encoding, sheet, exactLabels) = (options.tables.encoding, options.tables.sheet, options.exactLabels)
-        (checks, exampleLimit, thresholds) = (settings.checks, settings.exampleLimit, settings.thresholds)
-        (identityTerms, lexicon) = (settings.identityTerms, settings.lexicon)
-        (declared, takesSnapshot) = (settings.declared, settings.takesSnapshot)
+        separator = options.tables.separator
+        hasHeader = options.tables.hasHeader
+        encoding = options.tables.encoding
+        sheet = options.tables.sheet
+        exactLabels = options.exactLabels
+        checks = settings.checks
+        exampleLimit = settings.exampleLimit
+        thresholds = settings.thresholds
+        identityTerms = settings.identityTerms
+        lexicon = settings.lexicon
+        declared = settings.declared
+        takesSnapshot = settings.takesSnapshot
     }
 
     package init(_ plan: Plan) throws { self = try plan.options(as: MeasureJob.self) }
@@ -100,7 +107,9 @@ package struct MeasureJob: Codable {
         var settings = MeasureSettings(
             checks: checks, threads: threads, exampleLimit: exampleLimit, thresholds: thresholds,
             identityTerms: identityTerms, lexicon: lexicon)
-        (settings.declared, settings.takesSnapshot, settings.runsInMemoryChecks) = (declared, takesSnapshot, false)
+        settings.declared = declared
+        settings.takesSnapshot = takesSnapshot
+        settings.runsInMemoryChecks = false
         return settings
     }
 }

@@ -42,7 +42,8 @@ struct Population {
     /// - Parameter areIncluded: Returns one element for each row that a part has of the split.
     static func rows(of split: Int, named name: String, areIncluded: @escaping (MeasuredData) -> [Bool]) -> Population {
         Population(name: "\(name).\(split)", table: split) { part in
-            let (hashes, areIncluded) = (part.rowHashes(split), areIncluded(part))
+            let hashes = part.rowHashes(split)
+            let areIncluded = areIncluded(part)
             let rows = hashes.indices.filter { areIncluded[$0] }
             return Candidates(rows: rows, hashes: rows.map { hashes[$0] })
         }

@@ -93,7 +93,8 @@ extension ColumnProfile {
     ///
     /// - Parameter table: The index of the column's table in `values`.
     init(_ column: Column, _ values: ValueCounts, table: Int) {
-        let (type, form) = (StorageType(column), TextForm(column))
+        let type = StorageType(column)
+        let form = TextForm(column)
         let summary = ValueSummary(values, table: table, type: type, form: form)
         self.init(column.name, rows: column.count, values: summary, type: type, form: form)
     }

@@ -28,7 +28,8 @@ struct NumberSummary: Mergeable, Sendable {
         order = OrderStatistics(range, table: table) { count in
             Distribution.levels.flatMap { Quantile.ranks(count: count, $0) }
         }
-        var (sum, distinct) = (0.0, 0)
+        var sum = 0.0
+        var distinct = 0
         var top: [Frequency] = []
         let limit = ColumnProfile.topLimit
         range.tables[table].forEachWeighted { sum += kind.number($0) * Double($1) }

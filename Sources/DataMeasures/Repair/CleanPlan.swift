@@ -120,7 +120,8 @@ public struct CleanPlan: Sendable {
         var rows = [[(split: Int, row: Int)]](repeating: [], count: rules.outputs.count)
         var changes: [Change] = []
         try Self.outcomes(whole, rules, similar).forEachRow { source, outcome in
-            let (split, row) = (source.address.table, source.address.ordinal)
+            let split = source.address.table
+            let row = source.address.ordinal
             if let to = outcome.to { rows[to].append((split, row)) }
             guard let cause = outcome.cause else { return }
             changes.append(
@@ -128,7 +129,9 @@ public struct CleanPlan: Sendable {
                     split: split, row: row, to: outcome.to, reason: cause.reason, explanation: cause.explanation,
                     kept: outcome.kept.map { ($0.table, $0.ordinal) }))
         }
-        (splits, self.rows, self.changes) = (rules.outputs, rows, changes)
+        splits = rules.outputs
+        self.rows = rows
+        self.changes = changes
         let staying = whole.splits.indices.filter { rules.isPreserved[$0] }.compactMap { split -> String? in
             guard let count = rules.flagged?.count(in: split), count > 0 else { return nil }
             return

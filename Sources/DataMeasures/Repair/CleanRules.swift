@@ -52,7 +52,8 @@ struct CleanRules {
         outputs = divides ? Stratification.splits.map(\.name) : splits.map(\.name)
         let columns = splits.map { Set($0.columnNames) }
         coversColumns = columns.map { own in columns.map { own.isSuperset(of: $0) } }
-        (training, maxLoss) = (data.trainingSplit, options.maxLoss)
+        training = data.trainingSplit
+        maxLoss = options.maxLoss
         let input = data.variants.contains(.prompts) ? .prompts : data.inputVariants.last
         let whole = data.variants.contains(.normalised) ? .normalised : data.variants.first
         try data.startEarly(data.hasNuances)
@@ -75,7 +76,10 @@ struct CleanRules {
         let hasDetectedGroups = data.roles.groups.contains { $0.choice != .given }
         let isByTime = try periods != nil || hasDetectedGroups && data.splitDesigns().contains(where: \.kind.isByTime)
         relations = RowRelation.all(data, inputEquality: isChance[1] ? nil : input).filter { $0.dropsRows || !isByTime }
-        (self.divides, self.benchmark, self.strata, self.comparesTexts) = (divides, benchmark, strata, comparesTexts)
+        self.divides = divides
+        self.benchmark = benchmark
+        self.strata = strata
+        self.comparesTexts = comparesTexts
     }
 
     /// A cleaned copy would lack the files that were not read, unless the settings accept that.

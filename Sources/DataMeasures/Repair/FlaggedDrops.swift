@@ -14,7 +14,8 @@ struct FlaggedDrops {
         let (checks, rules) = try Self.resolve(names, settings)
         var settings = settings
         settings.checks = checks.union(rules.map { RuleCheck($0).id })
-        (settings.takesSnapshot, settings.triesRepair) = (false, false)
+        settings.takesSnapshot = false
+        settings.triesRepair = false
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
@@ -49,14 +50,16 @@ struct FlaggedDrops {
     static func resolve(_ names: [String], _ settings: MeasureSettings) throws(DatasetError)
         -> (checks: Set<String>, rules: [Rule])
     {
-        var (checks, rules) = (Set<String>(), [Rule]())
+        var checks = Set<String>()
+        var rules = [Rule]()
         let runnable = Set(Measures.checkIDs + settings.rules.map { RuleCheck($0).id })
         // A rule's name may have commas.
         for name in names.flatMap({ name in
             settings.rules.contains { $0.name == name }
                 ? [name] : name.split(separator: ",").map { String($0.drop { $0 == " " }) }
         }) {
-            let (matching, named) = (Measures.checkIDs(matching: name), settings.rules.filter { $0.name == name })
+            let matching = Measures.checkIDs(matching: name)
+            let named = settings.rules.filter { $0.name == name }
             checks.formUnion(runnable.intersection(matching))
             rules += named
             guard named.isEmpty, runnable.isDisjoint(with: matching) else { continue }

@@ -130,7 +130,8 @@ package struct Findings: Encodable {
             return room >= 0
         }.map { rows in
             rows.map { address in
-                let (split, row) = (input.splits[address.split], address.row)
+                let split = input.splits[address.split]
+                let row = address.row
                 let text = input.roles.textIsAnswer ? nil : input.inputText(at: address)
                 let line = flagged.lines.first { $0.address == address }
                 // A flagged label is shown as the file spells it, not as it was merged with others.

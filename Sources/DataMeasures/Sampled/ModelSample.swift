@@ -23,7 +23,9 @@ final class ModelSample {
 
     /// - Parameter rows: The rows of each split of `data`.
     init(_ data: MeasuredData, rows: [[Int]], layout: ModelColumns) {
-        (self.data, self.rows, self.layout) = (data, rows, layout)
+        self.data = data
+        self.rows = rows
+        self.layout = layout
         available = data.outline.splits.map(\.rowCount)
         ranges = rows.reduce(into: []) { ranges, rows in
             let start = ranges.last?.upperBound ?? 0
@@ -111,7 +113,8 @@ final class ModelSample {
     }
 
     func packed(_ texts: [[UInt8]]) -> PackedTexts {
-        var (bytes, offsets) = ([UInt8](), [0])
+        var bytes = [UInt8]()
+        var offsets = [0]
         bytes.reserveCapacity(texts.reduce(0) { $0 + $1.count })
         for text in texts {
             bytes += text

@@ -17,7 +17,8 @@ extension ColumnRoles {
             probabilities: others.probabilities ?? probabilities, audio: others.audio ?? audio,
             split: others.split ?? (hasSplits ? nil : split))
         roles.input = namesInput ? others.input : list(input, [])
-        (roles.target, roles.ignored) = (list(target, others.target), list(ignored, others.ignored))
+        roles.target = list(target, others.target)
+        roles.ignored = list(ignored, others.ignored)
         roles.mayBeAbsent = mayBeAbsent.subtracting(others.specifiedColumns).subtracting(taken)
         return roles
     }

@@ -105,14 +105,17 @@ package struct SettingsDraft {
         var lines = ["# The roles of the columns."]
         func add(_ key: String, _ found: [ColumnRoles.Role], unless doubt: @autoclosure () -> String? = nil) {
             guard let first = found.first else { return }
-            let (line, doubt) = (Self.line(key, found.map(\.column)), first.choice == .given ? nil : doubt())
+            let line = Self.line(key, found.map(\.column))
+            let doubt = first.choice == .given ? nil : doubt()
             let origin = first.choice == .given ? "" : "  # found \(first.choice.rawValue)"
             lines.append(doubt.map { "# \(line)\(origin); \($0)" } ?? line + origin)
         }
         func failure(_ check: String, naming change: (inout ColumnRoles) -> Void, _ doubt: String) -> String? {
-            var (named, settings) = (roles, settings)
+            var named = roles
+            var settings = settings
             change(&named)
-            (settings.checks, settings.takesSnapshot) = ([check], false)
+            settings.checks = [check]
+            settings.takesSnapshot = false
             let dataset = Dataset(splits: input.splits, votes: input.votes, roles: named)
             return Measures.run(dataset, settings: settings).verdict == .fail ? doubt : nil
         }
@@ -171,7 +174,8 @@ package struct SettingsDraft {
         var settings = settings
         settings.declared = try SettingsFile(YAMLField(node: node, path: "", file: "", code: "internal")) { _ in nil }
             .declarations
-        (settings.checks, settings.takesSnapshot) = (Set(RuleCheck.allCases.map(\.id)), false)
+        settings.checks = Set(RuleCheck.allCases.map(\.id))
+        settings.takesSnapshot = false
         let report = Measures.run(input, settings: settings)
         try report.requireComplete()
         let broken = report.checks.flatMap { result in

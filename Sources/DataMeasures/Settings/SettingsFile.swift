@@ -118,8 +118,11 @@ package struct SettingsFile {
         guard field("data") == nil || splits.isEmpty else {
             throw field("data")!.error("the file also names the files of each split; keep only one of the two")
         }
-        (configuration, references) = (try field("config")?.text(), try paths(field("reference")))
-        (terms, lexicon, compare) = (try path("terms"), try path("lexicon"), try path("compare"))
+        configuration = try field("config")?.text()
+        references = try paths(field("reference"))
+        terms = try path("terms")
+        lexicon = try path("lexicon")
+        compare = try path("compare")
         let separator = try field("separator").map { field in
             guard let byte = TableOptions.separator(named: try field.text()) else {
                 throw field.expected("a single character such as ';', or tab")
@@ -150,9 +153,9 @@ package struct SettingsFile {
             groups: try columns("group").map { ColumnRoles.Role($0) }, time: try role("time"),
             protected: try columns("protected").map { ColumnRoles.Role($0) },
             probabilities: try field("probabilities")?.text(), audio: try role("audio"), split: try role("split"))
-        (roles.input, roles.target, roles.ignored) = (
-            try columns("input"), try columns("target"), try columns("ignore")
-        )
+        roles.input = try columns("input")
+        roles.target = try columns("target")
+        roles.ignored = try columns("ignore")
         roleFields = named
     }
 

@@ -81,7 +81,8 @@ struct SortedKeys: Codable, Sendable {
     /// - Precondition: There are no weights yet.
     func compacted(_ indices: Range<Int>) -> SortedKeys {
         let slice = SortedKeys(keys: Array(keys[indices]), weights: [])
-        var (distinct, weights): ([UInt64], [Int]) = ([], [])
+        var distinct: [UInt64] = []
+        var weights: [Int] = []
         slice.forEachDistinct { key, count in
             distinct.append(key)
             weights.append(count)

@@ -119,7 +119,9 @@ package struct VoteTable: Sendable {
         let codes = parallelMap(voteColumns.count, threads: voteColumns.count) {
             ValueCodes([answeredColumns[$0]]).ordered()
         }
-        (tasks, workers, labels) = (codes[0], codes[1], codes[2])
+        tasks = codes[0]
+        workers = codes[1]
+        labels = codes[2]
         coded = CodedVotes(items: tasks.codes[0], workers: workers.codes[0], labels: labels.codes[0])
     }
 

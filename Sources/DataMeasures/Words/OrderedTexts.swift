@@ -38,7 +38,8 @@ struct OrderedTexts: Sendable {
         (hashes, sizes) = Self.digests(column, threads: threads)
         order = rows.map { Int32($0) }
         isCopy = Array(repeating: false, count: column.count)
-        (totalCount, distinctCount) = (available, available)
+        totalCount = available
+        distinctCount = available
     }
 
     /// The hash of each row's normalised text, or 0 if it has none.

@@ -103,7 +103,8 @@ struct WordBreaker: ~Copyable {
         // The start of a word that goes on in the next run.
         var openWord: Int?
         text.forEachRunOfWordBytes(from: first) { run in
-            let (start, end) = (openWord ?? run.lowerBound, run.upperBound)
+            let start = openWord ?? run.lowerBound
+            let end = run.upperBound
             // Some punctuation continues a word if it is between two letters or two digits.
             if end &+ 1 < text.count, text[end] != 0x20, case let before = kind(text[end &- 1]),
                 kind(text[end &+ 1]) == before,

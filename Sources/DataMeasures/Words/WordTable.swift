@@ -60,11 +60,13 @@ struct WordTable: Sendable {
     }
 
     private mutating func addLong(_ range: Range<Int>, of text: UnsafeRawBufferPointer) -> Int32 {
-        let (start, end) = (range.lowerBound, range.upperBound)
+        let start = range.lowerBound
+        let end = range.upperBound
         let count = (range.count + 7) / 8
         // A fast path for words of 9 to 16 bytes, with the same key as the loop below.
         if count == 2 {
-            let (first, second) = (Self.chunk(start, end, text), Self.chunk(start + 8, end, text))
+            let first = Self.chunk(start, end, text)
+            let second = Self.chunk(start + 8, end, text)
             return add(
                 key: ByteHash.hash(word: second, seed: ByteHash.hash(word: first, seed: 0)) | Self.longMark, times: 1,
                 append: {

@@ -85,7 +85,8 @@ struct ExtraColumns {
         guard question.isVoted, question.each == nil else { return [] }
         return SoftLabels(question).columns.map { column in
             ExportColumn("\(question.name)_\(column.name)", column.type, column.meaning) { record in
-                let (whole, task) = (record.example, record.example.task)
+                let whole = record.example
+                let task = record.example.task
                 guard let label = task.label(of: question) else { return .null }
                 let example = Example(
                     key: whole.key, ordinal: whole.ordinal, split: whole.split, group: whole.group, chunk: whole.chunk,

@@ -68,7 +68,8 @@ struct FormColumns {
     }
 
     private func voted(_ question: QuestionSettings) -> [ExportColumn] {
-        let (type, name) = (ColumnType(question.question.valueType), Markdown.code(question.name))
+        let type = ColumnType(question.question.valueType)
+        let name = Markdown.code(question.name)
         let support = question.tolerantSupport(of: name) ?? "the votes for \(name), or for its weakest part"
         let columns = [
             column("", of: question, type, question.meaning) { task in

@@ -56,12 +56,15 @@ package struct VersionTable: Sendable {
         } catch {
             throw ExportError(store: error)
         }
-        let (kind, form, view) = (project.kind, part ?? project.form, FormView(project))
+        let kind = project.kind
+        let form = part ?? project.form
+        let view = FormView(project)
         var votesByQuestion: [String: VoteBatch] = [:]
         var fileKeys: Set<String> = []
         var batches: [Split: ExampleBatch] = [:]
         var areReviewed: [TaskID: Bool] = [:]
-        var (hasPassages, hasRecordings) = (false, false)
+        var hasPassages = false
+        var hasRecordings = false
         let pages = ExamplePages(of: frozen, in: store, pageLength: pageLength, view: view)
         try await pages.read { (page) throws(ExportError) in
             for example in page where isIncluded(example.ordinal) {

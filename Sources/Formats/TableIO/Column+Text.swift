@@ -57,7 +57,8 @@ extension UTF8Column {
             for index in rows.indices { ends[index + 1] = ends[index] + range(rows[index]).count }
         }
         let copied = [UInt8](unsafeUninitializedCapacity: ends[rows.count]) { buffer, length in
-            let (target, isSparse) = (UnsafeMutableRawBufferPointer(buffer), rows.count < count / 4)
+            let target = UnsafeMutableRawBufferPointer(buffer)
+            let isSparse = rows.count < count / 4
             withCells { cells in
                 for (row, start) in zip(rows, ends) {
                     UnsafeMutableRawBufferPointer(rebasing: target[start...])

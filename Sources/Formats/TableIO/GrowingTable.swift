@@ -64,8 +64,10 @@ private struct GrowingColumn {
             storedTypes += repeatElement(.unspecified, count: runLength - storedTypes.count)
             storedTypes += part.storedTypesAsText
         }
-        (count, isNested) = (count + part.count, isNested || part.isNested)
-        (runType, runLength) = (part.storage.fieldType, runLength + part.count)
+        count = count + part.count
+        isNested = isNested || part.isNested
+        runType = part.storage.fieldType
+        runLength = runLength + part.count
         switch part.storage {
         case .utf8(let cells), .binary(let cells): texts.append(contentsOf: cells, progress: progress)
         case .int64(let cells): integers.append(contentsOf: cells, progress: progress)
@@ -92,6 +94,11 @@ private struct GrowingColumn {
             }
         finishedRuns.append(Column(name: name, storage: storage, validity: validity).stored(as: storedTypes))
         storedTypes = []
-        (runLength, texts, integers, reals, flags, validity) = (0, UTF8Column(), [], [], [], [])
+        runLength = 0
+        texts = UTF8Column()
+        integers = []
+        reals = []
+        flags = []
+        validity = []
     }
 }

@@ -81,7 +81,8 @@ extension Column {
 
 extension UTF8Column {
     fileprivate static func joined(_ columns: [UTF8Column]) -> UTF8Column {
-        var (bytes, offsets) = ([UInt8](), CellOffsets())
+        var bytes = [UInt8]()
+        var offsets = CellOffsets()
         bytes.reserveCapacity(columns.reduce(0) { $0 + $1.bytes.count })
         offsets.reserveCapacity(columns.reduce(1) { $0 + $1.count })
         for column in columns {

@@ -57,7 +57,9 @@ public struct UTF8Column: Sendable {
 
     /// - Parameter offsets: Those that the texts would have if they were stored.
     package init(composing texts: any ComposedTexts, offsets: [Int]) {
-        (stored, composition, bounds) = ([], Composition(texts), CellOffsets(offsets))
+        stored = []
+        composition = Composition(texts)
+        bounds = CellOffsets(offsets)
     }
 
     /// All cells, back to back.
@@ -78,7 +80,10 @@ public struct UTF8Column: Sendable {
     package var byteCount: Int { bounds[count] }
 
     public mutating func append(_ row: some Sequence<UInt8>) {
-        if composition != nil { (stored, composition) = (composedBytes, nil) }
+        if composition != nil {
+            stored = composedBytes
+            composition = nil
+        }
         stored.append(contentsOf: row)
         bounds.append(stored.count)
         if !isKnownUniquelyReferenced(&widened) { widened = WidenedOffsets() }

@@ -19,7 +19,10 @@ package struct YAMLNode {
     package var content: Content
     package var origin: Origin
 
-    package init(content: Content, origin: Origin = .inferred) { (self.content, self.origin) = (content, origin) }
+    package init(content: Content, origin: Origin = .inferred) {
+        self.content = content
+        self.origin = origin
+    }
 
     package static func scalar(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text)) }
     package static func list(_ elements: [YAMLNode]) -> YAMLNode { YAMLNode(content: .list(elements)) }

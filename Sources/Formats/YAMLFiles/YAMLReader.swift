@@ -58,7 +58,8 @@ package struct YAMLReader {
         }
         defer { yaml_event_delete(&event) }
         mark = event.start_mark
-        let (sizeBefore, origin) = (size, YAMLNode.Origin.line(mark.line + 1))
+        let sizeBefore = size
+        let origin = YAMLNode.Origin.line(mark.line + 1)
         try grow(by: Self.sizeOfNode, depth: depth)
         let (content, height): (YAMLNode.Content, Int)
         let anchor: UnsafeMutablePointer<UInt8>?
@@ -75,7 +76,8 @@ package struct YAMLReader {
             try grow(by: scalar.length, depth: depth)
             let text = String(decoding: UnsafeBufferPointer(start: scalar.value, count: scalar.length), as: UTF8.self)
             let isNull = !isKey && scalar.style == YAML_PLAIN_SCALAR_STYLE && ["", "~", "null"].contains(text)
-            (content, height) = (isNull ? .null : .scalar(text), 0)
+            content = isNull ? .null : .scalar(text)
+            height = 0
             anchor = scalar.anchor
         case YAML_SEQUENCE_START_EVENT:
             (content, height) = try list(depth: depth + 1)
@@ -98,7 +100,9 @@ package struct YAMLReader {
 
     /// A value gets the line of its key.
     private mutating func mapping(depth: Int) throws(YAMLError) -> (YAMLNode.Content, height: Int) {
-        var (members, keys, height) = ([YAMLNode.Member](), Set<String>(), 0)
+        var members = [YAMLNode.Member]()
+        var keys = Set<String>()
+        var height = 0
         while let key = try next(depth: depth, isKey: true) {
             guard let name = key.value.text else { throw error("a key is no text; put it in quotes") }
             guard keys.insert(name).inserted else { throw error("the key '\(name.prefix(40))' is repeated; keep one") }

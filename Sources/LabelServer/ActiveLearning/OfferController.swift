@@ -163,8 +163,12 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
         let terms = offer.terms
         id = offer.id
         model = offer.selection.model
-        (budget, projectTasks, sampleSize) = (terms.budget, terms.projectTasks, terms.sampleSize)
-        (look, risk, isDeclared) = (terms.look, OfferService.risk(of: terms), terms.isDeclared)
+        budget = terms.budget
+        projectTasks = terms.projectTasks
+        sampleSize = terms.sampleSize
+        look = terms.look
+        risk = OfferService.risk(of: terms)
+        isDeclared = terms.isDeclared
         tasks = offer.labels.values.map(\.tasks).reduce(0, +)
         choices = terms.choices
         maxErrors = terms.maxErrors
@@ -172,7 +176,9 @@ private struct OfferJSON: Codable, Sendable, NamedSchema {
         labels = offer.labels.sorted { ($1.value.tasks, $0.key) < ($0.value.tasks, $1.key) }.map {
             Label(label: $0.key, tasks: $0.value.tasks, accuracy: share([$0.value]))
         }
-        (isCurrent, isAccepted, createdAt) = (offer.isCurrent, offer.isAccepted, offer.createdAt.dateTime)
+        isCurrent = offer.isCurrent
+        isAccepted = offer.isAccepted
+        createdAt = offer.createdAt.dateTime
         isBoundLost = offer.lostBound != nil
         changedTasks =
             if case .labelsChanged(let tasks) = offer.lostBound { Array(tasks.prefix(Self.maxListed)) } else { [] }

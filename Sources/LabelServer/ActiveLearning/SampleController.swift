@@ -121,14 +121,19 @@ private struct SampleJSON: Codable, Sendable, NamedSchema {
     let excluded: Int
 
     init(_ sample: LabeledSample) {
-        (share, unit, comesFirst) = (sample.settings.share, sample.settings.unit, sample.settings.comesFirst)
+        share = sample.settings.share
+        unit = sample.settings.unit
+        comesFirst = sample.settings.comesFirst
         tasks = sample.size
         lost = sample.lost.map(SampleGapJSON.init)
         isDrawKnown = sample.settings.isDrawKnown
-        (settled, open, contested) = (sample.count(.settled), sample.count(.open), sample.count(.contested))
+        settled = sample.count(.settled)
+        open = sample.count(.open)
+        contested = sample.count(.contested)
         undecided = Array(sample.undecided.prefix(Self.maxListed))
         isComplete = sample.isComplete
         isRepresentative = sample.isRepresentative(measuredOn: sample.measurable.count)
-        (projectTasks, excluded) = (sample.projectTasks, sample.excluded)
+        projectTasks = sample.projectTasks
+        excluded = sample.excluded
     }
 }

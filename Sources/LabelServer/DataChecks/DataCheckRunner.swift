@@ -53,7 +53,8 @@ final class DataCheckRunner: Sendable {
     ) async throws {
         runs.withLock { $0[id]?.progress = 0 }
         try await data.withScratchFolder(for: "check") { scratch in
-            let (input, output) = (scratch + "/request.json", scratch + "/written")
+            let input = scratch + "/request.json"
+            let output = scratch + "/written"
             try await blocking { try JSONEncoder().encode(request).write(to: URL(filePath: input)) }
             let job = ChildJob<Output>.dataCheck(step, in: folder, request: input, to: output)
             let result = try await processes.run(job, in: scratch) { [self] fraction in

@@ -145,7 +145,10 @@ struct DataCheckService: Sendable {
     }
 
     private func measure(_ check: inout DataCheck, of owner: User, with settings: DataCheck.Settings) async throws {
-        (check.state, check.failure, check.settings, check.outcome) = (.checking, nil, settings, nil)
+        check.state = .checking
+        check.failure = nil
+        check.settings = settings
+        check.outcome = nil
         let results = folders.path(of: check) + "/results"
         let run = DataCheck.Run(settings: settings, accepted: check.accepted ?? [])
         try await blocking { FolderTree.remove(results) }
@@ -190,7 +193,9 @@ struct DataCheckService: Sendable {
                 throw DomainError.conflict("The likely wrong labels have no project yet; create it first.")
             }
             let project = try await store.projects.project(linked)
-            (check.state, check.failure, check.corrected) = (.correcting, nil, nil)
+            check.state = .correcting
+            check.failure = nil
+            check.corrected = nil
             start(
                 "correct", on: check, of: owner, writing: folders.path(of: check) + "/results/corrected",
                 request: {
@@ -204,7 +209,8 @@ struct DataCheckService: Sendable {
     private func settledLabels(in project: Project, for reader: User) async throws -> [String: String] {
         var filter = TaskFilter()
         filter.state = .settled
-        var (labels, cursor): ([String: String], TaskCursor?) = ([:], nil)
+        var labels: [String: String] = [:]
+        var cursor: TaskCursor? = nil
         repeat {
             let page = try await store.review.searchTasks(
                 in: project, matching: filter, order: TaskOrder(), after: cursor, limit: Self.pageSize,
@@ -234,7 +240,10 @@ struct DataCheckService: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 let message = runner.message(for: error)
-                _ = try? await change(check.id, of: owner) { ($0.state, $0.failure) = (.failed, message.stored) }
+                _ = try? await change(check.id, of: owner) {
+                    $0.state = .failed
+                    $0.failure = message.stored
+                }
             }
         }
     }
@@ -297,7 +306,8 @@ struct DataCheckService: Sendable {
     private func current(_ check: DataCheck) -> DataCheck {
         guard [.checking, .correcting].contains(check.state), !runner.isRunning(check.id) else { return check }
         var check = check
-        (check.state, check.failure) = (.failed, Message("The server was restarted meanwhile; try again.").stored)
+        check.state = .failed
+        check.failure = Message("The server was restarted meanwhile; try again.").stored
         return check
     }
 

@@ -19,12 +19,14 @@ struct DownloadService: Sendable {
         let download = try await layout(format, separator: separator)
         let workbook = format == .xlsx ? try WorkbookWriter(header: download.table.names) : nil
         return ResponseBody { writer in
-            var (pending, cursor) = (download.header, TaskCursor?.none)
+            var pending = download.header
+            var cursor = TaskCursor?.none
             repeat {
                 let (rows, next) = try await page(of: download, after: cursor)
                 pending += try await blocking { try workbook?.append(rows) ?? download.lines(of: rows) }
                 if !pending.isEmpty { try await writer.write(ByteBuffer(bytes: pending)) }
-                (pending, cursor) = ([], next)
+                pending = []
+                cursor = next
             } while cursor != nil
             if let workbook { try await writer.write(ByteBuffer(bytes: workbook.finish())) }
             try await writer.finish(nil)
@@ -33,7 +35,8 @@ struct DownloadService: Sendable {
 
     func summary() async throws -> TableSummaryJSON {
         let download = try await layout(.table, separator: .comma)
-        var (summary, cursor) = (TableSummaryJSON(header: download.table.names), TaskCursor?.none)
+        var summary = TableSummaryJSON(header: download.table.names)
+        var cursor = TaskCursor?.none
         repeat {
             let (rows, next) = try await page(of: download, after: cursor)
             summary.add(rows)

@@ -18,7 +18,8 @@ struct LabeledTable: Sendable {
 
     /// - Parameter imported: The names in the metadata of the project's items.
     init(_ sources: [SourceHeader], imported: [String], of project: Project, hasModelLabels: Bool) {
-        let (fields, texts) = (project.form.named.fields.map(\.name), project.form.fields.map(\.name))
+        let fields = project.form.named.fields.map(\.name)
+        let texts = project.form.fields.map(\.name)
         var known: Set<String> = []
         ownNames = sources.flatMap { source -> [String] in
             guard source.columns.isEmpty else { return source.columns.map(\.name) }

@@ -78,7 +78,8 @@ struct TaskDownload: Sendable {
 
     func lines(of rows: [[JSONValue]]) throws -> [UInt8] {
         guard format == .jsonl else { return rows.flatMap(csvLine) }
-        let (encoder, keys) = (JSONEncoder.api, ownNames + ["metadata"])
+        let encoder = JSONEncoder.api
+        let keys = ownNames + ["metadata"]
         var bytes: [UInt8] = []
         for row in rows {
             bytes += try encoder.encode(JSONValue.object(Dictionary(zip(keys, row)) { first, _ in first }))
@@ -110,7 +111,8 @@ struct TaskDownload: Sendable {
         func text(_ value: String?) -> JSONValue { value.map(JSONValue.string) ?? .null }
         func count(_ value: Int?) -> JSONValue { value.map { .integer(Int64($0)) } ?? .null }
         func seconds(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
-        let (chunk, label) = (row.chunk, row.consensus)
+        let chunk = row.chunk
+        let label = row.consensus
         return [
             .integer(row.id.value), text(row.item), text(row.state.rawValue), text(chunk.filename), text(row.group),
             seconds(chunk.start), seconds(chunk.end), text(chunk.text), text(chunk.a), text(chunk.b),

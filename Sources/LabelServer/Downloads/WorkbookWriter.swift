@@ -57,7 +57,8 @@ final class WorkbookWriter: @unchecked Sendable {
 
     private func beginSheet() throws {
         sheetCount += 1
-        (rowCount, sheetBytes) = (0, 0)
+        rowCount = 0
+        sheetBytes = 0
         try zip.beginMember(named: "xl/" + WorkbookParts.path(ofSheet: sheetCount))
         try zip.write(WorkbookParts.declaration + WorkbookParts.sheetStart)
         try write(header.map(JSONValue.string))

@@ -59,7 +59,10 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
     private init?(_ question: QuestionSettings, _ standings: [QuestionStanding], label: FormAnswer?) {
         let undecided = standings.first { $0.state == .open } ?? standings.first { $0.state == .contested }
         guard let weakest = undecided ?? standings.min(by: { $0.support < $1.support }) else { return nil }
-        (state, support, votes, reason) = (weakest.state, weakest.support, weakest.votes, weakest.reason)
+        state = weakest.state
+        support = weakest.support
+        votes = weakest.votes
+        reason = weakest.reason
         elements = question.each.map { _ in
             standings.map {
                 Element(

@@ -25,7 +25,8 @@ struct TaskExplanation: Sendable {
     /// - Parameter policy: The project's policy, with the task's own maximum number of answers.
     init(_ detail: TaskDetail, of question: any Question, policy: QuorumPolicy) {
         if let reasonWithoutVote = Self.reasonWithoutVote(detail) {
-            (reason, words) = (reasonWithoutVote, nil)
+            reason = reasonWithoutVote
+            words = nil
             return
         }
         // Explain only the answers that took part in the vote.
@@ -38,14 +39,14 @@ struct TaskExplanation: Sendable {
         }
         // `quorum` is the method of a label on which enough whole answers agreed.
         if policy.match != .word || detail.consensus?.method == QuorumDecision.Method.quorum.rawValue {
-            (reason, words) = (question.reason(for: answers.map { ($0.answer, $0.key) }, policy: policy), nil)
+            reason = question.reason(for: answers.map { ($0.answer, $0.key) }, policy: policy)
+            words = nil
         } else {
             let vote = WordQuorum.decide(answers.map(\.answer), policy: policy)
             if let consensus = detail.consensus, vote.text == nil {
                 // The label stays, although today's rules for words and spellings would not give it.
-                (reason, words) = (
-                    "Every word had at least \(consensus.support) of \(consensus.votes) votes when it settled.", nil
-                )
+                reason = "Every word had at least \(consensus.support) of \(consensus.votes) votes when it settled."
+                words = nil
                 return
             }
             let isOutdated = detail.task.state == .contested && vote.text != nil

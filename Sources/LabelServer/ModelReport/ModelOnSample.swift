@@ -16,7 +16,8 @@ struct ModelOnSample: Sendable {
 
     init(_ model: String, _ predictions: SamplePredictions, on sample: LabeledSample, in project: Project) {
         let question = project.question
-        var (drafts, byUnit) = (DraftAccuracy(), SampleAccuracy())
+        var drafts = DraftAccuracy()
+        var byUnit = SampleAccuracy()
         for member in sample.measurable {
             guard let key = predictions.latest[member.task]?.key,
                 let comparison = LabelComparison(key, label: member.label, by: question, hasWords: project.hasWords)

@@ -54,7 +54,8 @@ struct LookupService: Sendable {
                     + "example by source or speaker.")
         }
         return try await data.withScratchFolder(for: "lookup") { folder in
-            let (received, decoded) = ("\(folder)/recording", "\(folder)/decoded.wav")
+            let received = "\(folder)/recording"
+            let decoded = "\(folder)/decoded.wav"
             _ = try await ReceivedFile(recording, at: received, limit: UploadLimit(bytes: maxBytes), durably: false)
             try await run(.decode(received, to: decoded, in: folder), in: folder)
             let request = LookupRequest(project: reader.project, conditions: filter, text: nil, recording: decoded)

@@ -34,9 +34,14 @@ struct TaskFilterParameters: Sendable {
 
     func filter(of request: Request) throws -> TaskFilterJSON {
         var filter = TaskFilterJSON()
-        (filter.q, filter.label, filter.state) = try (request[q], request[label], request[state])
-        (filter.group, filter.since, filter.before) = try (request[group], request[since], request[before])
-        (filter.minAgreement, filter.maxAgreement) = try (request[minAgreement], request[maxAgreement])
+        filter.q = try request[q]
+        filter.label = try request[label]
+        filter.state = try request[state]
+        filter.group = try request[group]
+        filter.since = try request[since]
+        filter.before = try request[before]
+        filter.minAgreement = try request[minAgreement]
+        filter.maxAgreement = try request[maxAgreement]
         filter.question = try request[question]
         filter.source = try request[source].map { SourceID(Int64($0)) }
         filter.annotator = try request[annotator].map { UserID(Int64($0)) }

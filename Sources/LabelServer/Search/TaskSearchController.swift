@@ -135,7 +135,8 @@ struct TaskSearchController: Controller {
     private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
         let service = try await downloads(
             matching: filters.filter(of: request).validated(), revealing: request[reveal] == .true, for: context)
-        let (format, separator) = try (request[self.format] ?? .csv, request[self.separator] ?? .comma)
+        let format = try request[self.format] ?? .csv
+        let separator = try request[self.separator] ?? .comma
         // A page names the labeled table after its project, which it can only do if the header has no name.
         let name = "; filename=\"tasks-\(context.project).\(format.rawValue)\""
         let headers: HTTPFields = [

@@ -43,7 +43,8 @@ extension ImportFormat {
         if let found = FileKind(path: input.path, name: input.name), found.isPlaceholder(named: input.name) {
             throw ImportError(TableError(found, path: input.path, needing: .data))
         }
-        let (kind, settings) = (context.project.form.plainKind, context.settings)
+        let kind = context.project.form.plainKind
+        let settings = context.settings
         let expectsTranscripts =
             kind == .transcription || context.project.asksForSegments || settings.transcripts.cut != nil
             || context.store == nil && context.isPreview

@@ -30,17 +30,21 @@ extension TurnFile {
     package init(reading path: String, encoding: String?) throws {
         let file = try TranscriptFile(path, format: .rttm, options: TableOptions(encoding: encoding))
         self.init(path: path, notes: (file.notes + file.losses).map(\.text))
-        var (empty, unnamed, hasChannels) = (0, 0, false)
+        var empty = 0
+        var unnamed = 0
+        var hasChannels = false
         for transcript in file.transcripts {
             var turns: [TimedSegment] = []
             for segment in transcript.segments {
-                let (start, end) = (Int((segment.start * 1000).rounded()), Int((segment.end * 1000).rounded()))
+                let start = Int((segment.start * 1000).rounded())
+                let end = Int((segment.end * 1000).rounded())
                 if start < end { turns.append(TimedSegment(start: start, end: end, track: segment.speaker ?? "<NA>")) }
                 if segment.speaker == nil { unnamed += 1 }
                 if segment.channel != nil { hasChannels = true }
             }
             empty += transcript.segments.count - turns.count
-            let (name, speakers) = (transcript.recording ?? "", Set(turns.map(\.track)).count)
+            let name = transcript.recording ?? ""
+            let speakers = Set(turns.map(\.track)).count
             guard speakers <= Self.maxSpeakers else {
                 throw CommandFailure(
                     "too_large",

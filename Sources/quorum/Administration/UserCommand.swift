@@ -85,7 +85,8 @@ struct UserInviteCommand: AsyncParsableCommand {
                 return try await InvitationService(store: store).invite(
                     to: project, as: role, hours: hours, by: user, actorRole: actorRole)
             }
-            let (path, expiresAt) = ("/invitation#\(secret.text)", pending.invitation.expiresAt)
+            let path = "/invitation#\(secret.text)"
+            let expiresAt = pending.invitation.expiresAt
             let url = publicURL?.url(of: path)
             let fields = ["expires_at": expiresAt.iso8601, "path": path, "url": url].compactMapValues { $0 }
             try options.show(fields, text: url ?? path)

@@ -25,7 +25,8 @@ struct DataCheckCommand: ParsableCommand {
         ) async throws {
             _ = ResourceLimits.forbidNetwork()
             let request = try JSONDecoder().decode(Request.self, from: Data(contentsOf: URL(filePath: request)))
-            let (folder, output) = (URL(filePath: folder).absoluteURL.path, URL(filePath: output).absoluteURL.path)
+            let folder = URL(filePath: folder).absoluteURL.path
+            let output = URL(filePath: output).absoluteURL.path
             try await limits.run {
                 try FileManager.default.createDirectory(atPath: output, withIntermediateDirectories: false)
                 guard FileManager.default.changeCurrentDirectoryPath(folder + "/files") else {

@@ -15,7 +15,8 @@ struct MapReduceStartCommand: ParsableCommand {
         init?(argument: String) {
             let fields = argument.split(separator: "=", maxSplits: 1)
             guard fields.count == 2, let parts = Int(fields[1]) else { return nil }
-            (split, self.parts) = (String(fields[0]), parts)
+            split = String(fields[0])
+            self.parts = parts
         }
     }
 
@@ -88,7 +89,8 @@ struct MapReduceStartCommand: ParsableCommand {
                 settings: settings,
                 cleaning: clean ? cleanOptions : nil)
             if !clean {
-                (job.failOn, job.compare) = (file?.failOn, file?.compare.map { URL(filePath: $0).absoluteURL.path })
+                job.failOn = file?.failOn
+                job.compare = file?.compare.map { URL(filePath: $0).absoluteURL.path }
             }
             try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
         }

@@ -85,7 +85,8 @@ struct InitCommand: AsyncParsableCommand {
         func components(_ path: String) -> [String] {
             URL(filePath: path).absoluteURL.standardizedFileURL.resolvingSymlinksInPath().pathComponents
         }
-        let (file, target) = (URL(filePath: out), URL(filePath: path))
+        let file = URL(filePath: out)
+        let target = URL(filePath: path)
         let folder = components(out == StandardOutput.name ? "." : file.deletingLastPathComponent().path)
         // The last component may be a link that is meant to be followed anew each time.
         let isNamed = !["", ".", ".."].contains(path.split(separator: "/").last ?? "")

@@ -18,7 +18,8 @@ struct MemoryOptions: ParsableArguments {
     var temporary: String?
 
     /// What the checks need beside the data, and how many times its size the data usually takes.
-    private static let (fixedBytes, usualExpansion) = (500_000_000, 3)
+    private static let fixedBytes = 500_000_000
+    private static let usualExpansion = 3
     private static let machine = MachineMemory()
 
     /// The limit that was given, or else the memory that was available at the start.

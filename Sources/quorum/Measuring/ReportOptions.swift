@@ -47,7 +47,8 @@ struct ReportOptions: ParsableArguments {
 
     /// Takes from a settings file what the options leave open.
     mutating func fill(failOn: String?, compare: String?) {
-        (self.failOn, self.compare) = (self.failOn ?? failOn, self.compare ?? compare)
+        self.failOn = self.failOn ?? failOn
+        self.compare = self.compare ?? compare
     }
 
     /// Validates output files. A report may overwrite only another report, because any other file could be data.

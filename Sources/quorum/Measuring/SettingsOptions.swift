@@ -49,10 +49,19 @@ extension ColumnOptions {
     /// - Parameter hasSplits: Whether files define the splits, so that no column can.
     mutating func fill(from settings: SettingsFile, hasSplits: Bool) {
         let roles = settings.roles.overridden(by: roles, hasSplits: hasSplits)
-        (label, text, id, time) = (roles.label?.column, roles.text?.column, roles.id?.column, roles.time?.column)
-        (audio, split, probabilities) = (roles.audio?.column, roles.split?.column, roles.probabilities)
-        (group, protected) = (roles.groups.map(\.column), roles.protected.map(\.column))
-        (input, target, ignore, mayBeAbsent) = (roles.input, roles.target, roles.ignored, roles.mayBeAbsent.sorted())
+        label = roles.label?.column
+        text = roles.text?.column
+        id = roles.id?.column
+        time = roles.time?.column
+        audio = roles.audio?.column
+        split = roles.split?.column
+        probabilities = roles.probabilities
+        group = roles.groups.map(\.column)
+        protected = roles.protected.map(\.column)
+        input = roles.input
+        target = roles.target
+        ignore = roles.ignored
+        mayBeAbsent = roles.mayBeAbsent.sorted()
         if reference.isEmpty { reference = settings.references }
     }
 }
@@ -60,7 +69,9 @@ extension ColumnOptions {
 extension FileOptions {
     mutating func fill(from settings: SettingsFile) {
         let tables = settings.reading.tables
-        (header, separator) = (header ?? tables.hasHeader, separator ?? tables.separator)
-        (encoding, sheet) = (encoding ?? tables.encoding, sheet ?? tables.sheet)
+        header = header ?? tables.hasHeader
+        separator = separator ?? tables.separator
+        encoding = encoding ?? tables.encoding
+        sheet = sheet ?? tables.sheet
     }
 }

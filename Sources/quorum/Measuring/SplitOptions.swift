@@ -8,12 +8,16 @@ struct SplitOptions: ParsableArguments {
         let name: String
         let path: String
 
-        init(name: String, path: String) { (self.name, self.path) = (name, path) }
+        init(name: String, path: String) {
+            self.name = name
+            self.path = path
+        }
 
         init?(argument: String) {
             let parts = argument.split(separator: "=", maxSplits: 1)
             guard parts.count == 2 else { return nil }
-            (name, path) = (String(parts[0]), String(parts[1]))
+            name = String(parts[0])
+            path = String(parts[1])
         }
     }
 

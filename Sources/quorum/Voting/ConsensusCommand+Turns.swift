@@ -13,7 +13,8 @@ extension ConsensusCommand {
         try checkTurnOptions()
         let policy = try parsedPolicy(match: .frame, normalisation: nil)
         let start = ContinuousClock.now
-        let (paths, encoding) = (inputs, files.encoding)
+        let paths = inputs
+        let encoding = files.encoding
         let answers = try parallelMap(paths.count, threads: ProcessInfo.processInfo.activeProcessorCount) { index in
             Result { try TurnFile(reading: paths[index], encoding: encoding) }
         }.map { try $0.get() }

@@ -176,7 +176,8 @@ struct ConsensusCommand: ParsableCommand {
     }
 
     static func timing(from start: ContinuousClock.Instant, readingEnd: ContinuousClock.Instant) -> String {
-        let (reading, deciding) = (readingEnd - start, ContinuousClock.now - readingEnd)
+        let reading = readingEnd - start
+        let deciding = ContinuousClock.now - readingEnd
         return String(format: "Read in %.3fs, decided in %.3fs", reading / .seconds(1), deciding / .seconds(1))
     }
 

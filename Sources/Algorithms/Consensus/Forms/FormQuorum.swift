@@ -22,7 +22,8 @@ struct FormQuorum {
             let answer = form.values(in: $0.answer)
             return (answer, $0.key == $0.answer ? answer : form.values(in: $0.key))
         }
-        var (asked, limit) = (form.questions, policy.max)
+        var asked = form.questions
+        var limit = policy.max
         if form.hasGrown {
             asked = form.neededQuestions(after: self.answers.first?.answer) + form.questions.filter(\.isRetired)
             limit -= form.extraSlots(after: self.answers.map(\.answer))
@@ -54,7 +55,9 @@ struct FormQuorum {
     }
 
     var decision: QuorumDecision {
-        var (wanted, support, isContested) = (0, answers.count, false)
+        var wanted = 0
+        var support = answers.count
+        var isContested = false
         for ballot in ballots {
             switch ballot.decision.outcome {
             case .open(let own): wanted = max(wanted, own)

@@ -69,7 +69,8 @@ package struct ShiftScan {
 
     /// The shifted stretches among some consecutive rows, strongest first.
     package func stretches(in rows: Range<Int>, offsets: [Int], minZ: Double) -> [Stretch] {
-        var (found, remaining) = ([Stretch](), [rows])
+        var found = [Stretch]()
+        var remaining = [rows]
         while found.count < Self.maxStretches, let rows = remaining.popLast() {
             let all = views.flatMap { view in offsets.compactMap { strongest(in: rows, offset: $0, view) } }
             guard let best = all.max(by: { $0.z < $1.z }), best.z >= minZ else { continue }
@@ -82,15 +83,18 @@ package struct ShiftScan {
     /// Tries windows of 32, 64, … rows, and then finds the edges of the best.
     private func strongest(in rows: Range<Int>, offset: Int, _ view: [Int: [Double]]) -> Stretch? {
         guard rows.count >= Self.minWindow else { return nil }
-        let (own, other) = (view[0]![rows], view[offset]![rows])
+        let own = view[0]![rows]
+        let other = view[offset]![rows]
         func sums(_ values: some Sequence<Double>) -> [Double] { values.reduce(into: [0]) { $0.append($0.last! + $1) } }
-        let (ownSums, otherSums) = (sums(own), sums(other))
+        let ownSums = sums(own)
+        let otherSums = sums(other)
         let squares = sums(zip(own, other).map { ($1 - $0) * ($1 - $0) })
         var best = (z: 0.0, mean: 0.0, start: 0, size: 0)
         for size in sequence(first: Self.minWindow, next: { $0 < rows.count ? min(2 * $0, rows.count) : nil }) {
             for start in Array(stride(from: 0, to: rows.count - size, by: size / 4)) + [rows.count - size] {
                 func total(_ sums: [Double]) -> Double { sums[start + size] - sums[start] }
-                let (fit, gain) = (total(otherSums), total(otherSums) - total(ownSums))
+                let fit = total(otherSums)
+                let gain = total(otherSums) - total(ownSums)
                 guard gain > fit / 2 else { continue }
                 // In a smooth series the gain hardly varies, so its variance counts as at least 1 a row.
                 let z = min(gain / max(total(squares), Double(size)).squareRoot(), fit / Double(size).squareRoot())
@@ -161,7 +165,9 @@ private struct TargetSimilarity {
     init(_ targets: ShiftScan.Targets, rows: Int) {
         self.rows = rows
         switch targets {
-        case .texts(let words, _): (kind, comparer) = (.texts, SampleWords.Comparer(words))
+        case .texts(let words, _):
+            kind = .texts
+            comparer = SampleWords.Comparer(words)
         case .labels(let label) where label.numbers != nil: kind = .ranks(label.ranks.map { $0.isNaN ? 0 : $0 - 0.5 })
         case .labels(let label):
             let total = Double(label.counts.reduce(0, +))
@@ -182,7 +188,8 @@ private struct TargetSimilarity {
         case .ranks(let ranks): return others.reduce(0) { $0 + ranks[row] * ranks[$1] }
         case .classes(let codes, let shares, let chance):
             return others.reduce(0) { sum, other in
-                let (a, b) = (codes[row], codes[other])
+                let a = codes[row]
+                let b = codes[other]
                 return a < 0 || b < 0 ? sum : sum + (a == b ? 1 : 0) - shares[a] - shares[b] + chance
             }
         }

@@ -8,7 +8,8 @@ extension TraitColumn {
     /// beyond a gap: they are more than those that it cannot place.
     package func cells(swappedWith other: TraitColumn) -> [Int] {
         guard isText, other.isText, min(filledCount, other.filledCount) >= Minority.minCells else { return [] }
-        let (own, others) = (evidence(against: other), other.evidence(against: self))
+        let own = evidence(against: other)
+        let others = other.evidence(against: self)
         let rows = (0..<count).filter { !bags[$0].isEmpty && !other.bags[$0].isEmpty }
         let scores = zip(own, others).map(+)
         let usual = SampleColumn(name, numbers: scores).median(of: rows)

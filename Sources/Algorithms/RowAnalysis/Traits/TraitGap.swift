@@ -30,7 +30,8 @@ package struct TraitGap {
     }
 
     private func isWide(cells: Double) -> Bool {
-        let (low, high) = (min(shares.base, shares.other), max(shares.base, shares.other))
+        let low = min(shares.base, shares.other)
+        let high = max(shares.base, shares.other)
         if case .contains = trait, low == 0, high >= 0.15, high * cells >= 50 { return true }
         return high >= 0.3 && low <= high / 20 || low <= 0.7 && 1 - high <= (1 - low) / 50
     }

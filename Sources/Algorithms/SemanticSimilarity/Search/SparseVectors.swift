@@ -38,11 +38,13 @@ package struct SparseVectors: Sendable {
                 guard remaining > 0 else { break }
                 let index = Int(entries[entry].index)
                 let read = min(remaining, Int(lengths[index]))
-                (starts[index + 1], remaining) = (max(starts[index + 1], read), remaining - read)
+                starts[index + 1] = max(starts[index + 1], read)
+                remaining = remaining - read
             }
         }
         for index in 0..<dimension { starts[index + 1] += starts[index] }
-        var (next, postings) = (starts, [Entry](repeating: Entry(index: 0, weight: 0), count: starts[dimension]))
+        var next = starts
+        var postings = [Entry](repeating: Entry(index: 0, weight: 0), count: starts[dimension])
         for (position, vector) in vectors.enumerated() {
             for entry in entries[range(of: vector)] where next[Int(entry.index)] < starts[Int(entry.index) + 1] {
                 postings[next[Int(entry.index)]] = Entry(index: Int32(position), weight: entry.weight)
@@ -99,7 +101,8 @@ private struct PartialScores {
     private var touched: [Int32]
 
     init(_ postings: SparseVectors, budget: Int) {
-        (self.postings, self.budget) = (postings, budget)
+        self.postings = postings
+        self.budget = budget
         scores = Array(repeating: 0, count: postings.dimension)
         touched = Array(repeating: 0, count: postings.dimension + 1)
     }

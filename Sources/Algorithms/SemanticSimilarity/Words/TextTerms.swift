@@ -19,11 +19,13 @@ struct TextTerms: Sendable {
     static func all(in texts: PackedTexts, withPairs: Bool = false, threads: Int) -> [TextTerms] {
         let blocks = (0..<texts.count).blocks(threads: threads, maxSize: blockLength)
         return parallelMap(blocks.count, threads: threads) { index in
-            var (hasher, hashes) = (WordHasher(), [UInt64]())
+            var hasher = WordHasher()
+            var hashes = [UInt64]()
             let rows: [(Range<Int>, UInt64, Int)] = texts.withCells { cells in
                 blocks[index].map { row in
                     hasher.read(cells[row])
-                    let (start, words) = (hashes.count, hasher.words.prefix(maxCount))
+                    let start = hashes.count
+                    let words = hasher.words.prefix(maxCount)
                     let isUnspaced = 2 * hasher.letterWords > hasher.words.count
                     let terms = isUnspaced ? pairs(of: words) : words
                     let progress = Double(row + 1 - blocks[index].lowerBound) / Double(blocks[index].count)
@@ -69,8 +71,11 @@ extension SparseVectors {
     ///
     /// - Parameter rows: The texts to weigh. The others get empty vectors.
     init(weighing texts: [TextTerms], at rows: [Int32], threads: Int) {
-        var (numbers, frequencies, lastRows) = (KeyNumbers(), [Int32](), [Int32]())
-        var (numbered, ranges) = ([Int32](), [Range<Int>](repeating: 0..<0, count: texts.count))
+        var numbers = KeyNumbers()
+        var frequencies = [Int32]()
+        var lastRows = [Int32]()
+        var numbered = [Int32]()
+        var ranges = [Range<Int>](repeating: 0..<0, count: texts.count)
         numbered.reserveCapacity(rows.reduce(0) { $0 + texts[Int($1)].hashes.count })
         for row in rows {
             let start = numbered.count
@@ -100,7 +105,8 @@ extension SparseVectors {
         let blocks = texts.indices.blocks(threads: threads, maxSize: 1024)
         let empty = (entries: [Entry](), offsets: [0])
         let all = parallelReduce(blocks.count, threads: threads, into: empty) { [numbered, ranges] index in
-            var (entries, lengths) = ([Entry](), [Int]())
+            var entries = [Entry]()
+            var lengths = [Int]()
             for range in ranges[blocks[index]] {
                 var keys = numbered[range].map { UInt64(places[Int($0)]) << 32 | UInt64($0) }
                 RadixSort.sort(&keys)

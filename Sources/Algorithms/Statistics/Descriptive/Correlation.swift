@@ -9,16 +9,20 @@ package enum Correlation {
         guard count > 2 else { return nil }
         return x.withUnsafeBufferPointer { x in
             y.withUnsafeBufferPointer { y in
-                var (meanX, meanY) = (0.0, 0.0)
+                var meanX = 0.0
+                var meanY = 0.0
                 for row in 0..<count {
                     meanX += x[row]
                     meanY += y[row]
                 }
                 meanX /= Double(count)
                 meanY /= Double(count)
-                var (xx, yy, xy) = (0.0, 0.0, 0.0)
+                var xx = 0.0
+                var yy = 0.0
+                var xy = 0.0
                 for row in 0..<count {
-                    let (dx, dy) = (x[row] - meanX, y[row] - meanY)
+                    let dx = x[row] - meanX
+                    let dy = y[row] - meanY
                     xx += dx * dx
                     yy += dy * dy
                     xy += dx * dy
@@ -42,8 +46,10 @@ package enum Correlation {
         let gram = centredGramMatrix(columns, value)
         return columns.indices.map { a in
             columns.indices.map { b in
-                let (first, second) = (min(a, b), max(a, b))
-                let (xx, yy) = (gram[first][first], gram[second][second])
+                let first = min(a, b)
+                let second = max(a, b)
+                let xx = gram[first][first]
+                let yy = gram[second][second]
                 guard xx.isFinite, yy.isFinite else { return pearson(columns[a].map(value), columns[b].map(value))?.r }
                 guard xx > 0, yy > 0, columns[a].count > 2 else { return nil }
                 return max(-1, min(1, gram[second][first] / xx.squareRoot() / yy.squareRoot()))

@@ -32,7 +32,10 @@ package struct Distribution: Codable, Sendable {
     @usableFromInline
     package init(count: Int, _ spread: Spread, quantiles: [Double]) {
         self.count = count
-        (min, max, mean, histogram) = (spread.min, spread.max, spread.mean, spread.histogram)
+        min = spread.min
+        max = spread.max
+        mean = spread.mean
+        histogram = spread.histogram
         std = spread.standardDeviation(count: count)
         self.quantiles = quantiles
     }

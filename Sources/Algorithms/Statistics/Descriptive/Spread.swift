@@ -26,12 +26,15 @@ package struct Spread: Codable, Sendable {
         var start = indices.lowerBound
         while start < indices.upperBound {
             let current = bin(of: entry(start).value)
-            var (end, limit) = (start + 1, indices.upperBound)
+            var end = start + 1
+            var limit = indices.upperBound
             while end < limit {
                 let middle = (end + limit) / 2
                 if bin(of: entry(middle).value) == current { end = middle + 1 } else { limit = middle }
             }
-            var (squares, error, total) = (sumOfSquares, roundingError, 0)
+            var squares = sumOfSquares
+            var error = roundingError
+            var total = 0
             for index in start..<end {
                 let (value, count) = entry(index)
                 squares += (value - mean) * (value - mean) * Double(count)

@@ -39,19 +39,22 @@ package struct PowerLaw: Codable, Sendable {
     }
 
     private init(alpha: Double, xmin: Int, distance: Double, tail: Int) {
-        (self.alpha, self.xmin, self.distance, self.tail) = (alpha, xmin, distance, tail)
+        self.alpha = alpha
+        self.xmin = xmin
+        self.distance = distance
+        self.tail = tail
     }
 
     /// Finds the alpha at which the derivative of -ln zeta(alpha, xmin) equals the mean logarithm, by Newton's method.
     private static func maximumLikelihoodAlpha(meanLog: Double, xmin: Double) -> Double {
         let step = 1e-5
-        var (low, high) = (1.0001, 12.0)
+        var low = 1.0001
+        var high = 12.0
         // The continuous approximation is close already.
         var alpha = min(high, max(low, 1 + 1 / (meanLog - log(xmin - 0.5))))
         for _ in 0..<45 {
-            let (before, after) = (
-                log(HurwitzZeta.value(alpha - step, xmin)), log(HurwitzZeta.value(alpha + step, xmin))
-            )
+            let before = log(HurwitzZeta.value(alpha - step, xmin))
+            let after = log(HurwitzZeta.value(alpha + step, xmin))
             let excess = (before - after) / (2 * step) - meanLog
             let curvature = (before + after - 2 * log(HurwitzZeta.value(alpha, xmin))) / (step * step)
             if excess > 0 { low = alpha } else { high = alpha }
@@ -143,7 +146,8 @@ package struct PowerLaw: Codable, Sendable {
                 return Int(min(1e15, start * pow(1 - generator.unit(), -1 / (law.alpha - 1))))
             }
             let share = Int(position * Double(Self.shares))
-            var (low, high) = (guide[share], guide[share + 1])
+            var low = guide[share]
+            var high = guide[share + 1]
             while low < high {
                 let middle = (low + high) / 2
                 if cumulative[middle] > position { high = middle } else { low = middle + 1 }

@@ -38,7 +38,8 @@ struct ClassificationTree {
         nodes[node].threshold = Midpoint.between(rows[split - 1].value, rows[split].value)
         let left = grow(rows[..<split], level: level + 1)
         let right = grow(rows[split...], level: level + 1)
-        (nodes[node].left, nodes[node].right) = (left, right)
+        nodes[node].left = left
+        nodes[node].right = right
         return node
     }
 

@@ -42,7 +42,8 @@ package struct KneserNey: Sendable {
             all.removeLast(all.count - distinct)
             nGrams = all
             let counts = zip(totals.dropFirst(), totals).lazy.map { $0 - $1 }
-            let (once, twice) = (Double(counts.count { $0 == 1 }), Double(counts.count { $0 == 2 }))
+            let once = Double(counts.count { $0 == 1 })
+            let twice = Double(counts.count { $0 == 2 })
             if once > 0 { discount = once / (once + 2 * twice) }
         }
 

@@ -19,7 +19,8 @@ package struct WordPermutations: Sendable {
     ///   - totals: How often each word occurs in them.
     ///   - clusters: The texts that stay together.
     package init(texts: [ArraySlice<Int32>], totals: [Int], clusters: [[Int]]) {
-        (self.texts, self.totals) = (texts, totals)
+        self.texts = texts
+        self.totals = totals
         clusterMembers = clusters.flatMap { $0 }
         clusterStarts = clusters.reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.count) }
     }
@@ -64,7 +65,8 @@ package struct WordPermutations: Sendable {
     private func draw(_ size: Int, seed: Int, _ body: (_ text: Int) -> Void) {
         var generator = SplitMix64(seed: UInt64(seed))
         var order = Array(0..<clusterStarts.count - 1)
-        var (index, missing) = (0, size)
+        var index = 0
+        var missing = size
         while missing > 0 {
             order.swapAt(index, Int.random(in: index..<order.count, using: &generator))
             for member in (clusterStarts[order[index]]..<clusterStarts[order[index] + 1]).prefix(missing) {

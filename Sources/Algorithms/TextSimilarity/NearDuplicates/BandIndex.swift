@@ -38,7 +38,8 @@ struct BandIndex {
         entries.forEachRun(by: key) { run in
             guard run.count <= maxBucketSize else { return oversizedBuckets.append(run.map(\.sketch).sorted()) }
             run.forEachPair { first, second in
-                let (a, b) = (min(first.sketch, second.sketch), max(first.sketch, second.sketch))
+                let a = min(first.sketch, second.sketch)
+                let b = max(first.sketch, second.sketch)
                 if isPlausible(sketches, Int(a), Int(b)) { pairs.append(CodePair.pack(a, b)) }
             }
         }

@@ -94,13 +94,19 @@ package struct Shingles: Sendable {
                 width = Self.charactersPerShingle
                 return hashes.refill(count: bytes.count - width + 1) { hash($0, count: Self.charactersPerShingle) }
             }
-            var (start, end) = (0, 0)
-            while width < shingleLength, end < bytes.count { (end, width) = (endOfScalar(at: end), width + 1) }
+            var start = 0
+            var end = 0
+            while width < shingleLength, end < bytes.count {
+                end = endOfScalar(at: end)
+                width = width + 1
+            }
             hashes.refill(maxCount: bytes.count + 1) { hashes in
                 var count = 0
                 while end <= bytes.count {
                     hashes[count] = hash(start, count: end &- start)
-                    (start, end, count) = (endOfScalar(at: start), endOfScalar(at: end), count + 1)
+                    start = endOfScalar(at: start)
+                    end = endOfScalar(at: end)
+                    count = count + 1
                 }
                 return count
             }

@@ -73,7 +73,8 @@ package enum TextNormaliser {
     private static func write(
         _ text: UnsafeRawBufferPointer, isComposed: Bool, to output: UnsafeMutableRawBufferPointer
     ) -> Int? {
-        var (position, count) = (0, 0)
+        var position = 0
+        var count = 0
         var followsSpace: Bool { count == 0 || output[count - 1] == 0x20 }
         func put(_ byte: UInt8) {
             output[count] = byte
@@ -87,7 +88,8 @@ package enum TextNormaliser {
                 count += length
                 if position == text.count { break }
             }
-            let (start, byte) = (position, text[position])
+            let start = position
+            let byte = text[position]
             guard byte >= 0x80 else {
                 // Of ASCII, only white space is left over.
                 if !followsSpace { put(0x20) }

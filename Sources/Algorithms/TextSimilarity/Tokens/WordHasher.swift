@@ -33,11 +33,14 @@ package struct WordHasher: Sendable {
 
     /// Counts the words of a text up to a limit, without reading much further.
     package static func countWords(in text: UnsafeRawBufferPointer, upTo limit: Int) -> Int {
-        var (hasher, count, start) = (WordHasher(), 0, 0)
+        var hasher = WordHasher()
+        var count = 0
+        var start = 0
         while count < limit, start < text.count {
             let end = text[min(start + 8 * limit, text.count)...].firstIndex(of: UInt8(ascii: " ")) ?? text.count
             hasher.read(.init(rebasing: text[start..<end]))
-            (count, start) = (count + hasher.words.count, end)
+            count = count + hasher.words.count
+            start = end
         }
         return min(count, limit)
     }

@@ -111,9 +111,8 @@ extension JSONCursor {
         case UInt8(ascii: "{"):
             var members: [String: JSONTree] = [:]
             try forEachMember { (cursor, key) throws(JSONError) in
-                let (name, value) = (
-                    String(decoding: key, as: UTF8.self), try cursor.readTree(dialect, depth: depth + 1)
-                )
+                let name = String(decoding: key, as: UTF8.self)
+                let value = try cursor.readTree(dialect, depth: depth + 1)
                 if dialect == .document || members.index(forKey: name) == nil { members[name] = value }
             }
             return .object(members)

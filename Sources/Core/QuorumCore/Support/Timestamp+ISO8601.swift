@@ -41,7 +41,8 @@ extension Timestamp {
             ISO8601Parser.dateTime(UnsafeRawBufferPointer($0), allowing: [.lowercase, .emptyFraction, .trailingColon])
         }
         guard let parsed, parsed.date.isValid else { return nil }
-        let (time, zone) = (parsed.time, parsed.zone)
+        let time = parsed.time
+        let zone = parsed.zone
         guard time.hour < 24, time.minute < 60, time.second < 60, zone.hours < 24, zone.minutes < 60 else { return nil }
         let sinceMidnight = time.nanosecondsSinceMidnight / 1_000_000 - zone.secondsFromUTC * 1000
         self.init(milliseconds: Int64(parsed.date.daysSinceEpoch) * Self.millisecondsPerDay + Int64(sinceMidnight))

@@ -46,7 +46,8 @@ struct AudioDuplicates: InMemoryCheck {
 
     private func flaggedRows(_ groups: RecordingGroups, _ split: Int) -> [FlaggedRow] {
         let identical = Set(duplicates(groups, split, .pcm).joined())
-        let (pcm, fingerprint) = (FlaggedRow.Reason("pcm"), FlaggedRow.Reason("fingerprint"))
+        let pcm = FlaggedRow.Reason("pcm")
+        let fingerprint = FlaggedRow.Reason("fingerprint")
         return duplicates(groups, split, .fingerprint).joined().map { row in
             FlaggedRow(
                 split: split, row: row, reason: identical.contains(row) ? pcm : fingerprint,

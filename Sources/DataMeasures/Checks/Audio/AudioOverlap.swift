@@ -86,7 +86,8 @@ struct AudioOverlap: InMemoryCheck {
         let isEqual = other == exact
         // There is no pair if the two match only through a third recording.
         let pair = groups.pairs.first { $0.a == min(exact, other) && $0.b == max(exact, other) }
-        let (from, otherSplit) = (data.splits[overlap.from], data.splits[overlap.other])
+        let from = data.splits[overlap.from]
+        let otherSplit = data.splits[overlap.other]
         let column = data.roles.audio?.column
         return .object(
             data.example(split: overlap.from, row: row)

@@ -100,7 +100,8 @@ struct CooccurrenceCounts {
 
     /// Returns the number of texts that contain both terms, in total and per word.
     func jointCount(_ a: Int, _ b: Int) -> (texts: Int, words: [Int32: Int]) {
-        var (texts, words) = (0, [Int32: Int]())
+        var texts = 0
+        var words = [Int32: Int]()
         for entry in termsOfText where entry.terms.contains(a) && entry.terms.contains(b) {
             texts += 1
             for word in Set(sample.texts[entry.text].words) { words[word, default: 0] += 1 }

@@ -108,7 +108,8 @@ struct LabelRate: Check {
 
     /// Returns the rarer of two labels. A tie goes to the one that sorts last, such as `yes` or `1`.
     private static func rarer(_ labels: LabelClasses) -> Int {
-        let (first, second) = (labels.counts.reduce(0) { $0 + $1[0] }, labels.counts.reduce(0) { $0 + $1[1] })
+        let first = labels.counts.reduce(0) { $0 + $1[0] }
+        let second = labels.counts.reduce(0) { $0 + $1[1] }
         return first < second ? 0 : 1
     }
 

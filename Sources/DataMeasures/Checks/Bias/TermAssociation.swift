@@ -133,7 +133,8 @@ struct TermAssociation: Check {
         let texts = columns.map { $0.asText() }
         let step = max(1, sample.texts.count / maxTextsForNames)
         for index in stride(from: 0, to: sample.texts.count, by: step) {
-            let (text, row) = (texts[sample.texts[index].table], sample.texts[index].row)
+            let text = texts[sample.texts[index].table]
+            let row = sample.texts[index].row
             for word in text.cell(row).split(whereSeparator: { !$0.isASCIILetter && $0 < 0x80 }) {
                 let key = word.map { $0.isASCIIUppercase ? $0 | 0x20 : $0 }
                 balance[key, default: 0] += word.first!.isASCIIUppercase ? 1 : -9

@@ -45,8 +45,12 @@ struct PersonalData: Check {
             _ scanned: ScannedColumn, index: Int, _ matches: PersonalDataMatches.Summary, _ all: ColumnTallies,
             in data: PartitionedData
         ) throws {
-            (self.index, split, column, self.matches) = (index, scanned.split, scanned.name, matches)
-            (rows, tallies) = (matches.rows, all.byKind)
+            self.index = index
+            split = scanned.split
+            column = scanned.name
+            self.matches = matches
+            rows = matches.rows
+            tallies = all.byKind
             // Discard the kinds whose valid checksums are explained by chance, but not card numbers written in groups.
             for (kind, tally) in all.byKind
             where tally.withoutChecksum == 0 && (tally.isByChance || scanned.isNumeric && tally.excess == 0) {

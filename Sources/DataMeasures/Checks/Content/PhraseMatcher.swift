@@ -102,7 +102,8 @@ struct PhraseSearch: ~Copyable {
         words.removeAll(keepingCapacity: true)
         for index in columns.indices {
             if index == known?.index {
-                let (codes, hashes) = (known!.words[row], known!.hashes)
+                let codes = known!.words[row]
+                let hashes = known!.hashes
                 words += [UInt64].tabulating(codes.count) { hashes[Int(codes[codes.startIndex &+ $0])] }
             } else {
                 PhraseMatcher.append(columns[index][row], breaker, to: &words)

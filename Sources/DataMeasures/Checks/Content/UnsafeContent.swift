@@ -37,7 +37,8 @@ struct UnsafeContent: Check {
             defaults + custom.filter { !defaults.contains($0) }
         }
         let categories = lexicon.keys.sorted()
-        let (limit, threads) = (data.settings.exampleLimit, data.settings.threads)
+        let limit = data.settings.exampleLimit
+        let threads = data.settings.threads
         let matches = data.parts.map { part in
             let matcher = PhraseMatcher(categories.map { lexicon[$0]! })
             return part.splits.enumerated().map { index, split in

@@ -94,7 +94,8 @@ struct ColumnDrift: Check {
     }
 
     private func verdict(_ comparison: Comparison, _ data: PartitionedData) -> Verdict {
-        let (drift, name) = (comparison.drift, comparison.drift.name)
+        let drift = comparison.drift
+        let name = comparison.drift.name
         guard drift.stabilityIndex >= data[Self.warnPSI, name], drift.adjustedP < data[Self.significance, name] else {
             return .pass
         }

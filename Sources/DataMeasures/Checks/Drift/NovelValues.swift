@@ -109,7 +109,8 @@ struct NovelValues: Check {
     private func flaggedRows(_ unseen: Novelty, _ data: MeasuredData) -> [FlaggedRow] {
         guard unseen.rows > 0 else { return [] }
         let values = data.paddedCodes(unseen.column)
-        let (codes, trainCounts) = (values.codes[unseen.split], values.counts(table: data.trainingSplit))
+        let codes = values.codes[unseen.split]
+        let trainCounts = values.counts(table: data.trainingSplit)
         let reason = FlaggedRow.Reason("unseen", column: unseen.column)
         return codes.indices.filter { codes[$0] >= 0 && trainCounts[Int(codes[$0])] == 0 }
             .map { FlaggedRow(split: unseen.split, row: $0, reason: reason) }
@@ -130,7 +131,8 @@ struct NovelValues: Check {
 
     /// Compares each split that has the column with training, if the column holds classes or categories.
     private func novelties(_ name: String, _ data: PartitionedData) throws -> [Novelty] {
-        let (train, isLabel) = (data.trainingSplit, name == data.roles.label?.column)
+        let train = data.trainingSplit
+        let isLabel = name == data.roles.label?.column
         guard try isLabel ? hasClasses(data) : isCategory(name, data) else { return [] }
         let splits = data.splits.indices.filter { $0 != train && data.outline.type(of: name, in: $0) != nil }
         let totals = try data.valueTotals(name).get()

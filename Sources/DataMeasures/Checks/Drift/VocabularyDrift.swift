@@ -109,9 +109,8 @@ struct VocabularyDrift: Check {
 
     private func comparison(_ sample: TextSample, pair: Int, threads: Int) -> Comparison? {
         let base = sample.texts.count { $0.table == 0 }
-        var (before, after) = (
-            [Int](repeating: 0, count: sample.vocabulary), [Int](repeating: 0, count: sample.vocabulary)
-        )
+        var before = [Int](repeating: 0, count: sample.vocabulary)
+        var after = [Int](repeating: 0, count: sample.vocabulary)
         for text in sample.texts {
             for word in text.words {
                 if text.table == 0 { before[Int(word)] += 1 } else { after[Int(word)] += 1 }
@@ -133,12 +132,14 @@ struct VocabularyDrift: Check {
 
     /// Returns the words whose frequency changed the most, by the z-score of their log odds ratio.
     private func shifts(_ sample: TextSample, _ before: [Int], _ after: [Int]) -> [WordShift] {
-        let (n, m) = (Double(before.reduce(0, +)), Double(after.reduce(0, +)))
+        let n = Double(before.reduce(0, +))
+        let m = Double(after.reduce(0, +))
         func logOdds(_ count: Double, _ prior: Double, _ total: Double) -> Double {
             log((count + prior) / (total + Self.priorWords - count - prior))
         }
         let scores = before.indices.map { word -> Double in
-            let (a, b) = (Double(before[word]), Double(after[word]))
+            let a = Double(before[word])
+            let b = Double(after[word])
             let prior = (a + b) / (n + m) * Self.priorWords
             return (logOdds(b, prior, m) - logOdds(a, prior, n)) / (1 / (a + prior) + 1 / (b + prior)).squareRoot()
         }

@@ -93,7 +93,8 @@ struct ExactDuplicates: Check {
     private func flaggedRows(_ data: MeasuredData) -> [FlaggedRow] {
         let identical = data.rowGroups(.raw)
         let groups = data.variants.contains(.normalised) ? data.rowGroups(.normalised) : identical
-        let (raw, normalised) = (FlaggedRow.Reason("raw"), FlaggedRow.Reason("normalised"))
+        let raw = FlaggedRow.Reason("raw")
+        let normalised = FlaggedRow.Reason("normalised")
         var rows: [FlaggedRow] = []
         for (split, nuances) in data.nuances().enumerated() {
             let repeated = groups.groupOfRow[split].enumerated().filter { groups.sizes[split][Int($1)] > 1 }

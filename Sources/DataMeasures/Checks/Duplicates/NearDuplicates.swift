@@ -103,7 +103,8 @@ struct NearDuplicates: Check {
     private func flaggedRows(_ similar: SimilarRows, _ graph: SimilarityGraph, _ split: Int) -> [FlaggedRow] {
         let clusters = SimilarClusters(similar, splits: [split])
         let isContained = graph.containedClasses(in: split)
-        let (near, contained) = (FlaggedRow.Reason("near"), FlaggedRow.Reason("contained"))
+        let near = FlaggedRow.Reason("near")
+        let contained = FlaggedRow.Reason("contained")
         var seen: Set<FlaggedRow.Group> = []
         var rows: [FlaggedRow] = []
         for (row, textClass) in similar.classOfRow[split].enumerated() where textClass >= 0 {

@@ -61,9 +61,11 @@ struct RepeatedIdentifiers: Check {
     }
 
     private func flaggedRows(_ column: String, _ data: MeasuredData) -> [FlaggedRow] {
-        let (values, reason) = (data.valueCodes(column), FlaggedRow.Reason("repeated", column: column))
+        let values = data.valueCodes(column)
+        let reason = FlaggedRow.Reason("repeated", column: column)
         return data.splits.indices.flatMap { split in
-            let (codes, counts) = (values.codes[split], values.counts(table: split))
+            let codes = values.codes[split]
+            let counts = values.counts(table: split)
             return codes.indices.filter { codes[$0] >= 0 && counts[Int(codes[$0])] > 1 }
                 .map { FlaggedRow(split: split, row: $0, reason: reason, group: .init(codes[$0], scope: split)) }
         }.keepingFirstOfEachGroup()

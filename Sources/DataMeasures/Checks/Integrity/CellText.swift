@@ -63,9 +63,13 @@ enum CellText {
     /// Whether the cell contains control characters, the replacement character, zero-width characters or mojibake
     /// (UTF-8 decoded as Latin-1, such as `Ã©` for `é`).
     static func isGarbled(_ cell: UnsafeRawBufferPointer) -> Bool {
-        var (position, previous): (Int, UInt32) = (0, 0)
+        var position: Int = 0
+        var previous: UInt32 = 0
         while case let next = cell.offset(from: position, ofFirst: { ~$0.matches(" ", "~") }), next < cell.count {
-            if next > position { (position, previous) = (next, 0) }
+            if next > position {
+                position = next
+                previous = 0
+            }
             let scalar = cell.nextScalar(at: &position).value
             switch scalar {
             case 0x09, 0x0A, 0x0D: break

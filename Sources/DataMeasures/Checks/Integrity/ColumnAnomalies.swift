@@ -27,7 +27,9 @@ struct ColumnAnomalies: Sendable {
         nullSpellings = isFreeText ? [] : counts.nullSpellings
         isConstant = counts.isConstant
         guard counts.isText else {
-            (cells, rules, variants) = (AnomalousCells(), nil, SpellingVariants())
+            cells = AnomalousCells()
+            rules = nil
+            variants = SpellingVariants()
             return
         }
         let (lengths, variants) = try together(
@@ -64,9 +66,8 @@ struct ColumnAnomalies: Sendable {
         let reasonOfKind = Dictionary(
             uniqueKeysWithValues: Anomaly.allCases.map { ($0, FlaggedRow.Reason($0.rawValue, column: name)) })
         var reasons = rules.anomalies(in: values).mapValues { $0.map { reasonOfKind[$0]! } }
-        let (null, variant) = (
-            FlaggedRow.Reason("null_spelling", column: name), FlaggedRow.Reason("variant", column: name)
-        )
+        let null = FlaggedRow.Reason("null_spelling", column: name)
+        let variant = FlaggedRow.Reason("variant", column: name)
         let groups = variants.count > 0 ? SpellingVariants.groups(values.stringCounts) : []
         let rareSpellings = Set(groups.flatMap { $0.spellings.dropFirst() }.map { Array($0.value.utf8) })
         codes.forEachValue { code, cell in

@@ -20,15 +20,19 @@ struct Contradictions {
     init?(_ data: PartitionedData) throws {
         let reader: (MeasuredData) -> Reader
         switch data.schema.shape {
-        case .preference: (fault, reader) = (.reversed, Self.preferences)
+        case .preference:
+            fault = .reversed
+            reader = Self.preferences
         case .tokens where data.schema.targetColumn != nil && !data.roles.rowsAreAnswers:
-            (fault, reader) = (.conflictingTags, Self.tags)
+            fault = .conflictingTags
+            reader = Self.tags
         case .multipleChoice where data.schema.input.contains { $0.role != .choices } && !data.roles.rowsAreAnswers:
             guard let label = data.labelColumn else { return nil }
             let zeros = try data.parts.reduce("contradictions.zeros") {
                 $0.splits.count { $0.table[label]?.asNumbers()?.contains(0) == true }
             }.get()
-            (fault, reader) = (.conflictingChoice, { Self.choices($0, first: zeros > 0 ? 0 : 1) })
+            fault = .conflictingChoice
+            reader = { Self.choices($0, first: zeros > 0 ? 0 : 1) }
         default: return nil
         }
         rows = data.parts.map { part -> [Claim] in
@@ -51,7 +55,8 @@ struct Contradictions {
         let prompts = part.rowKeys(.prompts)
         let answers = part.schema.target.prefix(2).map { part.rowKeys(by: [$0.column], normalised: true) }
         return { split, row in
-            let (chosen, rejected) = (answers[0][split][row], answers[1][split][row])
+            let chosen = answers[0][split][row]
+            let rejected = answers[1][split][row]
             return chosen == rejected ? nil : (prompts[split][row].adding(chosen.low &+ rejected.low).low, chosen.low)
         }
     }

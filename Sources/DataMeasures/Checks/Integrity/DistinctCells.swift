@@ -29,7 +29,9 @@ struct DistinctCells: Sendable {
         var counts = [Int](repeating: 0, count: codes?.count ?? 0)
         for rows in codes?.codes ?? [] { for code in rows where code >= 0 { counts[Int(code)] += 1 } }
         var isMissing = [Bool](repeating: false, count: counts.count)
-        var (isNumber, isPunctuation, isGarbled) = (isMissing, isMissing, isMissing)
+        var isNumber = isMissing
+        var isPunctuation = isMissing
+        var isGarbled = isMissing
         var lengths = [Int](repeating: 0, count: counts.count)
         let typed = columns.compactMap(\.typedCache.stored)
         let isTyped = typed.count == columns.count
@@ -43,8 +45,12 @@ struct DistinctCells: Sendable {
             isGarbled[code] = CellText.isGarbled(cell)
             lengths[code] = CellText.scalarCount(cell)
         }
-        (self.counts, self.isMissing, self.isNumber, self.lengths) = (counts, isMissing, isNumber, lengths)
-        (self.isPunctuation, self.isGarbled) = (isPunctuation, isGarbled)
+        self.counts = counts
+        self.isMissing = isMissing
+        self.isNumber = isNumber
+        self.lengths = lengths
+        self.isPunctuation = isPunctuation
+        self.isGarbled = isGarbled
     }
 
     init(_ name: String, in part: MeasuredData) {

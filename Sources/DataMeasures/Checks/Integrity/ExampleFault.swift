@@ -199,7 +199,8 @@ struct FaultyRows {
     }
 
     private mutating func findTagFaults(_ column: Column, tokenCounts: [Int]) {
-        var (miscounted, broken) = (Set(rows[.tagCount] ?? []), Set(rows[.tagSequence] ?? []))
+        var miscounted = Set(rows[.tagCount] ?? [])
+        var broken = Set(rows[.tagSequence] ?? [])
         for (row, tags) in Self.elements(of: column, areWords: true).enumerated() where !tags.isEmpty {
             if tags.count != tokenCounts[row] { miscounted.insert(row) }
             for (previous, tag) in zip([[]] + tags, tags) {
@@ -212,7 +213,8 @@ struct FaultyRows {
                 broken.insert(row)
             }
         }
-        (rows[.tagCount], rows[.tagSequence]) = (miscounted.sorted(), broken.sorted())
+        rows[.tagCount] = miscounted.sorted()
+        rows[.tagSequence] = broken.sorted()
     }
 
     /// The elements of each cell. A plain text is one element, or its words.

@@ -78,7 +78,8 @@ struct ImpossibleNumbers: Check {
         var measurement = Measurement(
             symptoms, otherwise: "no impossible numbers in \(Wording.count(all.count, "column"))",
             exampleLimit: data.settings.exampleLimit)
-        (measurement.columns, measurement.possibleCauses) = (found.map(\.limits.column), ["drift.columns"])
+        measurement.columns = found.map(\.limits.column)
+        measurement.possibleCauses = ["drift.columns"]
         return .measured(measurement)
     }
 
@@ -96,7 +97,8 @@ struct ImpossibleNumbers: Check {
     }
 
     private func symptom(_ fault: Fault, _ count: Count, _ limits: Limits) -> Symptom {
-        let (cells, first) = (Wording.count(count.rows, "cell"), count.first.sorted[0].text)
+        let cells = Wording.count(count.rows, "cell")
+        let first = count.first.sorted[0].text
         let usual =
             limits.range.usual.map { ", while most are from \(Float($0.lowerBound)) to \(Float($0.upperBound))" } ?? ""
         let (summary, advice) =

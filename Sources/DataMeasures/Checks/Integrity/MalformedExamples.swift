@@ -56,7 +56,8 @@ struct MalformedExamples: Check {
                 return Count(rows: own.count, first: Smallest(own, limit: limit))
             }
         }.get()
-        let (counts, isIOB1) = (try own.get(), try balance.get() < 0)
+        let counts = try own.get()
+        let isIOB1 = try balance.get() < 0
         let found = data.splits.indices.flatMap { split in
             ExampleFault.allCases.compactMap { fault -> Entry? in
                 guard let count = fault == contradictions?.fault ? contested?[split] : counts[split][fault],
@@ -79,7 +80,8 @@ struct MalformedExamples: Check {
         }.prefix(limit)
         let described = try data.describe("\(id).examples", shown.map(\.row))
         let table = table(data)
-        let (wholeFaulty, wholeContested) = (try faulty.whole, try contradictions?.rows.whole)
+        let wholeFaulty = try faulty.whole
+        let wholeContested = try contradictions?.rows.whole
         return .measured(
             Measurement(
                 verdict: findings.map(\.verdict).max() ?? .pass,

@@ -61,7 +61,9 @@ struct Outliers: Check {
     }
 
     private func measure(_ sample: RowSample, _ columns: [OutlierColumn]) -> CheckOutcome {
-        let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
+        let data = sample.data
+        let rows = sample.rows[0]
+        let available = sample.available[0]
         let split = data.splits[data.trainingSplit]
         guard !columns.isEmpty else { return .skipped(Self.noColumn) }
         let cells = columns.map(\.cells)
@@ -161,7 +163,8 @@ private struct OutlierColumn: Sendable {
             let values = codes.codes[0]
             let missing = Double(values.count { $0 < 0 })
             cells = values.map { ($0 < 0 ? missing : Double(counts[Int($0)])) / Double(values.count) }
-            (median, deviation) = (0, 0)
+            median = 0
+            deviation = 0
         }
     }
 
@@ -169,7 +172,9 @@ private struct OutlierColumn: Sendable {
     /// distance. Returns other columns unchanged.
     private static func reducingSkew(_ numbers: [Double], _ sorted: [Double]) -> [Double] {
         let last = sorted.count - 1
-        let (low, middle, high) = (sorted[last / 10], sorted[sorted.count / 2], sorted[last - last / 10])
+        let low = sorted[last / 10]
+        let middle = sorted[sorted.count / 2]
+        let high = sorted[last - last / 10]
         guard high > low else { return numbers }
         let skew = (high + low - 2 * middle) / (high - low)
         guard abs(skew) > maxSkewness else { return numbers }

@@ -15,7 +15,8 @@ struct StuckSeries: Check {
     let traits: Set<CheckTrait> = []
     let advice = "If the values were not measured, treat them as missing. Merge rows with the same time."
 
-    private static let (maxRows, maxColumns) = (100_000, 30)
+    private static let maxRows = 100_000
+    private static let maxColumns = 30
     private static let minSteps = 10
     /// A value with this many stretches is a rest, such as a set point.
     private static let minRests = 3

@@ -83,7 +83,8 @@ struct BaselineModel: Check {
         guard seesAllInputs, rows.count >= Self.minRowsToJudge, fit.z < 3, upperBound < Self.minCorrelation,
             !Baseline.treesLearn(sample.label!, from: sample.features, rows: rows)
         else { return nil }
-        let (label, split) = (sample.label!.name, sample.data.splits[sample.data.trainingSplit].name)
+        let label = sample.label!.name
+        let split = sample.data.splits[sample.data.trainingSplit].name
         return Symptom(
             kind: "chance", summary: "a model of the inputs predicts '\(label)' in \(split) no better than chance",
             advice: "Read some rows to see whether '\(label)' belongs to them. Labels lose their rows when one of two "
@@ -92,7 +93,9 @@ struct BaselineModel: Check {
     }
 
     private func unrelated(in split: Int, unlike sound: Int, _ sample: ModelSample) -> Symptom {
-        let (label, own, other) = (sample.label!.name, sample.data.splits[split].name, sample.data.splits[sound].name)
+        let label = sample.label!.name
+        let own = sample.data.splits[split].name
+        let other = sample.data.splits[sound].name
         return Symptom(
             kind: "unrelated", verdict: .fail,
             summary:
@@ -103,8 +106,11 @@ struct BaselineModel: Check {
     }
 
     private func symptom(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Symptom {
-        let (data, names, label) = (sample.data, sample.classNames.map(Excerpt.of), sample.label!.name)
-        let (own, training) = (data.splits[split].name, data.splits[data.trainingSplit].name)
+        let data = sample.data
+        let names = sample.classNames.map(Excerpt.of)
+        let label = sample.label!.name
+        let own = data.splits[split].name
+        let training = data.splits[data.trainingSplit].name
         let pairs = swapped.resembled.prefix(4).map { "'\(names[$0.given])' like '\(names[$0.actual])'" }
         let more = swapped.resembled.count > pairs.count ? ", and \(swapped.resembled.count - pairs.count) more" : ""
         return Symptom(

@@ -108,7 +108,8 @@ struct CrossValidatedLabels {
             let doubts = audit.doubts.count { labeled.rows[$0.row].split == index }
             guard doubts > 0, rows < labeled.rows.count else { continue }
             let others = Double(audit.doubts.count - doubts + 1) / Double(labeled.rows.count - rows)
-            let (found, expected) = (Double(doubts), max(others, data[LabelErrors.warnShare]) * Double(rows))
+            let found = Double(doubts)
+            let expected = max(others, data[LabelErrors.warnShare]) * Double(rows)
             // Chernoff's bound on the upper tail of a Poisson distribution.
             let p = exp(found - expected - found * log(found / expected))
             if found >= 3 * expected, p < 0.001 { return (split.name, doubts, rows) }
@@ -117,7 +118,8 @@ struct CrossValidatedLabels {
     }
 
     private var headline: String {
-        let (count, labels) = (audit.doubts.count, Wording.count(labeled.rows.count, "label"))
+        let count = audit.doubts.count
+        let labels = Wording.count(labeled.rows.count, "label")
         if let (name, doubts, rows) = noisySplit {
             return "\(Wording.count(count, "likely error")) in \(labels), \(Wording.count(doubts)) of them in the "
                 + "\(Wording.count(rows, "row")) of \(name)"

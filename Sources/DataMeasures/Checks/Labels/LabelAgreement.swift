@@ -40,7 +40,10 @@ struct LabelAgreement: InMemoryCheck {
         else { return own }
         // The figure is that of all tasks, but those that are not in the data cannot make it fail.
         var worst = Verdict.warn
-        if case .measured(let own) = own { (all.examples, worst) = (own.examples, max(own.verdict, .warn)) }
+        if case .measured(let own) = own {
+            all.examples = own.examples
+            worst = max(own.verdict, .warn)
+        }
         all.verdict = min(all.verdict, worst)
         for index in all.findings.indices { all.findings[index].verdict = all.verdict }
         all.summary += "; this includes the tasks that were still contested or open"
@@ -51,7 +54,10 @@ struct LabelAgreement: InMemoryCheck {
         guard let columns = EncodedVoteColumns(votes, includingUnsettled: includingUnsettled) else {
             return .skipped("the answers lack one of '\(votes.task)', '\(votes.worker)' and '\(votes.label)'")
         }
-        let (coded, tasks, workers, labels) = (columns.votes, columns.tasks, columns.workers, columns.labels)
+        let coded = columns.votes
+        let tasks = columns.tasks
+        let workers = columns.workers
+        let labels = columns.labels
         guard Agreement(coded).comparedItems > 0 else { return .skipped("no task has two answers") }
         let answers = (0..<Int32(labels.count)).map { labels.value($0) }
         let figure = Self.agreement(of: votes, coded, answers: answers)
@@ -107,7 +113,8 @@ struct LabelAgreement: InMemoryCheck {
     private func measurement(
         _ found: QuestionAgreement, of votes: Dataset.Votes, _ coded: CodedVotes, _ tasks: ValueCodes, _ limit: Int
     ) -> Measurement {
-        let (alpha, mean) = (found.metric == .similarity ? found.value : nil, found.meanSimilarity ?? 1)
+        let alpha = found.metric == .similarity ? found.value : nil
+        let mean = found.meanSimilarity ?? 1
         let lead = alpha.map { "alpha \(Wording.decimal($0)) by similarity; " } ?? ""
         let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
         return Measurement(

@@ -54,7 +54,8 @@ struct LabelAlignment: Check {
             earlier = Self.offsetsOfLags(label, in: sample.features)
         } else {
             guard let input = data.roles.text?.column, input != target, sample.hasWords else { return [] }
-            let (words, texts) = (sample.words(of: [input, target]), [input, target].map { sample.texts($0) })
+            let words = sample.words(of: [input, target])
+            let texts = [input, target].map { sample.texts($0) }
             space = .words(words)
             targets = .texts(words, lengths: texts.flatMap { $0.map(\.count) })
             earlier = Self.offsetsOfQuotations(of: texts[1], in: texts[0])
@@ -98,7 +99,8 @@ struct LabelAlignment: Check {
         _ kind: String, _ rows: ClosedRange<Int>, _ target: String, _ sample: ModelSample, saying fault: String,
         advice: String
     ) -> Symptom {
-        let (first, last) = (sample.place(rows.lowerBound), sample.place(rows.upperBound))
+        let first = sample.place(rows.lowerBound)
+        let last = sample.place(rows.upperBound)
         let split = sample.data.splits[first.split]
         let reason = FlaggedRow.Reason(kind, column: target)
         return Symptom(

@@ -75,7 +75,8 @@ struct LabelConflicts: Check {
         }
         var found = Identical(entries: byVariant.flatMap { $0 })
         guard byVariant.last![0].count.rows > 0 else { return found }
-        let (labeled, variant) = (data.splits.indices.filter(data.hasLabels), data.inputVariants.last!)
+        let labeled = data.splits.indices.filter(data.hasLabels)
+        let variant = data.inputVariants.last!
         let chance = try ChanceMatches(data, from: labeled, in: labeled, variant)
         if chance.exceedsChance {
             found.examples = try ConflictExamples.of(data, variant)
@@ -108,13 +109,15 @@ struct LabelConflicts: Check {
 
     /// Rows are grouped by their cluster of near duplicates if they have one, and otherwise by identical input.
     private func flaggedRows(_ data: MeasuredData, _ variant: RowEquality) -> [FlaggedRow] {
-        let (labels, splits) = (data.labelCodes, data.splits.indices.filter(data.hasLabels))
+        let labels = data.labelCodes
+        let splits = data.splits.indices.filter(data.hasLabels)
         let identical = LabeledGroups(GroupedRows(data.rowGroups(variant), labels: { labels })).conflictingGroups(
             in: splits)
         let near = (data.inputIsText ? data.similarRows : nil).map {
             LabeledGroups(clustersOf: $0, in: splits, labels: labels).conflictingGroups(in: splits)
         }
-        let (identicalReason, nearReason) = (FlaggedRow.Reason(variant.rawValue), FlaggedRow.Reason("near"))
+        let identicalReason = FlaggedRow.Reason(variant.rawValue)
+        let nearReason = FlaggedRow.Reason("near")
         var rows: [FlaggedRow] = []
         for split in splits {
             for row in 0..<data.splits[split].rowCount {

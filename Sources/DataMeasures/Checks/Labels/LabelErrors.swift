@@ -92,7 +92,8 @@ struct LabelErrors: Check {
         }
         let given = columns.rows.map { Int(codes.codes[$0.split][$0.row]) }
         let analysis = Analysis(columns, given: given)
-        let (issues, rows) = (analysis.found.issues.count, columns.rows.count)
+        let issues = analysis.found.issues.count
+        let rows = columns.rows.count
         let share = Double(issues) / Double(rows)
         let isPartial = Double(columns.excluded) > data[Self.maxExcluded] * Double(columns.labeled)
         let isUnnormalised = Double(columns.unnormalised) > data[Self.maxUnnormalised] * Double(rows)
@@ -175,7 +176,8 @@ struct LabelErrors: Check {
 
         func details(ofIssue index: Int) -> ReportValue {
             let row = flagged[0].rows[index]
-            let (quality, filters) = (confident.quality(row), flaggedBy.filter { $0.rows.contains(row) })
+            let quality = confident.quality(row)
+            let filters = flaggedBy.filter { $0.rows.contains(row) }
             return .object(
                 found.details(of: found.issues[index]) + [
                     .init(name: "normalized_margin", value: .number(quality.normalizedMargin)),
@@ -186,7 +188,9 @@ struct LabelErrors: Check {
     }
 
     private func values(_ analysis: Analysis, _ data: MeasuredData) -> ReportValue {
-        let (rows, labels, issues) = (analysis.columns.rows, analysis.columns.labels, analysis.found.issues)
+        let rows = analysis.columns.rows
+        let labels = analysis.columns.labels
+        let issues = analysis.found.issues
         let joint = analysis.confident.joint
         return [
             "rows": .integer(rows.count), "of_rows": .integer(analysis.columns.labeled),

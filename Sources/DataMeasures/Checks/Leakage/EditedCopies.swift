@@ -112,7 +112,8 @@ struct EditedCopies: Check {
     }
 
     private func flaggedRows(_ found: [Result], _ sample: ModelSample) -> [FlaggedRow] {
-        let (data, training) = (sample.data, sample.data.trainingSplit)
+        let data = sample.data
+        let training = sample.data.trainingSplit
         return found.flatMap { split, copies in
             let twins = Dictionary(
                 uniqueKeysWithValues: copies.twins.map { (sample.place($0.row).row, sample.place($0.twin).row) })

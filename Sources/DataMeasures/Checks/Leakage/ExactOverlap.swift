@@ -147,9 +147,11 @@ struct ExactOverlap: Check {
     /// Assesses each of `splitPairs`.
     private func assess(_ variant: RowEquality, _ data: PartitionedData) throws -> [Assessment] {
         let id = data.roles.id.map(\.column).flatMap { data.hasColumn($0) ? $0 : nil }
-        let (pairs, all) = (data.splitPairs, try data.sharedRows(variant).get())
+        let pairs = data.splitPairs
+        let all = try data.sharedRows(variant).get()
         return try all.enumerated().mapTogether { index, shared in
-            let (pair, reported) = (pairs[index], Variant(rawValue: variant.rawValue)!)
+            let pair = pairs[index]
+            let reported = Variant(rawValue: variant.rawValue)!
             guard shared.count.rows > 0 else {
                 return Assessment(overlap: Overlap(pair, reported, shared.count), severity: .nothing, numeric: nil)
             }
@@ -294,7 +296,8 @@ struct ExactOverlap: Check {
     private func examples(
         _ assessment: Assessment, _ numeric: NumericOverlap?, _ data: PartitionedData
     ) throws -> [ReportValue] {
-        let (overlap, limit) = (assessment.overlap, data.settings.exampleLimit)
+        let overlap = assessment.overlap
+        let limit = data.settings.exampleLimit
         let first =
             overlap.variant == .tolerance
             ? try numeric!.firstMatches(from: overlap.from, other: overlap.other, limit: limit) : assessment.first

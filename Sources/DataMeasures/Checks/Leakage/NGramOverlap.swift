@@ -90,7 +90,8 @@ struct NGramOverlap: Check {
         let isSerious =
             Double(worst.hits.fullSpanRows) > data[Self.failShare] * Double(worst.source.rows) && !isSpoken
         let findings = overlaps.map { overlap in
-            let (hits, isNotable) = (overlap.hits, isNotable(overlap, data))
+            let hits = overlap.hits
+            let isNotable = isNotable(overlap, data)
             let fails = isNotable && Double(hits.fullSpanRows) > data[Self.failShare] * Double(overlap.source.rows)
             let rows = overlap.other.table == data.splits.count ? hits.rows : hits.tellingRows
             return data.finding(
@@ -135,7 +136,8 @@ struct NGramOverlap: Check {
         let (short, long) = overlap.listed
         let ngram = FlaggedRow.Reason("ngram", otherSplit: overlap.other.name)
         let span = FlaggedRow.Reason("span", otherSplit: overlap.other.name)
-        let (hasNGram, hasSpan) = (Set(short.map(\.row)), Set(long.map(\.row)))
+        let hasNGram = Set(short.map(\.row))
+        let hasSpan = Set(long.map(\.row))
         let isSurplus = overlap.other.isSeen || !data.keepsSharedRows(overlap.source.table, over: overlap.other.table)
         return (short + long.filter { !hasNGram.contains($0.row) }).map { hit in
             FlaggedRow(
@@ -183,12 +185,14 @@ struct NGramOverlap: Check {
 
     /// Ranks overlap with training data highest, then by long spans, then by n-grams.
     private func rank(_ overlap: Overlap) -> (Int, Double, Double) {
-        let (hits, rows) = (overlap.hits, Double(max(1, overlap.source.rows)))
+        let hits = overlap.hits
+        let rows = Double(max(1, overlap.source.rows))
         return (overlap.other.isSeen && hits.rows > 0 ? 1 : 0, Double(hits.spanRows) / rows, Double(hits.rows) / rows)
     }
 
     private func summary(_ worst: Overlap) -> String {
-        let (source, hits) = (worst.source, worst.hits)
+        let source = worst.source
+        let hits = worst.hits
         let short =
             "\(Wording.count(hits.rows)) of \(Wording.count(source.rows)) \(source.name) texts "
             + "\(hits.rows == 1 ? "shares" : "share") \(source.length) consecutive words with \(worst.other.name) "

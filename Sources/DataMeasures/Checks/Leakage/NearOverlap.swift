@@ -31,7 +31,8 @@ struct NearOverlap: Check {
         try data.startEarly { try data.sharedStockPhrases(nil) }
         let similar = SimilarClasses(data)
         let comparesLabels = data.roles.label.map { data.hasColumn($0.column) } ?? false
-        let (splitPairs, limit) = (data.splitPairs, data.settings.exampleLimit)
+        let splitPairs = data.splitPairs
+        let limit = data.settings.exampleLimit
         let overlaps = try similar.graph.reduce("\(id).overlaps") { graph in
             splitPairs.map {
                 Overlap(graph, from: $0.from, other: $0.other, comparesLabels: comparesLabels, exampleLimit: limit)
@@ -77,7 +78,8 @@ struct NearOverlap: Check {
         let graph = SimilarityGraph(similar, labels: nil)
         var rows: [FlaggedRow] = []
         for (from, other) in data.splitPairs {
-            let (isNear, isContained) = (graph.nearClasses(in: other), graph.containedClasses(in: other))
+            let isNear = graph.nearClasses(in: other)
+            let isContained = graph.containedClasses(in: other)
             let classes = similar.classOfRow[from]
             let texts = classes.indices.filter { classes[$0] >= 0 }
             rows += data.leakedRows(texts.filter { isNear[Int(classes[$0])] }, from: from, in: other, kind: "near") {

@@ -80,7 +80,8 @@ struct OrderLeakage: Check {
         let sums = (
             sumOverClasses("pairs") { $0 * ($0 - 1) }, sumOverClasses("triples") { $0 * ($0 - 1) * ($0 - 2) }
         )
-        let (pairs, triples) = (try sums.0.get(), try sums.1.get())
+        let pairs = try sums.0.get()
+        let triples = try sums.1.get()
         let n = Double(try ranks.rowCount())
         guard n > 3 else { return nil }
         let disjointPairs = try sumOverClasses("disjoint") { size in

@@ -110,7 +110,8 @@ struct OversamplingLeakage: Check {
         _ overlap: ClassOverlap, _ classes: LabelClasses, _ variant: RowEquality, _ data: MeasuredData
     ) -> [FlaggedRow] {
         let groups = data.rowGroups(variant)
-        let (labels, groupOfRow) = (classes.codes(in: data, split: overlap.from), groups.groupOfRow[overlap.from])
+        let labels = classes.codes(in: data, split: overlap.from)
+        let groupOfRow = groups.groupOfRow[overlap.from]
         let copies = groups.sizes[overlap.other]
         let rows = labels.indices.filter { labels[$0] == overlap.label && copies[Int(groupOfRow[$0])] > 0 }
         return data.leakedRows(rows, from: overlap.from, in: overlap.other, kind: "copied") {
@@ -124,9 +125,11 @@ struct OversamplingLeakage: Check {
         // The distinct rows approximate each class's size before oversampling.
         let distinctCounts = repeats.map { $0.distinct[from] }
         let mean = Double(distinctCounts.reduce(0, +)) / Double(max(1, distinctCounts.count { $0 > 0 }))
-        let (all, allCopied) = (rows.reduce(0, +), copied.reduce(0, +))
+        let all = rows.reduce(0, +)
+        let allCopied = copied.reduce(0, +)
         return rows.indices.filter { rows[$0] > 0 }.map { label in
-            let (rest, restCopied) = (all - rows[label], allCopied - copied[label])
+            let rest = all - rows[label]
+            let restCopied = allCopied - copied[label]
             let test = ChiSquare.independence([
                 [copied[label], rows[label] - copied[label]], [restCopied, rest - restCopied],
             ])

@@ -107,7 +107,8 @@ struct PartOverlap: Check {
 
     private func summary(_ worst: Overlap, _ parts: [ExamplePart], _ data: PartitionedData) -> String {
         guard worst.count.rows > 0 else { return "examples that differ share no distinctive part across splits" }
-        let (from, rows) = (data.splits[worst.from], worst.count.rows)
+        let from = data.splits[worst.from]
+        let rows = worst.count.rows
         let kinds = worst.count.rowsByKind.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
             .map {
                 parts[Int($0.key)].title + (worst.count.rowsByKind.count > 1 ? " (\(Wording.count($0.value)))" : "")

@@ -103,9 +103,8 @@ struct ReferenceOverlap: Check {
     }
 
     private func flaggedRows(_ matches: [[ItemIndex.Match]]) -> [FlaggedRow] {
-        let (item, passage) = (
-            FlaggedRow.Reason("item", otherSplit: "reference"), FlaggedRow.Reason("passage", otherSplit: "reference")
-        )
+        let item = FlaggedRow.Reason("item", otherSplit: "reference")
+        let passage = FlaggedRow.Reason("passage", otherSplit: "reference")
         return matches.enumerated().flatMap { split, matches in
             matches.map {
                 FlaggedRow(

@@ -65,7 +65,8 @@ struct Shortcuts: Check {
     }
 
     private func echo(_ sample: ModelSample) -> Symptom? {
-        let (data, schema) = (sample.data, sample.data.schema)
+        let data = sample.data
+        let schema = sample.data.schema
         guard let target = data.labelColumn ?? schema.target.first?.column, !data.roles.textIsAnswer,
             ![.tokens, .multipleChoice].contains(schema.shape)
         else { return nil }
@@ -105,10 +106,10 @@ struct Shortcuts: Check {
         let lengths = [chosen, rejected].map { part in
             sample.texts(part.column)[sample.training].map { CutLength.Unit.characters.length(of: $0) }
         }
-        let (longer, shorter) = (
-            zip(lengths[0], lengths[1]).count(where: >), zip(lengths[0], lengths[1]).count(where: <)
-        )
-        let (wins, rows) = (max(longer, shorter), sample.training.count)
+        let longer = zip(lengths[0], lengths[1]).count(where: >)
+        let shorter = zip(lengths[0], lengths[1]).count(where: <)
+        let wins = max(longer, shorter)
+        let rows = sample.training.count
         guard Double(wins) >= sample.data[Self.warnLengthShare] * Double(rows) else { return nil }
         let isCertain = ProportionInterval(successes: Double(wins), trials: rows)!.low >= Self.failAccuracy
         return Symptom(

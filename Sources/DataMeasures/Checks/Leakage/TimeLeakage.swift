@@ -33,7 +33,8 @@ struct TimeLeakage: Check {
         }
         let (named, found) = try together(
             { try compare(data.timeColumns) }, { specified == nil ? try compare(otherTimeColumns(data)) : [] })
-        let (overlaps, designs) = (named + found, try data.splitDesigns())
+        let overlaps = named + found
+        let designs = try data.splitDesigns()
         guard !overlaps.isEmpty else { return .missingInput(.times) }
         // Other columns of times, such as the day of a signup, say nothing against a split that follows one of them.
         let relevant = overlaps.filter { overlap in

@@ -66,16 +66,20 @@ struct CorrelatedColumns: Check {
     private func measure(
         _ sample: RowSample, _ kinds: [(name: String, kind: FeatureKind)], _ redundant: RedundantColumns
     ) -> CheckOutcome {
-        let (data, rows, available) = (sample.data, sample.rows[0], sample.available[0])
+        let data = sample.data
+        let rows = sample.rows[0]
+        let available = sample.available[0]
         let split = data.splits[data.trainingSplit]
-        var (columns, unread) = ([PairedColumn](), kinds[...])
+        var columns = [PairedColumn]()
+        var unread = kinds[...]
         while case let next = unread.prefix(Self.maxColumns - columns.count), !next.isEmpty {
             columns += sample.features(Array(next), in: [data.trainingSplit], PairedColumn.init)
             unread.removeFirst(next.count)
         }
         let comparable =
             columns.count + sample.features(Array(unread), in: [data.trainingSplit]) { $0.isVaried }.count { $0 }
-        let (identical, recoded) = (redundant.identical, redundant.recoded)
+        let identical = redundant.identical
+        let recoded = redundant.recoded
         guard columns.count > 1 || !identical.isEmpty else {
             return .skipped("fewer than two numeric or categorical columns have more than one value")
         }

@@ -36,7 +36,8 @@ struct PairedColumn: Sendable {
             let rowCodes = values.codes[0]
             hasMissing = rowCodes.contains { $0 < 0 }
             kind = .categories
-            (codes, codeCount) = (rowCodes, values.count)
+            codes = rowCodes
+            codeCount = values.count
         }
     }
 

@@ -16,7 +16,8 @@ struct RedundantColumns {
 
     /// - Complexity: O(*n*) per column.
     init(_ data: PartitionedData, split: Int) throws {
-        let (names, rows) = (data.splits[split].columnNames, data.splits[split].rowCount)
+        let names = data.splits[split].columnNames
+        let rows = data.splits[split].rowCount
         let profiles = try data.profiles()[split]
         // Constant columns would all match each other, and a language model's target is its input.
         let compared = names.indices.filter { !data.schema.replaced.contains(names[$0]) }.filter {
@@ -65,7 +66,8 @@ struct RedundantColumns {
                     }
                 }
                 if areNumbers[index] {
-                    let (numbers, integers) = (column.asNumbers()!, column.wholeNumbers)
+                    let numbers = column.asNumbers()!
+                    let integers = column.wholeNumbers
                     add { word(for: numbers[$0], integer: integers?[$0]) }
                 } else {
                     let hashes = column.cellHashes
@@ -93,7 +95,8 @@ struct RedundantColumns {
     /// Fingerprints the sets of rows that share a value, whatever the values are.
     private static func grouping(of name: String, _ split: Int, _ data: PartitionedData) -> Deferred<SetHash> {
         data.parts.map { part -> [RowSet] in
-            let (codes, rows) = (part.paddedCodes(name), part.splits[split])
+            let codes = part.paddedCodes(name)
+            let rows = part.splits[split]
             var sets = ([0] + codes.values.cellHashes).map { RowSet(value: $0) }
             for (row, code) in codes.codes[split].enumerated() {
                 sets[Int(code) + 1].rows.merge(SetHash(0, UInt64(rows.ordinal(row))))
@@ -123,5 +126,8 @@ private struct SetHash: Mergeable, Hashable, BitwiseCopyable, Sendable {
         second = ByteHash.hash(word: ByteHash.hash(word: b, seed: a &+ 1), seed: 2)
     }
 
-    mutating func merge(_ other: SetHash) { (first, second) = (first &+ other.first, second &+ other.second) }
+    mutating func merge(_ other: SetHash) {
+        first = first &+ other.first
+        second = second &+ other.second
+    }
 }

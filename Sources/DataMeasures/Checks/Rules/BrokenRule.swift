@@ -73,7 +73,8 @@ struct BrokenRule {
             return cells.count == 1
                 ? cells[0] : zip(rule.columns, cells).map { "\($0) = \($1)" }.joined(separator: ", ")
         }
-        let (splits, reason) = (splits, FlaggedRow.Reason(kind ?? RuleCheck(rule).rawValue, column: column))
+        let splits = splits
+        let reason = FlaggedRow.Reason(kind ?? RuleCheck(rule).rawValue, column: column)
         let counts = splits.map { result.counts[$0].rows }
         let first = value(shown[0])
         let quoted = "'" + (first.count > Self.maxQuotedLength ? first.prefix(Self.maxQuotedLength) + "…" : first) + "'"
@@ -124,7 +125,8 @@ struct BrokenRule {
             return "\(Wording.list(rule.columns)) \(verb) in \(rows)"
                 + (rule.columns.count == 1 ? ", such as \(example)" : "")
         case .gaps(let longest):
-            let (count, length) = (result.counts.reduce(0) { $0 + $1.rows }, result.counts.map(\.longest).max()!)
+            let count = result.counts.reduce(0) { $0 + $1.rows }
+            let length = result.counts.map(\.longest).max()!
             return
                 "'\(rule.columns[0])' has \(Wording.count(count, "gap")) of more than \(longest.text); the longest is "
                 + (longest.isTime ? Self.duration(length) : "\(Float(length))")

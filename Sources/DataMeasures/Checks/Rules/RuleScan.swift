@@ -16,8 +16,10 @@ struct RuleScan {
         var unreadable = 0
 
         mutating func merge(_ other: Count) {
-            (rows, abandoned) = (rows + other.rows, abandoned + other.abandoned)
-            (longest, unreadable) = (max(longest, other.longest), unreadable + other.unreadable)
+            rows = rows + other.rows
+            abandoned = abandoned + other.abandoned
+            longest = max(longest, other.longest)
+            unreadable = unreadable + other.unreadable
             first.merge(other.first)
         }
     }

@@ -53,7 +53,8 @@ struct RuledColumns: Sendable {
     /// - Returns: Also whether the column's numbers are reals.
     func cells(_ name: String, in split: Dataset.Split) -> (cells: Cells, areReals: Bool) {
         let found = evidence[name]!
-        let (texts, values) = (found.kinds![.text], found.kinds![.integer, .real, .boolean, .date, .timestamp])
+        let texts = found.kinds![.text]
+        let values = found.kinds![.integer, .real, .boolean, .date, .timestamp]
         let isText = found.codes > 0 || texts > values
         let column = Self.column(name, in: split) ?? Column(nulls: split.rowCount, name: name)
         let isFloat = rules.contains { $0.columns.first == name && $0.condition == .type(.float) }

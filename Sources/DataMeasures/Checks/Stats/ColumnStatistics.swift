@@ -25,7 +25,8 @@ struct ColumnStatistics: Check {
         let bySplit = try data.profiles()
 
         var notes: [String] = []
-        var (findings, nearMisses) = ([Finding](), [Finding]())
+        var findings = [Finding]()
+        var nearMisses = [Finding]()
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
             let empty = profiles.filter { $0.kind == .empty }
             let sparse = profiles.filter {

@@ -15,8 +15,10 @@ struct TextProfile {
         private var letters: [String: Int]
 
         fileprivate init(_ counts: TextCounts) {
-            (texts, empty) = (counts.characterLengths.count, counts.emptyRows.count)
-            (characters, words) = (counts.characterLengths.reduce(0, +), counts.words.total)
+            texts = counts.characterLengths.count
+            empty = counts.emptyRows.count
+            characters = counts.characterLengths.reduce(0, +)
+            words = counts.words.total
             letters = counts.namedScripts
         }
 

@@ -37,7 +37,8 @@ struct TextStatistics: Check {
         var overview: [String] = []
         var findings: [Finding] = []
         for (index, split) in data.splits.enumerated() {
-            let (profile, mix) = (profiles[index], mixes?[index])
+            let profile = profiles[index]
+            let mix = mixes?[index]
             splits.append(value(split, name, profile, mix))
             figures += self.figures(split.name, profile) + (mix.map { languages(split.name, $0) } ?? [])
             let empty = profile.totals.empty + split.rowCount - profile.totals.texts
@@ -76,7 +77,8 @@ struct TextStatistics: Check {
     }
 
     private func flaggedRows(_ name: String, _ emptyRows: [[Int]], _ data: MeasuredData) -> [FlaggedRow] {
-        let (missing, empty) = (FlaggedRow.Reason("missing", column: name), FlaggedRow.Reason("empty", column: name))
+        let missing = FlaggedRow.Reason("missing", column: name)
+        let empty = FlaggedRow.Reason("empty", column: name)
         return data.splits.indices.flatMap { split in
             let column = data.splits[split].table[name]!
             let nulls = (0..<column.count).filter(column.isNull).map {
@@ -97,7 +99,8 @@ struct TextStatistics: Check {
     private func value(
         _ split: DatasetOutline.Split, _ name: String, _ profile: TextProfile, _ mix: LanguageMix?
     ) -> ReportValue {
-        let (totals, vocabulary) = (profile.totals, profile.vocabulary)
+        let totals = profile.totals
+        let vocabulary = profile.vocabulary
         let top = profile.top.enumerated().map { index, nGrams in
             ReportValue.Member(
                 name: "\(index + 1)",

@@ -25,7 +25,8 @@ struct TranscriptFit: InMemoryCheck {
     var thresholds: [Threshold] { [Self.maxShiftP, Self.maxPace, Self.minPace, Self.errorMargin] }
 
     /// Allowances for a word that is cut tightly, and for noise around one.
-    private static let (spareLetters, spareSeconds) = (10.0, 5.0)
+    private static let spareLetters = 10.0
+    private static let spareSeconds = 5.0
 
     private typealias Shift = (rows: [TranscribedRow], offset: Int, p: Double)
     private typealias Suspect = (row: TranscribedRow, kind: String, score: Double?)
@@ -63,7 +64,8 @@ struct TranscriptFit: InMemoryCheck {
             ]
         }
         if unsearched > 0 { sentences.append("lengths cannot show a shift in \(Wording.count(unsearched, "row"))") }
-        let (shiftTable, errorTable) = (shiftTable(data), errorTable(data))
+        let shiftTable = shiftTable(data)
+        let errorTable = errorTable(data)
         let worst = errors?.ranked.prefix(data.settings.exampleLimit).filter { $0.rate > 0 } ?? []
         let findings =
             Dictionary(grouping: suspects, by: \.kind).sorted { $0.key < $1.key }.map {

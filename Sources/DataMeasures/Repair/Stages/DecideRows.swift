@@ -34,7 +34,8 @@ extension Cleaning {
         }
 
         private func outcome(of row: Row, _ group: Verdict) -> Outcome {
-            let (from, to) = (row.address.table, Int(group.split))
+            let from = row.address.table
+            let to = Int(group.split)
             let kept = rules.hasNuances && group.kept.table == from ? firstCopies[row.copyKey]! : group.kept
             if rules.isPreserved[from] { return Outcome(to: from) }
             if let flag = rules.flag(of: row.address) { return Outcome(cause: .flagged(flag)) }

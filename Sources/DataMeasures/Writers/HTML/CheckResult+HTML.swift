@@ -58,7 +58,8 @@ extension CheckResult {
         }
         let pairs = examples.enumerated().map { index, example -> HTML in
             let preview = previews.dropFirst(index).first
-            let (text, twin) = (example["text"]?.stringValue ?? "", example["twin_text"]?.stringValue ?? "")
+            let text = example["text"]?.stringValue ?? ""
+            let twin = example["twin_text"]?.stringValue ?? ""
             let labels = ["label", "twin_label"].map { example[$0]?.stringValue.map { "label " + $0 } }
             let split = example["split"]?.stringValue
             let twinSplit = (example["in"] ?? example["twin_split"] ?? example["split"])?.stringValue

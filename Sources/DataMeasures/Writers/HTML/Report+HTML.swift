@@ -98,7 +98,8 @@ extension Report {
     }
 
     private var acceptanceSection: HTML? {
-        let (accepted, lines) = (acceptedLines, declared == nil ? [] : linesToAccept)
+        let accepted = acceptedLines
+        let lines = declared == nil ? [] : linesToAccept
         guard !accepted.isEmpty || !lines.isEmpty else { return nil }
         let list: HTML = accepted.isEmpty ? "<p>None.</p>" : "<ul>\(Self.listItems(accepted))</ul>"
         let entries: HTML? =

@@ -56,7 +56,8 @@ struct WebDatasetFormat: DatasetFormat {
     }
 
     private var members: [(field: ColumnField, meaning: String)] {
-        let (kind, schema) = (context.project.kind, context.schema)
+        let kind = context.project.kind
+        let schema = context.schema
         var members: [(field: ColumnField, meaning: String)] = []
         if kind.hasClassIndex, !context.project.labels.isEmpty {
             let indices = context.project.labels.enumerated().map { "\($0) is \(Markdown.code($1))" }

@@ -34,7 +34,8 @@ struct CTMFormat: TimelineFormat {
         let recording = ExampleKey(in: source).sourceName
         let lines = cues.flatMap { cue in
             cue.example.listedWords.map { word -> String in
-                let (time, channel) = (Tier.Interval(word), (cue.example.audio?.channel ?? 0) + 1)
+                let time = Tier.Interval(word)
+                let channel = (cue.example.audio?.channel ?? 0) + 1
                 let duration = CueTime(microseconds: time.end.microseconds - time.start.microseconds)
                 return "\(recording) \(channel) \(time.start.decimal) \(duration.decimal) \(word.text)\n"
             }

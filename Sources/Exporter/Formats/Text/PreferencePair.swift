@@ -15,7 +15,8 @@ struct PreferencePair {
         else { return nil }
         prompt = passage.text
         task = example.task
-        (chosen, rejected) = (texts[tiers[0][0]], texts[tiers[1][0]])
+        chosen = texts[tiers[0][0]]
+        rejected = texts[tiers[1][0]]
     }
 
     /// Whether any of the texts is a list of messages.
@@ -26,7 +27,8 @@ struct PreferencePair {
 
     /// The pair as messages. The prompt is the start that both conversations share.
     var messages: (prompt: [ChatMessage], chosen: [ChatMessage], rejected: [ChatMessage]) {
-        let (better, worse) = (conversation(endingIn: chosen), conversation(endingIn: rejected))
+        let better = conversation(endingIn: chosen)
+        let worse = conversation(endingIn: rejected)
         let shared = zip(better.dropLast(), worse.dropLast()).prefix { $0.0 == $0.1 }.count
         return (Array(better[..<shared]), Array(better[shared...]), Array(worse[shared...]))
     }

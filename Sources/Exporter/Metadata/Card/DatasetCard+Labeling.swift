@@ -126,7 +126,8 @@ extension DatasetCard {
     }
 
     private func settlementRule(of question: QuestionSettings, under whole: QuorumPolicy) -> String {
-        let (matching, normalisation) = (question.matching, normalisation(of: question))
+        let matching = question.matching
+        let normalisation = normalisation(of: question)
         let policy = QuorumPolicy(clampingAgree: question.agree ?? whole.agree, max: whole.max, matching: matching)
         let votes = counted(policy.agree, "vote")
         let resemblance =

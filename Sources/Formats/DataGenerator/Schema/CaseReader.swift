@@ -88,7 +88,8 @@ struct CaseReader {
     }
 
     private mutating func vocabulary(_ settings: YAMLMapping) throws -> WeightedValues {
-        let (field, zipf) = (settings["vocabulary"], settings["zipf"])
+        let field = settings["vocabulary"]
+        let zipf = settings["zipf"]
         let key = [field?.path, zipf?.path]
         if let vocabulary = vocabularies[key] { return vocabulary }
         let exponent = try zipf?.number(in: 0...10)

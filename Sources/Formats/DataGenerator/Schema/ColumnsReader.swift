@@ -41,7 +41,8 @@ final class ColumnsReader {
                 guard other != column, try !self.column(other).cases.isEmpty else {
                     throw key.error("name another column, which is not of type id, group or leak")
                 }
-                let (earlier, later) = (min(column, other), max(column, other))
+                let earlier = min(column, other)
+                let later = max(column, other)
                 let correlation = try value.number(in: -1...1)
                 let previous = earlierPartners[later, default: [:]].updateValue(correlation, forKey: earlier)
                 guard previous == nil || previous == correlation else {

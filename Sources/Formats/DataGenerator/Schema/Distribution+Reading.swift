@@ -65,7 +65,8 @@ extension Distribution {
             low = low ?? (family == .zipf || scale == .wordCount ? 1 : 0)
             high = high ?? 1
         }
-        let (min, max) = (low ?? scale.range.lowerBound, high ?? scale.range.upperBound)
+        let min = low ?? scale.range.lowerBound
+        let max = high ?? scale.range.upperBound
         guard min <= max else {
             throw settings.field.error("'min' is \(scale.text(min)), above 'max', \(scale.text(max)); correct one")
         }

@@ -131,7 +131,9 @@ struct DatasetAssembly {
 
     /// Checks the time column and looks for votes. Returns the rule by which a single table is divided, if any.
     private mutating func examineRows() throws -> SplitDivision.Rule? {
-        let (tables, roles, mayDivide) = (tables, roles, mayDivide)
+        let tables = tables
+        let roles = roles
+        let mayDivide = mayDivide
         return try together(
             { try roles.checkTimes(in: tables) },
             { mayDivide ? try together({ try findVotes() }, { try findDivision() }).1 : nil }
@@ -148,7 +150,8 @@ struct DatasetAssembly {
         guard let found = DetectedVotes(whole[0].table, specified) else { return }
         notes += found.notes
         guard found.table.rowCount > 0 else { return }
-        let (labels, tasks) = (found.table[found.columns.label]!, found.table[found.columns.task]!)
+        let labels = found.table[found.columns.label]!
+        let tasks = found.table[found.columns.task]!
         votes = VoteSource(found.columns)
             .votes(found.table, areTranscripts: TranscriptLabels.areTranscripts(labels, tasks: tasks))
     }
@@ -176,7 +179,8 @@ struct DatasetAssembly {
         let (labels, facts) = try together(
             { () throws -> [FewValues.Value]? in
                 try findRoles(in: examined)
-                let (roles, options) = (roles, options)
+                let roles = roles
+                let options = options
                 try examined.checkSharedColumns(roles)
                 let (labels, _) = try together(
                     { try Self.labelValues(in: examined, roles, options) },
@@ -232,7 +236,8 @@ struct DatasetAssembly {
 
     /// Gives each label one spelling in all splits.
     private mutating func mergeSpellings(of labels: [FewValues.Value]) throws {
-        let (spellings, label) = (LabelSpellings(values: labels), roles.label!.column)
+        let spellings = LabelSpellings(values: labels)
+        let label = roles.label!.column
         guard !spellings.merged.isEmpty else { return }
         tables.apply(.mergeSpellings(spellings, column: label))
         notes.append(spellings.note(column: label))

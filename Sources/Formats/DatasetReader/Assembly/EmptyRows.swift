@@ -31,7 +31,8 @@ struct EmptyRows: Codable {
     func removed(from tables: [Dataset.Split]) -> [Dataset.Split] {
         zip(tables, ordinals.map(\.elements)).map { split, empty in
             guard !empty.isEmpty else { return split }
-            var (kept, renumbered): ([Int], [Int]) = ([], [])
+            var kept: [Int] = []
+            var renumbered: [Int] = []
             var earlier = 0
             for row in 0..<split.rowCount {
                 let ordinal = split.ordinal(row)

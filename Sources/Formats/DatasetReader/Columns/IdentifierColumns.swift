@@ -29,7 +29,8 @@ enum IdentifierColumns {
         guard position == .index || tables.rowCount >= minRows,
             tables.types(of: name).allSatisfy({ $0 == .int64 || $0 == .utf8 })
         else { return false }
-        let (numbers, codes) = (wholeNumbers(name, in: tables), tables.summary("codes", of: name, Codes.init))
+        let numbers = wholeNumbers(name, in: tables)
+        let codes = tables.summary("codes", of: name, Codes.init)
         guard try tables.firstValues(name).get().allSatisfy({ $0.distinct * 100 >= $0.rows * 99 }) else { return false }
         return try areRowNumbers(name, numbers.get(), position, in: tables)
             || codes.get().haveCommonForm && isNearlyUnique(name, in: tables)
@@ -169,7 +170,8 @@ private enum TimeValues {
     static func isMonthOrTime(_ cell: UnsafeRawBufferPointer) -> Bool {
         guard cell.count <= 12 else { return false }
         let parts = cell.split { !$0.isASCIIDigit }
-        let (first, others) = (parts.first?.count ?? 0, parts.dropFirst())
+        let first = parts.first?.count ?? 0
+        let others = parts.dropFirst()
         if cell.allSatisfy({ $0.isASCIIDigit || $0 == UInt8(ascii: ":") }) {
             return (2...3).contains(parts.count) && first <= 3 && others.allSatisfy { $0.count == 2 }
         }

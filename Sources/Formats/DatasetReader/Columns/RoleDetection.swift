@@ -223,7 +223,8 @@ final class RoleDetection {
 
     /// Whether a column has enough distinct values, but fewer than rows.
     private func hasGroups(_ name: String, min count: Int) throws -> Bool {
-        let (few, first) = (tables.fewValues(name, limit: count - 1), tables.firstValues(name))
+        let few = tables.fewValues(name, limit: count - 1)
+        let first = tables.firstValues(name)
         guard try few.get().count == nil else { return false }
         return try first.get().contains { $0.distinct < $0.rows } || tables.distinctCount(name) < tables.rowCount
     }

@@ -42,7 +42,9 @@ package struct ExamplePart: Codable, Equatable, Sendable {
     package var splitsWithoutContent: [Int] = []
 
     init(_ source: String, _ role: Role, _ reading: Reading = .cell) {
-        (self.source, self.role, self.reading) = (source, role, reading)
+        self.source = source
+        self.role = role
+        self.reading = reading
     }
 
     /// The column with the part's text. It is derived unless it is the source.

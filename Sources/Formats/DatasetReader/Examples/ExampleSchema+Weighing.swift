@@ -43,7 +43,8 @@ extension ExampleSchema {
     /// More system messages than this are documents instead of stock instructions.
     private static let maxStockMessages = 100
     /// A background with fewer values, or with more rows for each, is a setting such as the task, and ties no rows.
-    private static let (minPassages, maxRowsPerPassage) = (10, 50)
+    private static let minPassages = 10
+    private static let maxRowsPerPassage = 50
 
     /// Drops the parts that add nothing, and marks the backgrounds. The tables must have the columns of the parts.
     ///
@@ -76,14 +77,16 @@ extension ExampleSchema {
         for (index, part) in input.enumerated() where joined.count > 1 && joined.contains(part) {
             let isLong = bytes([part]) >= Self.backgroundRatio * bytes(joined.filter { $0 != part })
             let isPassage = part.role == .system || isLong && recurs(part)
-            let (count, rows) = (distinct[part.column]!, sizes[part.column]!.rows)
+            let count = distinct[part.column]!
+            let rows = sizes[part.column]!.rows
             input[index].isBackground = isPassage || part.role == .picture
             input[index].tiesRows =
                 part.isDecisive || isPassage && count >= Self.minPassages && rows <= count * Self.maxRowsPerPassage
         }
         // A chat that starts like another is a leak, unless it is about another picture or document.
         if joined.count == 1, let opening = input.firstIndex(where: { $0.role == .opening }) {
-            (input[opening].isDecisive, input[opening].tiesRows) = (true, true)
+            input[opening].isDecisive = true
+            input[opening].tiesRows = true
         }
         for index in target.indices { target[index].tiesRows = target[index].isDecisive }
         isInputBackground =

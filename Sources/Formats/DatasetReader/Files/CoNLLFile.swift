@@ -137,7 +137,8 @@ package enum CoNLLFile {
         }
         var names = Dictionary(uniqueKeysWithValues: tagged.map { ($0, "column_\($0 + 1)_tags") })
         if width == 4, entities == 3, !isNumbered { names = [1: "pos_tags", 2: "chunk_tags"] }
-        (names[token], names[entities]) = ("tokens", "ner_tags")
+        names[token] = "tokens"
+        names[entities] = "ner_tags"
         return names.sorted { $0.key < $1.key }.map { ($0.value, $0.key) }
     }
 

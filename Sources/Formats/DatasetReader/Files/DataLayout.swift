@@ -121,7 +121,8 @@ package struct DataLayout {
 
     /// Says which of several configurations or folds were not read.
     static func note(chosen: String, of names: [String], noun: String) -> String {
-        let (others, maxListed) = (names.filter { $0 != chosen }, 20)
+        let others = names.filter { $0 != chosen }
+        let maxListed = 20
         return "only the \(noun) '\(chosen)' was measured; choose another with \(option: .config): "
             + others.prefix(maxListed).joined(separator: ", ")
             + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")

@@ -137,7 +137,8 @@ package struct FolderContents {
 
     /// The texts in class folders, or else the pictures or the plain tables.
     private static func looseFiles(_ all: [String], plain: [String]) -> [String] {
-        let (texts, pictures) = (ClassFolders.texts(among: all), all.filter(MediaPath.isPicture))
+        let texts = ClassFolders.texts(among: all)
+        let pictures = all.filter(MediaPath.isPicture)
         // Texts beside as many pictures are their annotations, and a few pictures beside tables are figures.
         if pictures.count * 2 > max(texts.count, 4 * plain.count) { return pictures }
         return texts.isEmpty ? plain : texts

@@ -62,7 +62,8 @@ extension Dataset.Split {
     static func check(
         _ file: (columns: Set<String>, path: String), like first: (columns: Set<String>, path: String)
     ) throws(DatasetError) {
-        let (columns, expected) = (file.columns, first.columns)
+        let columns = file.columns
+        let expected = first.columns
         if let missing = expected.subtracting(columns).sorted().first {
             throw DatasetError(
                 "unknown_column", file.path,

@@ -46,10 +46,13 @@ package enum SplitName {
             let inner = ofEach(files.map { String($0.dropFirst(outer.count)) })
             if Set(inner.values).count > 1 { return Dictionary(uniqueKeysWithValues: inner.map { (outer + $0, $1) }) }
         }
-        var (splits, byName, looseCount) = ([String: String](), [String: String](), 0)
+        var splits = [String: String]()
+        var byName = [String: String]()
+        var looseCount = 0
         let classes = ClassFolders.foldersAmongClasses(files)
         for file in files {
-            let (isMedia, folder) = (ClassFolders.isMedia(file), ClassFolders.folder(of: file))
+            let isMedia = ClassFolders.isMedia(file)
+            let folder = ClassFolders.folder(of: file)
             splits[file] = isMedia ? ofFolders(classes.contains(folder) ? folder : file) : of(file)
             guard isMedia, splits[file] == nil else { continue }
             byName[file] = of(String(file.dropFirst(folder.count)))
@@ -94,7 +97,8 @@ package enum SplitName {
                 let index = Int(parts[parts.count - 3]), let count = Int(parts[parts.count - 1])
             else { return nil }
             name = parts.dropLast(3).joined(separator: "-")
-            (self.index, self.count) = (index, count)
+            self.index = index
+            self.count = count
         }
     }
 }

@@ -56,7 +56,8 @@ struct Census: Mergeable {
     private(set) var hasEmptyRows: Bool
 
     init(_ part: PartFile, number: Int, of layout: PartLayout) {
-        let (table, place) = (part.table, layout.locate(number))
+        let table = part.table
+        let place = layout.locate(number)
         let skipped = SkippedSummary.all(of: table.lines.skipped)
         var tally = Tally(parts: [
             Part(number: number, checksum: part.checksum, sha256: part.sha256, runs: part.runs, skipped: skipped)

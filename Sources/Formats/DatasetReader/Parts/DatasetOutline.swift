@@ -18,7 +18,10 @@ package struct DatasetOutline: Codable, Sendable {
         package let derived: [Field]
 
         init(_ split: Dataset.Split, rowCount: Int) {
-            (name, path, sha256, files) = (split.name, split.path, split.sha256, split.files)
+            name = split.name
+            path = split.path
+            sha256 = split.sha256
+            files = split.files
             self.rowCount = rowCount
             columns = split.table.columns.map { Field(name: $0.name, type: StorageType($0)) }
             derived = split.table.derived.map { Field(name: $0.name, type: StorageType($0)) }

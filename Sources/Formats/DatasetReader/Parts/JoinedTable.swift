@@ -35,7 +35,9 @@ struct JoinedTable: Codable {
 
     /// - Throws: if the parts differ in their columns, or have no rows.
     init(_ tally: Census.Tally, split: PartLayout.Split, of layout: PartLayout) throws(DatasetError) {
-        (name, path, hasRecordings) = (split.name, split.origin, tally.hasRecordings)
+        name = split.name
+        path = split.origin
+        hasRecordings = tally.hasRecordings
         notes = tally.notes.sorted { $0.value < $1.value }.map(\.key)
         separator = tally.separators.count == 1 ? tally.separators.first! : nil
         let headers = tally.headers.sorted { $0.value < $1.value }.prefix(2).map {

@@ -14,10 +14,15 @@ package struct PartLayout: Codable, Sendable {
         /// The files of the reference may have different columns.
         var isReference = false
 
-        init(name: String, partCount: Int) { (self.name, self.partCount) = (name, partCount) }
+        init(name: String, partCount: Int) {
+            self.name = name
+            self.partCount = partCount
+        }
 
         init(name: String, files: [String], origin: String) {
-            (self.name, partCount, self.files) = (name, files.count, files)
+            self.name = name
+            partCount = files.count
+            self.files = files
             self.origin = files.count == 1 ? files[0] : origin
         }
     }

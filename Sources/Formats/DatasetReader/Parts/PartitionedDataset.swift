@@ -49,7 +49,10 @@ package struct PartitionedDataset {
         let facts: WholeColumnFacts?
 
         init(_ assembly: DatasetAssembly) {
-            (edits, roles, notes, facts) = (assembly.tables.edits, assembly.roles, assembly.notes, assembly.facts)
+            edits = assembly.tables.edits
+            roles = assembly.roles
+            notes = assembly.notes
+            facts = assembly.facts
             account = assembly.account
             votes = assembly.votes.map { VoteSource(task: $0.task, worker: $0.worker, label: $0.label) }
         }

@@ -28,7 +28,8 @@ struct ISO8601Cell {
             return
         }
         guard let parsed = ISO8601Parser.dateTime(cell, allowing: Self.leniency) else { return nil }
-        let (date, time) = (parsed.date, parsed.time)
+        let date = parsed.date
+        let time = parsed.time
         guard (1...12).contains(date.month), (1...31).contains(date.day), Self.isInRange(time) else { return nil }
         dateTime = DateTimeValue(
             year: date.year, month: date.month, day: date.day, nanoseconds: time.nanosecondsSinceMidnight

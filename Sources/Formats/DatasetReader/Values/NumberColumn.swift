@@ -36,7 +36,8 @@ struct NumberColumn {
     /// Returns nil if a cell is not a number or distinct values could collide. Other types than text are unchanged.
     init?(_ column: Column) {
         guard case .utf8(let text) = column.storage else {
-            (self.column, self.isExact) = (column, true)
+            self.column = column
+            self.isExact = true
             return
         }
         let cells = column.typed

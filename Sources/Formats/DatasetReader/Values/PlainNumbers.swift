@@ -153,7 +153,8 @@ extension PlainNumbers {
             decimals = decimals ?? other.decimals
             isUniform = isUniform && other.isUniform && decimals == other.decimals ?? decimals
             cells += other.cells
-            (haveZeros, havePointZero) = (haveZeros || other.haveZeros, havePointZero || other.havePointZero)
+            haveZeros = haveZeros || other.haveZeros
+            havePointZero = havePointZero || other.havePointZero
         }
     }
 

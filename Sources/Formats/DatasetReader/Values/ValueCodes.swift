@@ -61,7 +61,8 @@ package struct ValueCodes: Sendable {
 
     package func value(_ code: Int32) -> String {
         let location = locations[Int(code)]
-        let (column, row) = (columns[Int(location.table)], Int(location.row))
+        let column = columns[Int(location.table)]
+        let row = Int(location.row)
         guard case .utf8(let text) = column.storage else { return column.text(row) ?? "" }
         return text.withCells { String(decoding: $0[scattered: row], as: UTF8.self) }
     }

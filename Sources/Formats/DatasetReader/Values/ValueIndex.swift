@@ -66,7 +66,8 @@ struct ValueIndex {
                         for key in batch { prefetch_cache_line(slots.baseAddress! + (Int(Self.hash(key)) & mask)) }
                     }
                     for index in batch.indices {
-                        let (row, key) = (start &+ index, batch[index])
+                        let row = start &+ index
+                        let key = batch[index]
                         codes[row] = -1
                         guard !column.isNull(row) else { continue }
                         let hash = Self.hash(key)

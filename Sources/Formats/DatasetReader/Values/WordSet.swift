@@ -9,7 +9,8 @@ struct WordSet: Sendable {
 
     /// - Parameter words: In lower case if case is ignored.
     init(_ words: Set<String>, ignoresCase: Bool) {
-        (self.words, self.ignoresCase) = (words, ignoresCase)
+        self.words = words
+        self.ignoresCase = ignoresCase
         lengthsByInitial = words.reduce(into: Array(repeating: 0, count: 256)) { lengths, word in
             if let first = word.utf8.first { lengths[Int(first | Self.caseBit)] |= 1 << word.utf8.count }
         }

@@ -10,7 +10,10 @@ package struct YAMLField {
     package let code: String
 
     package init(node: YAMLNode, path: String, file: String, code: String) {
-        (self.node, self.path, self.file, self.code) = (node, path, file, code)
+        self.node = node
+        self.path = path
+        self.file = file
+        self.code = code
     }
 
     /// 0 for a value that is not from a file.

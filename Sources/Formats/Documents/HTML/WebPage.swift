@@ -58,7 +58,9 @@ final class WebPage: HTMLHandler {
 
     /// The text of all that was read.
     func extract() -> Extract {
-        let (main, navigation, other) = (builders[0].paragraphs, builders[1].paragraphs, builders[2].paragraphs)
+        let main = builders[0].paragraphs
+        let navigation = builders[1].paragraphs
+        let other = builders[2].paragraphs
         let words = (navigation + (main.isEmpty ? [] : other)).map { $0.utf8.split(whereSeparator: \.isBlank).count }
         let what: Message = main.isEmpty ? "navigation" : "navigation and other text around the page's main content"
         var extract = Extract(paragraphs: main.isEmpty ? other : main)

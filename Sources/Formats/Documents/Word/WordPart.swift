@@ -83,7 +83,8 @@ final class WordPart: XMLHandler {
             if name == "numPr" || isListStyle { builder.kind = .list }
             if name == "numId", element.text("val") == "0" { builder.kind = .paragraph }
         } else if name == "r" || name == "fldSimple" {
-            (directFormat, characterFormat) = (RunFormat(), RunFormat())
+            directFormat = RunFormat()
+            characterFormat = RunFormat()
             _ = symbols.start(element)
         } else if name == "rStyle" {
             characterFormat = styles.format(of: element.text("val"))
@@ -117,7 +118,8 @@ final class WordPart: XMLHandler {
     private func startStructure(_ element: XMLElement) {
         let name = element.name
         if name == "p" {
-            (builder.kind, paragraphFormat) = (.paragraph, RunFormat())
+            builder.kind = .paragraph
+            paragraphFormat = RunFormat()
         } else if name == "pPr" {
             isInParagraphProperties = true
         } else if name == "tr" {

@@ -61,7 +61,8 @@ final class WordStyles: XMLHandler {
 
     func start(_ element: XMLElement) {
         if element.name == "style", let id = element.text("styleId") {
-            (open, styles[id]) = (id, (nil, RunFormat()))
+            open = id
+            styles[id] = (nil, RunFormat())
         } else if element.name == "rPrChange" {
             // The style's earlier formatting comes last.
             open = nil

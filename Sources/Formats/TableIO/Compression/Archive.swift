@@ -132,7 +132,8 @@ package enum Archive {
         var decoder = EntryNames(zip: input == nil ? path : nil)
         var folders: Set<ArraySlice<String>> = []
         while let entry = try archive.next() {
-            let (name, size) = (decoder.name(of: entry), Int64(archive_entry_size(entry)))
+            let name = decoder.name(of: entry)
+            let size = Int64(archive_entry_size(entry))
             guard name.utf8.count <= maxNameBytes else {
                 throw TableError(.malformed, path, "a name in it is longer than \(maxNameBytes) bytes; shorten it")
             }

@@ -102,7 +102,8 @@ struct DelimitedSample {
     private func quoted(_ dialect: DelimitedDialect) -> DelimitedDialect {
         func with(_ quoting: DelimitedDialect.Quoting, _ quote: UInt8 = .quote) -> DelimitedDialect {
             var other = dialect
-            (other.quoting, other.quote) = (quoting, quote)
+            other.quoting = quoting
+            other.quote = quote
             return other
         }
         // In tab- and pipe-separated files, quotes are usually literal.

@@ -135,7 +135,8 @@ struct DelimitedTokenizer {
             throw table.error(.malformed, "the quote opened on line \(quoteLine) is never closed; close it", rowLine)
         case .cellStart where table.cell == 0: break
         case .cellStart:
-            (isQuoted, seen) = (false, 0)
+            isQuoted = false
+            seen = 0
             try endCell(before: .lineFeed, at: offset)
         case .unquoted: try endCell(before: .lineFeed, at: offset)
         case .quoteInQuoted: try endCell(before: .lineFeed, at: lastMark)

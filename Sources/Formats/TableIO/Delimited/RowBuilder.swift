@@ -100,7 +100,8 @@ struct RowBuilder {
         }
         if cell != columns.count || cell == 1 || footnotes != nil {
             guard try isRow(isQuoted: isQuoted, line) else {
-                (cell, hasExtraCell) = (0, false)
+                cell = 0
+                hasExtraCell = false
                 return
             }
         }

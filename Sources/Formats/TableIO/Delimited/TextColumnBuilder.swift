@@ -102,7 +102,8 @@ struct TextColumnBuilder {
     mutating func insertNulls(_ count: Int) {
         if validity.isEmpty { validity = Array(repeating: true, count: offsets.count - 1) }
         validity.insert(contentsOf: repeatElement(false, count: count), at: validity.count - 1)
-        let (start, end) = (offsets[offsets.count - 2], offsets[offsets.count - 1])
+        let start = offsets[offsets.count - 2]
+        let end = offsets[offsets.count - 1]
         offsets.removeLast()
         offsets.append(count: count + 1) { $0 < count ? start : end }
         if tracksOffsets { sourceOffsets.insertMissingCells(count) }

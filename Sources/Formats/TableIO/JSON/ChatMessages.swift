@@ -62,7 +62,10 @@ package struct ChatTurn {
         statedRole = role
         self.role =
             Self.userRoles.contains(lowered) ? "user" : Self.assistantRoles.contains(lowered) ? "assistant" : lowered
-        if let text { (parts, hasContent) = ([.text(text)], true) }
+        if let text {
+            parts = [.text(text)]
+            hasContent = true
+        }
     }
 
     package var speaker: Speaker {

@@ -35,7 +35,8 @@ extension ChatTurn {
             return
         }
         hasContent = message.all.contains { Self.contentKeys.contains($0.key) }
-        (name, callID) = (try message.string(["name"]), try message.string(["tool_call_id", "call_id"]))
+        name = try message.string(["name"])
+        callID = try message.string(["tool_call_id", "call_id"])
         weight = try message.string(["weight"]).flatMap(Double.init)
         if let reasoning = message[Self.reasoningKeys + (type == "reasoning" ? ["summary"] : [])] {
             let text = reasoning.isList ? reasoning.text(separator: "\n") : try reasoning.cell()
@@ -68,7 +69,8 @@ extension ChatTurn {
     fileprivate init(plain cursor: inout JSONCursor) throws(JSONError) {
         var notPlain: JSONError { JSONError("expected a chat message") }
         guard cursor.peek == UInt8(ascii: "{") else { throw notPlain }
-        var (role, text): ([UInt8]?, [UInt8]?) = (nil, nil)
+        var role: [UInt8]? = nil
+        var text: [UInt8]? = nil
         try cursor.forEachMember { (cursor, key) throws(JSONError) in
             let key = String(decoding: key, as: UTF8.self)
             var value: [UInt8] = []
@@ -133,7 +135,8 @@ extension ChatMessages {
     ///
     /// Returns nil for any other cell, which may still be a chat.
     package init?(plain cell: UnsafeRawBufferPointer) {
-        var (cursor, turns) = (JSONCursor(cell.assumingMemoryBound(to: UInt8.self)), [ChatTurn]())
+        var cursor = JSONCursor(cell.assumingMemoryBound(to: UInt8.self))
+        var turns = [ChatTurn]()
         guard cursor.peek == UInt8(ascii: "["),
             (try? cursor.forEachElement({ (cursor) throws(JSONError) in turns.append(try ChatTurn(plain: &cursor)) }))
                 != nil,

@@ -155,7 +155,10 @@ extension JSONColumnBuilder {
         case .float64: reals = kind == .int64 ? integers.map(Double.init) : Array(repeating: 0, count: count)
         case .utf8: convertToText()
         }
-        if wider == .utf8 { (bools, reals) = ([], []) }
+        if wider == .utf8 {
+            bools = []
+            reals = []
+        }
         if wider != .int64 { integers = [] }
         kind = wider
     }

@@ -54,7 +54,8 @@ enum ParallelJSONLinesReader {
         /// - Returns: Whether each column still has the same type, or a numeric type, wherever it has values.
         mutating func append(_ part: Part, fileLength: Int) -> Bool {
             lines.append(part.table.lines, rowsBefore: table.rowCount, linesBefore: lineCount)
-            (lineCount, byteCount) = (lineCount + part.lineCount, byteCount + part.byteCount)
+            lineCount = lineCount + part.lineCount
+            byteCount = byteCount + part.byteCount
             guard part.table.rowCount > 0 else { return true }
             table.append(part.table.columns, progress: Double(byteCount) / Double(fileLength))
             for column in part.table.columns where column.hasValues {
@@ -117,7 +118,8 @@ enum ParallelJSONLinesReader {
                 let larger = UnsafeMutablePointer<UInt8>.allocate(capacity: (end - from) * 2 + 1)
                 larger.update(from: buffer, count: filled)
                 buffer.deallocate()
-                (buffer, capacity) = (larger, (end - from) * 2)
+                buffer = larger
+                capacity = (end - from) * 2
             }
             var filled = filled
             while from + filled < end {

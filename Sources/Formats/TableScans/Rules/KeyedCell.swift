@@ -31,7 +31,8 @@ package struct KeyedCell: BitwiseCopyable, Sendable {
     /// The groups of cells that share a key, each in the order of its rows.
     package static func repeats(among cells: [KeyedCell]) -> [[KeyedCell]] {
         let order = RadixSort.sortedIndices(cells.map(\.key.high))
-        var (groups, start) = ([[KeyedCell]](), 0)
+        var groups = [[KeyedCell]]()
+        var start = 0
         for end in order.indices.lazy.map({ $0 + 1 })
         where end == order.count || cells[Int(order[end])].key.high != cells[Int(order[start])].key.high {
             defer { start = end }
@@ -49,7 +50,8 @@ package struct KeyedCell: BitwiseCopyable, Sendable {
     package static func times(of columns: [Cells], longest: Bounds.Limit, split: Int, ordinal: (Int) -> Int)
         -> (cells: [KeyedCell], unreadable: Int)
     {
-        let (times, keys) = (columns[0], keys(of: Array(columns.dropFirst()), count: columns[0].count, scope: 0))
+        let times = columns[0]
+        let keys = keys(of: Array(columns.dropFirst()), count: columns[0].count, scope: 0)
         let rows = keys.indices.filter { longest.isTime ? times.kinds[$0].isTime : times.kinds[$0].isNumber }
         let cells = rows.map { KeyedCell(key: keys[$0], time: times.number($0), split: split, ordinal: ordinal($0)) }
             .sorted(by: precedes)

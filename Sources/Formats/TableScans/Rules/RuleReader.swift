@@ -86,7 +86,8 @@ package struct RuleReader {
         }
         if let field = mapping["gaps"] {
             let gaps = try YAMLMapping(field)
-            let (longest, series) = (gaps["max"], try gaps["per"]?.texts() ?? [])
+            let longest = gaps["max"]
+            let series = try gaps["per"]?.texts() ?? []
             try gaps.rejectUnknownKeys()
             add(.gaps(try Self.duration(longest ?? gaps.require("max", example: "1 day"))), field, others: series)
         }
@@ -123,7 +124,8 @@ package struct RuleReader {
     /// Reads a rule across columns.
     package mutating func readRule(_ field: YAMLField) throws {
         let mapping = try YAMLMapping(field)
-        let (name, onlyWarns) = (try mapping["name"]?.text(), try Self.onlyWarns(mapping))
+        let name = try mapping["name"]?.text()
+        let onlyWarns = try Self.onlyWarns(mapping)
         _ = try mapping["description"]?.text()
         let found = try mapping.oneOf(["sql", "unique", "aggregate"])
         let perSplit = found?.key == "sql" ? nil : try mapping["per_split"]?.boolean()
@@ -177,9 +179,8 @@ package struct RuleReader {
     private static func bounds(in mapping: YAMLMapping, _ limit: (YAMLField, _ isMax: Bool) throws -> Bounds.Limit)
         throws -> Bounds?
     {
-        let (min, max) = (
-            try mapping["min"].map { try limit($0, false) }, try mapping["max"].map { try limit($0, true) }
-        )
+        let min = try mapping["min"].map { try limit($0, false) }
+        let max = try mapping["max"].map { try limit($0, true) }
         if let min, let max, min.value > max.value || min.isTime != max.isTime {
             throw mapping["max"]!.error("no value is from \(min.text) to \(max.text); correct min or max")
         }

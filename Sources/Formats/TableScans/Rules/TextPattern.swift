@@ -6,7 +6,8 @@ internal import TableIO
 /// A regular expression that whole cells must match.
 final class TextPattern {
     /// A pattern that needs more steps than this for one cell backtracks without end.
-    private static let (maxSteps, maxStepsPerByte) = (1_000_000, 200)
+    private static let maxSteps = 1_000_000
+    private static let maxStepsPerByte = 200
 
     private let pattern: OpaquePointer
 

@@ -66,7 +66,8 @@ extension Cells {
     }
 
     fileprivate func rows(outside bounds: Bounds, orOfOtherType: Bool) -> [Int] {
-        let (range, areTimes) = (bounds.range, bounds.areTimes)
+        let range = bounds.range
+        let areTimes = bounds.areTimes
         // A file with single precision has 0.1 as 0.10000000149.
         let singles = [range.lowerBound, range.upperBound].map {
             areTimes || $0 == $0.rounded() ? $0 : Double(Float($0))

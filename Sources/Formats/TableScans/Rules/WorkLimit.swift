@@ -9,18 +9,23 @@ struct RuleError: Error {
 
 /// Limits the processor time of one pattern or expression to dozens of times what a sound one takes.
 struct WorkLimit {
-    private static let (initialSeconds, secondsPerRow, secondsPerByte) = (2.0, 20e-6, 1e-6)
+    private static let initialSeconds = 2.0
+    private static let secondsPerRow = 20e-6
+    private static let secondsPerByte = 1e-6
     /// Reading the clock takes as long as testing a short row.
-    private static let (rowsPerCheck, bytesPerCheck) = (64, 1 << 14)
+    private static let rowsPerCheck = 64
+    private static let bytesPerCheck = 1 << 14
 
     private var deadline = Self.now + Self.initialSeconds
     private var nextCheck = 0.0
-    private var (rows, uncheckedBytes) = (0, 0)
+    private var rows = 0
+    private var uncheckedBytes = 0
 
     /// Accounts for one more row, of this many bytes.
     mutating func isExceeded(after bytes: Int) -> Bool {
         deadline += Self.secondsPerRow + Self.secondsPerByte * Double(bytes)
-        (rows, uncheckedBytes) = (rows + 1, uncheckedBytes + bytes)
+        rows = rows + 1
+        uncheckedBytes = uncheckedBytes + bytes
         guard rows < Self.rowsPerCheck || rows % Self.rowsPerCheck == 0 || uncheckedBytes > Self.bytesPerCheck else {
             return false
         }

@@ -11,7 +11,10 @@ package struct ColumnTally: Mergeable, Equatable, Sendable {
         /// Whether it would be a missing value among numbers.
         fileprivate let isMarker: Bool
 
-        package mutating func merge(_ other: Value) { (text, rows) = (min(text, other.text), rows + other.rows) }
+        package mutating func merge(_ other: Value) {
+            text = min(text, other.text)
+            rows = rows + other.rows
+        }
     }
 
     package static let maxTextLength = 60

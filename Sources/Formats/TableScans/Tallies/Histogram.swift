@@ -80,7 +80,8 @@ package struct Histogram: Mergeable, Equatable, Sendable {
 
     /// Points between the bins that come closest to the given quantiles, and how many numbers lie below each.
     package func edges(near levels: [Double]) -> [(edge: Double, below: Int)] {
-        let (bins, total) = (bins, Double(total))
+        let bins = bins
+        let total = Double(total)
         var below = 0
         let all = zip(bins, bins.dropFirst()).map { lower, upper in
             below += lower.count

@@ -19,7 +19,8 @@ package struct InputSample: Mergeable, Equatable, Sendable {
         package var hasConflict: Bool { onlyTarget == nil }
 
         package mutating func merge(_ other: Entry) {
-            (rows, targets) = (min(Self.maxRows, rows + other.rows), targets &+ other.targets)
+            rows = min(Self.maxRows, rows + other.rows)
+            targets = targets &+ other.targets
             if onlyTarget != other.onlyTarget { onlyTarget = nil }
         }
 
@@ -28,7 +29,8 @@ package struct InputSample: Mergeable, Equatable, Sendable {
     }
 
     private static let size = 400
-    private static let (keyBytes, entryBytes) = (6, 9)
+    private static let keyBytes = 6
+    private static let entryBytes = 9
 
     /// By the leading bytes of the input's hash.
     package private(set) var entries: [UInt64: Entry] = [:]
@@ -87,7 +89,8 @@ extension InputSample {
         entries.sorted { $0.key < $1.key }.flatMap { key, entry -> [UInt8] in
             let head: [UInt8] = (0..<Self.keyBytes).reversed().map { UInt8(truncatingIfNeeded: key >> UInt64(8 * $0)) }
             let count: UInt8 = entry.rows | (entry.hasConflict ? 0x80 : 0)
-            let (high, low) = (UInt8(entry.targets >> 8), UInt8(entry.targets & 0xFF))
+            let high = UInt8(entry.targets >> 8)
+            let low = UInt8(entry.targets & 0xFF)
             return head + [count, high, low]
         }
     }

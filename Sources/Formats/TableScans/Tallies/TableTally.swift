@@ -20,8 +20,11 @@ package struct TableTally: Mergeable, Equatable, Sendable {
         let sums = SleepingMutex((halves: [zeros, zeros], targets: zeros))
         let all = table.columns + table.derived.filter { inputs.contains($0.name) || targets.contains($0.name) }
         let tallies = parallelMap(all.count, threads: threads) { index -> ColumnTally? in
-            let (name, cells) = (all[index].name, Cells(all[index], as: .values))
-            let (seed, half, kinds) = (Self.hash(of: name), Self.half(of: name), cells.kinds)
+            let name = all[index].name
+            let cells = Cells(all[index], as: .values)
+            let seed = Self.hash(of: name)
+            let half = Self.half(of: name)
+            let kinds = cells.kinds
             func add(_ rows: Range<Int>, _ hashes: [UInt64]) {
                 // Formats spell a missing input differently, but a label such as `None` may be a class.
                 func add(to sums: inout [UInt64], withMarkers: Bool) {
@@ -43,7 +46,8 @@ package struct TableTally: Mergeable, Equatable, Sendable {
         columns = tallies.compactMap(\.self)
         let views = inputs.isEmpty ? 0 : Set(inputs.map(Self.half)).count == 2 ? 3 : 1
         samples = sums.withLock { sums in
-            let (first, second) = (sums.halves[0], sums.halves[1])
+            let first = sums.halves[0]
+            let second = sums.halves[1]
             return ([[UInt64].tabulating(first.count) { first[$0] &+ second[$0] }] + sums.halves).prefix(views).map {
                 InputSample(inputs: $0, targets: sums.targets)
             }

@@ -37,7 +37,8 @@ struct CHATDocument {
             if line.name.hasPrefix("@") {
                 document.headers[line.name] = line.content.singleSpaced
             } else if line.name.hasPrefix("*") {
-                let (first, speaker) = (document.parts.count, String(line.name.dropFirst()))
+                let first = document.parts.count
+                let speaker = String(line.name.dropFirst())
                 document.parts += try pieces(of: line, in: text).map {
                     Part(line: line.number, speaker: speaker, piece: $0)
                 }
@@ -57,8 +58,10 @@ struct CHATDocument {
     private var content: TranscriptContent {
         let names = participants
         let local = Set(parts.map(\.speaker)).filter { Self.isRole(names[$0] ?? $0) }
-        var (segments, waiting): ([TimedTranscript.Segment], [Part]) = ([], [])
-        var (previous, placed): (ClosedRange<Double>?, Int) = (nil, 0)
+        var segments: [TimedTranscript.Segment] = []
+        var waiting: [Part] = []
+        var previous: ClosedRange<Double>? = nil
+        var placed: Int = 0
         func add(_ part: Part, during time: ClosedRange<Double>) {
             var segment = TimedTranscript.Segment(
                 start: time.lowerBound, end: time.upperBound, text: part.piece.text,
@@ -76,7 +79,9 @@ struct CHATDocument {
             let gap = time.lowerBound - from >= Self.minGap ? from...time.lowerBound : previous ?? time
             for untimed in waiting { add(untimed, during: gap) }
             add(part, during: time)
-            (previous, placed, waiting) = (time, placed + waiting.count, [])
+            previous = time
+            placed = placed + waiting.count
+            waiting = []
         }
         let languages = headers["@Languages"]?.split(whereSeparator: ", ".contains) ?? []
         let transcript = TimedTranscript(

@@ -43,7 +43,8 @@ final class TranscriberDocument: XMLHandler {
         }
         func filled(_ attribute: StaticString) -> String? { element.text(attribute).flatMap { $0.isEmpty ? nil : $0 } }
         if element.name == "Trans" {
-            (transcript.recording, transcript.language) = (filled("audio_filename"), filled("lang"))
+            transcript.recording = filled("audio_filename")
+            transcript.language = filled("lang")
         } else if element.name == "Speaker", let id = filled("id") {
             // Transcriber proposes `speaker#1` for the first voice of every recording.
             names[id] = filled("name")?.replacing("speaker#", with: "Speaker ")

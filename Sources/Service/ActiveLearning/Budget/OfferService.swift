@@ -70,7 +70,8 @@ package struct OfferService: Sendable {
         guard let evidence = try await store.models.offerEvidence(for: model, in: project) else {
             throw DomainError.conflict("The project has no random sample to measure the model on; draw one first.")
         }
-        let (sample, predictions) = (evidence.sample, evidence.predictions)
+        let sample = evidence.sample
+        let predictions = evidence.predictions
         let outcomes = try await blocking { sample.outcomes(of: predictions, in: evidence.project) }
         try Self.check(evidence, outcomes, of: model, isDeclaredIndependent: isDeclaredIndependent)
         let wrong = outcomes.filter(\.isWrong).map { (score: $0.score, unit: $0.unit) }
@@ -118,7 +119,8 @@ package struct OfferService: Sendable {
     package func accept(
         _ id: OfferID, withoutLabels skipped: Set<String>, in project: ProjectID, by manager: UserID
     ) async throws -> Acceptance {
-        let (offer, settings) = try await (store.models.offer(id, in: project), store.projects.project(project))
+        let offer = try await store.models.offer(id, in: project)
+        let settings = try await store.projects.project(project)
         guard let threshold = offer.selection.threshold else {
             throw DomainError.conflict("This offer has no tasks; choose a larger budget or a better model.")
         }
@@ -142,7 +144,8 @@ package struct OfferService: Sendable {
     private static func check(
         _ evidence: OfferEvidence, _ outcomes: [SampleOutcome], of model: String, isDeclaredIndependent: Bool
     ) throws {
-        let (sample, predictions) = (evidence.sample, evidence.predictions)
+        let sample = evidence.sample
+        let predictions = evidence.predictions
         guard sample.settings.isDrawKnown else {
             throw DomainError.conflict(
                 "An earlier release did not record which tasks left the sample; remove the sample and draw a new one.")

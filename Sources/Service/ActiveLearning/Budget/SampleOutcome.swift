@@ -17,12 +17,14 @@ package struct SampleOutcome: Sendable {
 extension LabeledSample {
     /// The outcomes of the tasks that some threshold would take. What cannot be shown to be right counts as wrong.
     package func outcomes(of predictions: SamplePredictions, in project: Project) -> [SampleOutcome] {
-        let (form, question) = (project.form, project.question)
+        let form = project.form
+        let question = project.question
         let asked = form.questions.filter { $0.isVoted && !$0.isRetired }.map(\.name)
         let retired = form.questions.filter { $0.isVoted && $0.isRetired }.map(\.name)
         func isRight(_ key: String, truth: String) -> Bool {
             // Answers are otherwise compared only on the questions that both have.
-            let (predicted, labeled) = (form.values(in: key).members, form.values(in: truth).members)
+            let predicted = form.values(in: key).members
+            let labeled = form.values(in: truth).members
             return asked.allSatisfy { (predicted[$0] == nil) == (labeled[$0] == nil) }
                 && retired.allSatisfy { predicted[$0] == nil || predicted[$0] == labeled[$0] }
                 && question.isCorrect(key, truth: truth)

@@ -32,7 +32,9 @@ final class FileSet {
             MemberPath.fileExtension(of: path).isEmpty && FileKind(path: path, name: path) == .archive
         guard isFolder || Self.isArchive(path) && Self.isFile(path) || isUnnamedArchive else { return nil }
         self.name = name ?? URL(filePath: path).absoluteURL.standardizedFileURL.lastPathComponent
-        (origin, scratchParent, isSingleFile) = (path, settings.scratchFolder, false)
+        origin = path
+        scratchParent = settings.scratchFolder
+        isSingleFile = false
         reachesOutside = isFolder && settings.readsLocalFiles
         if isFolder {
             // A pipe or a device could be read for ever.
@@ -56,7 +58,9 @@ final class FileSet {
     init(file path: String, named name: String?, _ settings: ImportSettings) {
         let known = name ?? URL(filePath: path).absoluteURL.standardizedFileURL.path
         self.name = MemberPath.folder(of: known).split(separator: "/").last.map(String.init) ?? ""
-        (origin, scratchParent, isSingleFile) = (path, settings.scratchFolder, true)
+        origin = path
+        scratchParent = settings.scratchFolder
+        isSingleFile = true
         reachesOutside = settings.readsLocalFiles
         members = [MemberPath.name(of: known)]
         paths = [members[0]: path]
@@ -174,7 +178,8 @@ final class FileSet {
     static func isFile(_ path: String) -> Bool { attributes(of: path)?.type == .typeRegular }
 
     static func isSameFile(_ a: String, _ b: String) -> Bool {
-        var (first, second) = (stat(), stat())
+        var first = stat()
+        var second = stat()
         return stat(a, &first) == 0 && stat(b, &second) == 0
             && (first.st_dev, first.st_ino) == (second.st_dev, second.st_ino)
     }

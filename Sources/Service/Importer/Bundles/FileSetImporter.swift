@@ -24,7 +24,10 @@ struct FileSetImporter {
     init(_ contents: SetContents, _ format: ImportFormat?, with importer: Importer) async throws {
         var importer = importer
         importer.settings.neighbours = NeighbourFiles(contents.set, for: importer.project)
-        (self.importer, self.contents, self.format, account) = (importer, contents, format, contents.account)
+        self.importer = importer
+        self.contents = contents
+        self.format = format
+        account = contents.account
         account.format = contents.corpus.map { .set(name: $0.layout.rawValue, title: $0.layout.title) } ?? .files
         if let found = contents.corpus {
             segments = try SegmentCorpus(found, in: contents.set, with: importer)

@@ -56,7 +56,8 @@ struct SetContents {
     }
 
     private mutating func sort(_ members: [String], for project: Project?) {
-        let (medium, form) = (project?.medium, project?.form)
+        let medium = project?.medium
+        let form = project?.form
         let hasTable = corpus != nil || members.contains { (try? TableFormat(path: $0)) != nil }
         let namedTypes = hasTable ? form?.fieldsOfCells.map(\.type) ?? [] : []
         let recorded = Set(set.members.filter(Self.isRecording).map(MemberPath.stem))

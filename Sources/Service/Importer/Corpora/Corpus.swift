@@ -77,11 +77,14 @@ struct Corpus {
         let inFields = Set(clips.flatMap(\.files).map(\.content))
         if !inFields.isEmpty { rest = rest.filter { !inFields.contains(.path(set.path(of: $0))) } }
         if hasManifests {
-            let (recordings, others) = (rest.filter(Recording.isRecording), rest.filter { !Recording.isRecording($0) })
+            let recordings = rest.filter(Recording.isRecording)
+            let others = rest.filter { !Recording.isRecording($0) }
             reader.account.leaveOut(files: recordings.sorted(), "not listed in a manifest that was read")
             reader.account.leaveOut(files: others.sorted(), "neither a list of clips nor a recording")
         }
-        (self.layout, self.clips, account) = (layout, clips, reader.account)
+        self.layout = layout
+        self.clips = clips
+        account = reader.account
         manifests = reader.usedMembers
         otherMembers = hasManifests ? reader.answerMembers : rest.sorted()
     }

@@ -19,7 +19,8 @@ struct CorpusImporter {
 
     /// Validates the corpus without changing anything.
     init(_ corpus: Corpus, in set: FileSet, with importer: Importer) async throws {
-        (self.importer, self.set) = (importer, set)
+        self.importer = importer
+        self.set = set
         fields = ItemFields(path: set.origin, project: importer.project, settings: importer.settings)
         let index = try await importer.store.sources.recordings(in: importer.project.id)
         uploads = Dictionary(uniqueKeysWithValues: index.files.map { ($0.source, $0) })
@@ -59,7 +60,8 @@ struct CorpusImporter {
             try Task.checkCancellation()
             let entries = Array(plan.entries[start...].prefix(Self.batchSize))
             let tasks = try await tasks(of: entries, details: details, by: actor)
-            var (items, examples): ([ImportedItem], [CorpusPlan.Example]) = ([], [])
+            var items: [ImportedItem] = []
+            var examples: [CorpusPlan.Example] = []
             for (entry, tasks) in zip(entries, tasks) {
                 for (index, example) in entry.examples.enumerated() {
                     if case .text(let text) = entry.origin {
@@ -161,7 +163,8 @@ struct CorpusImporter {
         var tasks = tasks
         for (index, example) in zip(tasks.indices, entry.examples) {
             guard let task = tasks[index] else { continue }
-            let (stored, clip) = (try await importer.store.labeling.chunk(of: task).content.metadata, example.clip)
+            let stored = try await importer.store.labeling.chunk(of: task).content.metadata
+            let clip = example.clip
             if form.identity(text: nil, metadata: stored) != form.identity(text: nil, metadata: clip.otherFields) {
                 plan.account.leftOut.add(.record, row: clip.row, of: clip.manifest, CorpusPlan.otherFieldsReason)
                 tasks[index] = nil

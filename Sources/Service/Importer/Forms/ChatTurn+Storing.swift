@@ -49,7 +49,8 @@ extension ChatTurn {
 
     private var stored: JSONTree {
         func string(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
-        var (texts, reasoning) = ([String](), [String]())
+        var texts = [String]()
+        var reasoning = [String]()
         for part in parts {
             switch part {
             case .text(let text), .result(let text): texts.append(string(text))

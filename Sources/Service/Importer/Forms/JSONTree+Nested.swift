@@ -23,7 +23,8 @@ extension JSONTree {
     private static func read(
         _ cursor: inout JSONCursor, levels: Int, _ verbatim: Set<String>
     ) throws(JSONError) -> JSONTree {
-        let (isList, isObject) = (cursor.peek == UInt8(ascii: "["), cursor.peek == UInt8(ascii: "{"))
+        let isList = cursor.peek == UInt8(ascii: "[")
+        let isObject = cursor.peek == UInt8(ascii: "{")
         if isList, levels > 0 {
             var elements: [JSONTree] = []
             try cursor.forEachElement { (cursor) throws(JSONError) in

@@ -31,7 +31,9 @@ struct ExportedColumns {
     /// Returns nil for any other table.
     init?(_ table: Table, for form: Form, chosen: ImportColumns) {
         guard let (kind, questions) = Self.layout(of: table) else { return nil }
-        (self.table, self.kind, answer) = (table, kind, kind == .form ? nil : table[kind.answerColumn])
+        self.table = table
+        self.kind = kind
+        answer = kind == .form ? nil : table[kind.answerColumn]
         self.form = FormColumns(table, form, chosen)
         let taken = self.form.names(withAnswers: true).union(form.plainQuestion == nil ? [] : [kind.answerColumn])
         let counts = Set(questions.flatMap { Array(Form.columns(ofQuestion: $0).dropFirst()) + [$0 + "_ranks"] })

@@ -71,13 +71,17 @@ final class TextExportReader: ItemReader {
         guard let (columns, _) = try nextBatch() else {
             throw ImportError("empty", export?.folder ?? "the export", "there are no rows to import")
         }
-        let (table, kind) = (columns.table, columns.kind)
+        let table = columns.table
+        let kind = columns.kind
         guard let answer = columns.answer else {
             return ImportPreview(TableStart(whole: table), format: ImportFormat.textExport.name, context.settings)
         }
         let shown = (["id", "text"] + kind.pairColumns + [answer.name, "group"]).compactMap { table[$0] }
         var roles: [ImportRole: String] = [.id: "id", .text: "text", .group: "group", .label: answer.name]
-        if kind.hasTextPair { (roles[.a], roles[.b]) = ("a", "b") }
+        if kind.hasTextPair {
+            roles[.a] = "a"
+            roles[.b] = "b"
+        }
         var preview = ImportPreview(
             tool: ImportFormat.textExport.name, columns: shown.map(\.name),
             rows: (0..<table.rowCount).prefix(10).map { row in shown.map { $0.cell(row) ?? "" } }, roles: roles)
@@ -86,8 +90,10 @@ final class TextExportReader: ItemReader {
             export?.classes
             ?? Set(kind == .rating ? answers : answers.flatMap(QuestionSettings(kind: kind).question.labels)).sorted()
         var question = ImportPreview.Question(ExportedQuestion(name: answer.name), areRecordings: false)
-        (question.kinds, question.labels) = ([kind.rawValue], kind.hasLabels ? classes : [])
-        (question.votes, question.answers) = (1, answers.count)
+        question.kinds = [kind.rawValue]
+        question.labels = kind.hasLabels ? classes : []
+        question.votes = 1
+        question.answers = answers.count
         let points = kind == .rating ? classes.compactMap { Int($0) } : []
         if let min = points.min(), let max = points.max() { question.scale = .init(min: min, max: max) }
         preview.describe([question])
@@ -125,7 +131,8 @@ final class TextExportReader: ItemReader {
     private func answerColumn(of columns: ExportedColumns) -> Column? {
         account.note(
             "columns that describe the exported version are not kept: \(columns.unused.joined(separator: ", "))")
-        let (chosen, project) = (context.settings.columns, context.project)
+        let chosen = context.settings.columns
+        let project = context.project
         let own = chosen.label == ImportColumns().label ? nil : columns.table[chosen.label]
         guard let question = project.form.plainQuestion, columns.form.questions[question.name] == nil else {
             return nil
@@ -148,7 +155,9 @@ final class TextExportReader: ItemReader {
     private func item(
         at index: Int, of columns: ExportedColumns, answers: Column?, in file: OpenFile, known: ExportedTask?
     ) throws(ImportError) -> ImportedItem {
-        let (fields, row, settings) = (file.fields, file.rows + index, context.settings)
+        let fields = file.fields
+        let row = file.rows + index
+        let settings = context.settings
         func cell(_ name: String) -> String? {
             columns.table[name]?.cell(index).map { file.escapesFormulas ? $0.withoutFormulaEscape : $0 }
         }

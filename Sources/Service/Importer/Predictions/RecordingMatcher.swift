@@ -41,7 +41,9 @@ struct RecordingMatcher {
     var project: Project { context.project }
 
     init(_ file: UploadedFile, _ store: LabelStore, _ context: ImportContext) async throws {
-        (self.file, self.store, self.context) = (file, store, context)
+        self.file = file
+        self.store = store
+        self.context = context
         work = try await store.sources.work(on: file.source)
         tasks = RecordingTasks(try await store.sources.tasks(of: file))
         latestTime = max(work.source.duration ?? .infinity, tasks.time.upperBound) + RecordingTasks.maxOvershoot
@@ -148,7 +150,8 @@ struct RecordingMatcher {
         }
         switch answer.content {
         case .timeline(let timeline):
-            (contribution.timeline, contribution.mayBePartial) = ((answer.row, timeline), false)
+            contribution.timeline = (answer.row, timeline)
+            contribution.mayBePartial = false
             contribution.utterances = timeline.utterances.sorted { $0.time.lowerBound < $1.time.lowerBound }
         case .whole(let text, let score):
             contribution.isWhole = true

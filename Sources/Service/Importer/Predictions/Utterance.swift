@@ -22,7 +22,8 @@ struct Utterance: Sendable {
     var timing: [TimedText] {
         let timed = words.timing(in: text)
         guard timed.isEmpty else { return timed }
-        let (start, end) = (words.first?.extent?.lowerBound, words.last?.extent?.upperBound)
+        let start = words.first?.extent?.lowerBound
+        let end = words.last?.extent?.upperBound
         return [TimedText(text, start: start ?? time.lowerBound, end: end ?? time.upperBound, kind: .cue)]
     }
 
@@ -64,7 +65,8 @@ struct Utterance: Sendable {
         let scalars = Array(text.unicodeScalars)
         var located: [PredictedWord] = []
         for word in words where !word.text.isEmpty {
-            let (cursor, spelling) = (located.last?.range.upperBound ?? 0, word.text.unicodeScalars)
+            let cursor = located.last?.range.upperBound ?? 0
+            let spelling = word.text.unicodeScalars
             let near = scalars.indices[cursor...].prefix(200)
             guard let start = near.first(where: { scalars[$0...].starts(with: spelling) }) else { continue }
             located.append(
@@ -93,7 +95,8 @@ extension Utterance {
 extension [Utterance] {
     /// The whole transcript, which is as uncertain as its least certain part.
     var joined: (text: String, words: [WordConfidence], score: Double?) {
-        var (text, length) = ("", 0)
+        var text = ""
+        var length = 0
         var words: [WordConfidence] = []
         for part in self where !part.text.isEmpty {
             let bytes = text.utf8.count

@@ -8,7 +8,8 @@ extension VersionService {
     package func notes(
         on version: DatasetVersion, frozenBy draft: VersionDraft, option: String
     ) async throws -> [Message] {
-        let (includesGold, filter) = (draft.includeGold == true, try draft.filter?.versionFilter()?.filter)
+        let includesGold = draft.includeGold == true
+        let filter = try draft.filter?.versionFilter()?.filter
         var notes = try await splitNotes(on: version, keepsSplits: draft.keepSplits == true, option: option)
         if let warning = version.testOrigin?.warning { notes.append(warning) }
         if version.testOrigin == .sample {

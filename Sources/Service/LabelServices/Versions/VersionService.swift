@@ -19,10 +19,11 @@ package struct VersionService: Sendable {
     }
 
     package func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> DatasetVersion {
-        let (ratios, filter) = (try Self.ratios(draft.ratios), try draft.filter?.versionFilter())
-        let (seed, includesGold, keepsSplits) = (
-            draft.seed?.value ?? 0, draft.includeGold == true, draft.keepSplits == true
-        )
+        let ratios = try Self.ratios(draft.ratios)
+        let filter = try draft.filter?.versionFilter()
+        let seed = draft.seed?.value ?? 0
+        let includesGold = draft.includeGold == true
+        let keepsSplits = draft.keepSplits == true
         if draft.tieRewordings == true {
             let preview = try await store.versions.previewSplits(
                 project: project, ratios: ratios, seed: seed, includingGold: includesGold, keepingSplits: keepsSplits,

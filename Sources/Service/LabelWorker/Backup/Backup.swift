@@ -49,7 +49,8 @@ package struct Backup: Codable, Sendable {
                     + "which you back up with pg_dump (docs/reference/operating/backup.md).")
         }
         return try await withStagedFolder(backupPath) { stagingFolder in
-            let (copy, unmigrated) = ("\(stagingFolder)/\(databaseName)", "\(stagingFolder)/unmigrated.sqlite")
+            let copy = "\(stagingFolder)/\(databaseName)"
+            let unmigrated = "\(stagingFolder)/unmigrated.sqlite"
             try await LabelStore.copy(.sqlite(path: database), to: copy)
             // The checks need the current schema, but the release that wrote the database must be able to restore it.
             let isOlder = try await PendingMigration(at: .sqlite(path: copy)) != nil
@@ -146,7 +147,8 @@ package struct Backup: Codable, Sendable {
         let manager = FileManager.default
         try manager.createDirectory(atPath: backupPath, withIntermediateDirectories: false)
         for name in (try? manager.contentsOfDirectory(atPath: folder)) ?? [] {
-            let (from, to) = ("\(folder)/\(name)", "\(backupPath)/\(name)")
+            let from = "\(folder)/\(name)"
+            let to = "\(backupPath)/\(name)"
             var isFolder: ObjCBool = false
             guard manager.fileExists(atPath: from, isDirectory: &isFolder) else { continue }
             if isFolder.boolValue {
@@ -168,7 +170,8 @@ package struct Backup: Codable, Sendable {
             throw ServerError(
                 .backup, "\(backupPath)/\(manifestName) names \"\(file.path)\", which leads out of the folder.")
         }
-        let (from, to) = ("\(backupPath)/\(file.path)", "\(stagingFolder)/\(file.path)")
+        let from = "\(backupPath)/\(file.path)"
+        let to = "\(stagingFolder)/\(file.path)"
         try FileManager.default.createDirectory(
             atPath: URL(fileURLWithPath: to).deletingLastPathComponent().path, withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700])

@@ -123,7 +123,10 @@ package struct ChildProcessRunner: Sendable {
     /// A minimal environment, so that the server's secrets never reach a decoder: what the loader and the C library
     /// need, the speech model's path, the tests' variables, the parent's id, and what the job asks for.
     private func environment<Output>(of job: ChildJob<Output>) -> Environment {
-        let inherited = ["PATH", "LANG", "LD_LIBRARY_PATH", "TMPDIR", "TZ", "QUORUM_SILERO", "QUORUM_TEST_CLOCK", "QUORUM_TEST_BROKEN_CHECK"]
+        let inherited = [
+            "PATH", "LANG", "LD_LIBRARY_PATH", "TMPDIR", "TZ", "QUORUM_SILERO", "QUORUM_TEST_CLOCK",
+            "QUORUM_TEST_BROKEN_CHECK",
+        ]
         var variables = ProcessInfo.processInfo.environment.filter { inherited.contains($0.key) }
         variables[ChildEnvironment.parent] = "\(ProcessInfo.processInfo.processIdentifier)"
         variables[Surface.variable] = Surface.server.rawValue

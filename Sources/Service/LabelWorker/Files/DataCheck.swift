@@ -11,7 +11,10 @@ package struct DataCheck: Codable, Sendable {
         /// Its size.
         package let bytes: Int64
 
-        package init(name: String, bytes: Int64) { (self.name, self.bytes) = (name, bytes) }
+        package init(name: String, bytes: Int64) {
+            self.name = name
+            self.bytes = bytes
+        }
     }
 
     /// How the files are read and cleaned.
@@ -88,7 +91,10 @@ package struct DataCheck: Codable, Sendable {
         /// The settled labels by item ID.
         package let labels: [String: String]
 
-        package init(settings: Settings, labels: [String: String]) { (self.settings, self.labels) = (settings, labels) }
+        package init(settings: Settings, labels: [String: String]) {
+            self.settings = settings
+            self.labels = labels
+        }
     }
 
     /// What a finished check has produced.
@@ -108,7 +114,10 @@ package struct DataCheck: Codable, Sendable {
             package var converted: Bool?
 
             package init(files: [String], rows: [String: Int], dropped: Int, moved: Int) {
-                (self.files, self.rows, self.dropped, self.moved) = (files, rows, dropped, moved)
+                self.files = files
+                self.rows = rows
+                self.dropped = dropped
+                self.moved = moved
             }
         }
 
@@ -167,7 +176,11 @@ package struct DataCheck: Codable, Sendable {
     package var project: ProjectID?
     package var corrected: Corrected?
 
-    package init(id: ID, owner: UserID, at: Timestamp) { (self.id, self.owner, changedAt) = (id, owner, at) }
+    package init(id: ID, owner: UserID, at: Timestamp) {
+        self.id = id
+        self.owner = owner
+        changedAt = at
+    }
 
     /// nil if it is kept as long as its project.
     package var expiresAt: Timestamp? { project == nil ? changedAt.advanced(by: Self.lifetime) : nil }

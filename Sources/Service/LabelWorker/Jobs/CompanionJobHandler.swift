@@ -39,7 +39,8 @@ struct CompanionJobHandler: Sendable {
                 try FileManager.default.createSymbolicLink(atPath: input, withDestinationPath: URL(filePath: blob).path)
             }
             let uploader = try await store.sources.uploader(of: source.id)
-            let (details, cutting) = (source.details, source.cutting)
+            let details = source.details
+            let cutting = source.cutting
             let values = [
                 "as": options.subject, "cut": options.cut, "model": options.model, "author": options.author,
                 "channels": cutting.splitsChannels ? "split" : nil, "group": details.group,

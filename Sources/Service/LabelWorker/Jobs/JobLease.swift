@@ -95,7 +95,8 @@ final class JobLease: Sendable {
                 let isRenewalDue = ContinuousClock.now - lastRenewal >= duration / 4
                 if current.differs(from: published) || isRenewalDue {
                     guard try await renew(current.stage, current.progress) else { return }
-                    (published, lastRenewal) = (current, .now)
+                    published = current
+                    lastRenewal = .now
                 } else {
                     guard try await isValid() else { return }
                 }

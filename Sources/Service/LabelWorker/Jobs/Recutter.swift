@@ -61,7 +61,8 @@ package struct Recutter: Sendable {
             mediaKey: "\(prefix)/\(RecutOutput.stems[1]).flac", peakDBFS: levels[1].peakDBFS,
             rmsDBFS: levels[1].rmsDBFS, channel: second.channel
         )
-        (before.sha256, after.sha256) = (hashes[0], hashes[1])
+        before.sha256 = hashes[0]
+        after.sha256 = hashes[1]
         do {
             if let value = try await record((before, after)) { return value }
         } catch let error as StoreError where error.code == .conflict || error.code == .notFound {

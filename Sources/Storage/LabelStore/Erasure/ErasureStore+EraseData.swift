@@ -72,7 +72,8 @@ extension ErasureStore {
 
     /// Erases the next batch. It is looked for in a read, because the subject may have few of the project's tasks.
     func eraseNextTasks(of operation: ProjectOperation, at: Timestamp) async throws(StoreError) {
-        let (id, project) = (operation.subject, operation.project)
+        let id = operation.subject
+        let project = operation.project
         let next = try await read { (db) throws(StoreError) -> (ErasureSubject, ErasureBatch, TaskID?)? in
             guard
                 let row = try db.first(

@@ -63,7 +63,8 @@ extension ErasureStore.Transaction {
                 for var row in try runRule(
                     "SELECT id, created_at, \(columns) FROM \(table.name) WHERE \(rows)", [subject, name.text])
                 {
-                    let (id, createdAt) = try (row.next(Int64.self), row.next(Timestamp.self))
+                    let id = try row.next(Int64.self)
+                    let createdAt = try row.next(Timestamp.self)
                     let texts = row.values.dropFirst(2).compactMap(\.stringValue)
                     // In a stored message, a name may be escaped.
                     let messages = texts.flatMap { $0.split(separator: "\n") }.map { Message(stored: String($0)).text }

@@ -211,7 +211,8 @@ extension LabelingStore.Transaction {
         var counters = task.counters
         counters.answers += 1
         if locked.state == .live { counters.leases -= 1 }
-        (counters.state, counters.wanted) = (verdict.state, verdict.wanted)
+        counters.state = verdict.state
+        counters.wanted = verdict.wanted
         try endLeases(of: task.id, &counters)
         try set(task, to: counters)
         try insertLabel(verdict.label, of: task.id, at: at)

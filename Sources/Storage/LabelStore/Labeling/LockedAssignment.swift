@@ -40,7 +40,11 @@ private struct Lease: RowRecord {
     let expiresAt: Timestamp
     let slot: Int?
 
-    init(row: inout Row) throws(StoreError) { (state, expiresAt, slot) = try (row.next(), row.next(), row.next()) }
+    init(row: inout Row) throws(StoreError) {
+        state = try row.next()
+        expiresAt = try row.next()
+        slot = try row.next()
+    }
 }
 
 extension Leasing {

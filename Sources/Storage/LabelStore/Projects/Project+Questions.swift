@@ -45,7 +45,8 @@ extension Form {
     ///
     /// - Parameter skippingOmitted: Whether to compare only those that both have.
     package func differences(_ key: String, _ other: String, skippingOmitted: Bool = false) -> [String] {
-        let (first, second) = (FormAnswer(key).members, FormAnswer(other).members)
+        let first = FormAnswer(key).members
+        let second = FormAnswer(other).members
         return questions.map(\.name).filter { name in
             let isShared = first[name] != nil && second[name] != nil
             return first[name] != second[name] && (isShared || !skippingOmitted)

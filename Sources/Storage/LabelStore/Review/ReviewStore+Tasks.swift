@@ -87,7 +87,8 @@ extension ReviewStore.Transaction {
         let annotations = Dictionary(grouping: try joiningRounds(rows.decodeAll(Annotation.self)), by: \.task)
         let reopened = try query("SELECT task FROM settled_part WHERE task IN (\(page))", arguments)
         let earlierLabels = try earlierLabels(of: reopened.decodeAll())
-        var (details, shown): ([TaskDetail], [TaskID]) = ([], [])
+        var details: [TaskDetail] = []
+        var shown: [TaskID] = []
         for var row in try query(
             """
             SELECT \(Chunk.isReplaced), t.extra_agree, t.number, \(LabelingTask.columns), \(Chunk.columns),
@@ -97,7 +98,9 @@ extension ReviewStore.Transaction {
             WHERE t.id IN (\(page)) ORDER BY t.id
             """, arguments)
         {
-            let (isReplaced, extraAgree, number): (Bool, Int, Int) = try (row.next(), row.next(), row.next())
+            let isReplaced: Bool = try row.next()
+            let extraAgree: Int = try row.next()
+            let number: Int = try row.next()
             let (task, chunk, source, label) = try row.decode(
                 LabelingTask.self, Chunk.self, Source.self, StoredLabel?.self)
             let answers = annotations[task.id] ?? []

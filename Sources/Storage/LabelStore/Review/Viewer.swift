@@ -104,7 +104,8 @@ extension ReviewStore {
 
     /// Records that a user has viewed a version, which reveals the answers to all of its tasks.
     package func recordViewing(of version: DatasetVersion, by viewer: Viewer) async throws(StoreError) {
-        let (reader, at) = (viewer.id, viewer.at)
+        let reader = viewer.id
+        let at = viewer.at
         let isRecorded = try await readExists(
             "SELECT 1 FROM version_reader WHERE account = $1 AND version = $2", reader, version.id)
         guard !isRecorded else { return }

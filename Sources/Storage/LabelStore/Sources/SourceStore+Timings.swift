@@ -55,7 +55,8 @@ extension PredictionWriting {
 extension SourceStore.Transaction {
     /// Gives a new task its part of the latest timings of the adjacent chunks that it was cut from.
     func inheritTimings(of chunks: [ChunkID], for task: TaskID, _ span: AudioSpan) throws(StoreError) {
-        let (all, time) = (try timings(of: chunks), span.start...max(span.start, span.end))
+        let all = try timings(of: chunks)
+        let time = span.start...max(span.start, span.end)
         for origin in Timing.Origin.allCases {
             let parts = chunks.flatMap { all[$0]?.last { $0.origin == origin }?.parts ?? [] }
             let own = parts.filter { time.contains($0.middle) }.map { $0.kind == .cue ? $0.clamped(to: time) : $0 }

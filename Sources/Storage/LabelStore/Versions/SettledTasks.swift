@@ -67,10 +67,11 @@ struct SettledTasks {
                 """, query.arguments)
             guard !rows.isEmpty else { break }
             for var row in rows {
-                let (position, group, imported): (Position, String, ImportedSplit) = try (
-                    row.next(), row.next(), row.next()
-                )
-                let (isIncluded, isWithheld): (Bool, Bool) = try (row.next(), row.next())
+                let position: Position = try row.next()
+                let group: String = try row.next()
+                let imported: ImportedSplit = try row.next()
+                let isIncluded: Bool = try row.next()
+                let isWithheld: Bool = try row.next()
                 last = position.task
                 guard isIncluded, !partial.contains(position.task) else { continue }
                 guard !isWithheld else {

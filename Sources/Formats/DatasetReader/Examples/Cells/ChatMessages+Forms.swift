@@ -101,8 +101,10 @@ extension ChatMessages {
 
 extension UnsafeRawBufferPointer {
     package func ranges(ofMarker marker: String) -> [Range<Int>] {
-        let (first, length) = (Int32(marker.utf8.first!), marker.utf8.count)
-        var (found, start): ([Range<Int>], Int) = ([], 0)
+        let first = Int32(marker.utf8.first!)
+        let length = marker.utf8.count
+        var found: [Range<Int>] = []
+        var start: Int = 0
         while start < count, let hit = memchr(baseAddress! + start, first, count - start) {
             start = UnsafeRawPointer(hit) - baseAddress!
             if self[start...].starts(with: marker.utf8) { found.append(start..<start + length) }

@@ -15,8 +15,10 @@ struct PartReader: Sendable {
     private let others: [UTF8Column?]
 
     init(_ column: Column, of split: Dataset.Split, parts: [ExamplePart]) {
-        (source, isBinary) = (column.asText(), StorageType(column) == .binary)
-        (self.split, self.parts) = (split, parts)
+        source = column.asText()
+        isBinary = StorageType(column) == .binary
+        self.split = split
+        self.parts = parts
         others = parts.map { part in
             switch part.reading {
             case .sharedStart(let other), .ownEnd(let other): split.table[other]?.asText()

@@ -33,7 +33,8 @@ struct CellForms: Mergeable {
     }
 
     init(_ parts: [PartColumn]) {
-        (words, values) = (TextColumns.WordStatistics(parts), SampledValues(parts, Self.sample))
+        words = TextColumns.WordStatistics(parts)
+        values = SampledValues(parts, Self.sample)
         for part in parts {
             let rows = part.rows(in: Self.sample).filter { !part.column.isNull($0) }
             let isBinary = StorageType(part.column) == .binary

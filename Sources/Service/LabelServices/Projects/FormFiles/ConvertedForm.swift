@@ -106,7 +106,8 @@ struct ConvertedForm {
     private func freeName(_ name: String, suffix: String, columns: (String) -> [String]) -> String {
         let taken = Set(form.columns)
         let stem = String(name.unicodeScalars.prefix(FormJSON.maxNameLength - suffix.count - 4))
-        var (candidate, attempt) = (FieldRules.normalised(name), 1)
+        var candidate = FieldRules.normalised(name)
+        var attempt = 1
         while candidate.unicodeScalars.count > FormJSON.maxNameLength || !taken.isDisjoint(with: columns(candidate)) {
             candidate = "\(stem)_\(suffix)" + (attempt == 1 ? "" : "\(attempt)")
             attempt += 1

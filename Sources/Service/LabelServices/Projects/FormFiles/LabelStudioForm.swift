@@ -80,7 +80,8 @@ struct LabelStudioForm {
         var unused = parts.filter { tags[$0].caption != nil }
         var previous = -1
         for index in parts where tags[index].caption == nil {
-            let (lineage, inside) = (tags.lineage(of: index), tags.descendants(of: index))
+            let lineage = tags.lineage(of: index)
+            let inside = tags.descendants(of: index)
             let before = unused.filter { caption in
                 let isHeading = tags[caption].type == "header" || (caption == index - 1 && tags[index]["toName"] != nil)
                 return caption < index && isHeading && lineage.contains(tags[caption].parent ?? 0)

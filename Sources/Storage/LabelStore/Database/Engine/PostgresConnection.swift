@@ -39,7 +39,8 @@ final class PostgresConnection: Connection, @unchecked Sendable {
     private var loadedTables: Set<String> = []
 
     init(url: String, bulkLoads: BulkLoads = BulkLoads()) {
-        (self.url, self.bulkLoads) = (url, bulkLoads)
+        self.url = url
+        self.bulkLoads = bulkLoads
     }
 
     deinit { close() }

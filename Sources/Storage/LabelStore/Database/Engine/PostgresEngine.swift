@@ -93,7 +93,10 @@ final class PostgresEngine: Engine {
     func close() async {
         let (idle, waiting) = pool.withLock { pool in
             pool.isClosed = true
-            defer { (pool.idle, pool.waiting) = ([], []) }
+            defer {
+                pool.idle = []
+                pool.waiting = []
+            }
             return (pool.idle, pool.waiting)
         }
         for connection in idle { connection.close() }

@@ -50,7 +50,8 @@ extension ErasureStore {
 extension ErasureStore.Transaction {
     /// - Returns: Whether the database still had the revoked object.
     fileprivate func apply(_ revocation: Revocation, at: Timestamp) throws(StoreError) -> Bool {
-        let (id, createdAt) = (revocation.id, revocation.createdAt)
+        let id = revocation.id
+        let createdAt = revocation.createdAt
         switch revocation.kind {
         case .source, .chunks, .media:
             return try applyToSource(revocation, at: at)

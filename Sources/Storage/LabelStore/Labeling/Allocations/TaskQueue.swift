@@ -43,7 +43,8 @@ extension LabelingStore.Transaction {
     func queues(
         for annotator: UserID, in project: ProjectID, at: Timestamp
     ) throws(StoreError) -> (own: [TaskQueue], shared: [TaskQueue]) {
-        var (own, shared): ([TaskQueue], [TaskQueue]) = ([], [])
+        var own: [TaskQueue] = []
+        var shared: [TaskQueue] = []
         for allocation in try allocationsWithWork(in: project) {
             let id = allocation.id.value
             let isRunning = allocation.isRunning(at: at)

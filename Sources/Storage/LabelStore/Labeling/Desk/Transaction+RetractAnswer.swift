@@ -100,7 +100,8 @@ extension LabelingStore.Transaction {
     func correctInPlace(
         _ earlier: Annotation, to answer: String, of locked: LockedAssignment, in project: Project, at: Timestamp
     ) throws(StoreError) -> Annotation {
-        let (task, author) = (locked.task, earlier.annotator)
+        let task = locked.task
+        let author = earlier.annotator
         _ = try voteKey(of: answer, in: project)
         try stopCounting(earlier, to: task, as: .corrected, in: project.form, at: at)
         try run(

@@ -82,7 +82,8 @@ extension LabelingStore.Transaction {
     func addSecondAnswer(
         _ answer: String, to locked: LockedAssignment, in project: Project, at: Timestamp
     ) throws(StoreError) -> (Annotation, TaskState) {
-        let (task, expert) = (locked.task, locked.assignment.annotator)
+        let task = locked.task
+        let expert = locked.assignment.annotator
         guard try !hasOpinion(expert, on: task.id) else {
             throw StoreError(.taskClosed, "This task has been decided in the meantime; take the next one.")
         }
@@ -111,7 +112,8 @@ extension LabelingStore.Transaction {
         _ second: SecondAnswer, to locked: LockedAssignment, in project: Project, until expiresAt: Timestamp,
         at: Timestamp
     ) throws(StoreError) {
-        let (task, expert) = (locked.task, locked.assignment.annotator)
+        let task = locked.task
+        let expert = locked.assignment.annotator
         guard second.isChangeable else { throw .unchangeable }
         try run("UPDATE adjudication SET undone_at = $2, undone_by = $3 WHERE id = $1", second.id, at, expert)
         audit("adjudication.undone", "adjudication \(second.id)", detail: "task \(task.id)", by: expert, at: at)

@@ -69,7 +69,8 @@ extension LabelingStore {
 extension LabelingStore.Transaction {
     /// Stores a refused answer once, however often it is sent. Beyond `maxLateAnswers`, it replaces the oldest.
     fileprivate func keepLate(_ answer: String, to locked: LockedAssignment, at: Timestamp) throws(StoreError) {
-        let (task, annotator) = (locked.task, locked.assignment.annotator)
+        let task = locked.task
+        let annotator = locked.assignment.annotator
         let project = try project(task.project)
         let answer = try canonicalAnswer(inPresentForm(answer, to: locked, in: project), to: task.id, in: project)
         let isKept = try exists(

@@ -28,7 +28,11 @@ package struct TaskPrediction: Sendable {
     let uncertainty: PredictionUncertainty
 
     package init(task: TaskID, label: String, key: String, score: Double, uncertainty: PredictionUncertainty) {
-        (self.task, self.label, self.key, self.score, self.uncertainty) = (task, label, key, score, uncertainty)
+        self.task = task
+        self.label = label
+        self.key = key
+        self.score = score
+        self.uncertainty = uncertainty
     }
 }
 

@@ -73,7 +73,8 @@ extension ModelStore {
         guard let threshold = selection.threshold else { return [:] }
         return try await read { (db) throws(StoreError) in
             let labels = try db.projectLabels(of: project.id)
-            var (found, taken): ([String: [PredictionID]], [String: Int]) = ([:], [:])
+            var found: [String: [PredictionID]] = [:]
+            var taken: [String: Int] = [:]
             let spared = try Set(
                 db.all(
                     """
@@ -97,10 +98,11 @@ extension ModelStore {
                     """, project.id, after, last, selection.model, threshold, selection.lastPrediction,
                     selection.firstPrediction)
                 {
-                    let (task, prediction, label): (TaskID, PredictionID, String) = try (
-                        row.next(), row.next(), row.next()
-                    )
-                    let (group, waits): (String, Bool) = try (row.next(), row.next())
+                    let task: TaskID = try row.next()
+                    let prediction: PredictionID = try row.next()
+                    let label: String = try row.next()
+                    let group: String = try row.next()
+                    let waits: Bool = try row.next()
                     if let limit = selection.groupLimit {
                         guard taken[group, default: 0] < limit else { continue }
                         taken[group, default: 0] += 1
@@ -208,7 +210,9 @@ extension ModelStore.Transaction {
         for var row in try all("SELECT label, tasks, compared, wrong FROM offer_label WHERE offer = $1", id) {
             var counts = Offer.LabelCounts()
             let label: String = try row.next()
-            (counts.tasks, counts.compared, counts.wrong) = try (row.next(), row.next(), row.next())
+            counts.tasks = try row.next()
+            counts.compared = try row.next()
+            counts.wrong = try row.next()
             offer.labels[label] = counts
         }
         return offer

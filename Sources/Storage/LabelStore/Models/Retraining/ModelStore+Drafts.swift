@@ -10,8 +10,8 @@ extension ModelStore {
     ) async throws(StoreError) -> [TaskID: [String]] {
         try await read { (db) throws(StoreError) in
             let decisionTimes = Dictionary(uniqueKeysWithValues: labels.map { ($0.task, $0.decidedAt) })
-            var (earlier, later): ([TaskID: [(model: String, key: String)]], [TaskID: [(model: String, key: String)]]) =
-                ([:], [:])
+            var earlier: [TaskID: [(model: String, key: String)]] = [:]
+            var later: [TaskID: [(model: String, key: String)]] = [:]
             let rows = try db.query(labels.map(\.task), after: [version.id, version.createdAt]) {
                 """
                 SELECT p.task, p.model, p.created_at, COALESCE(r.answer_key, p.answer_key) FROM prediction p

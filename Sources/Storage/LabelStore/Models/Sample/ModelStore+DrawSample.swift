@@ -7,7 +7,9 @@ package struct SampleRequest: Sendable {
     let comesFirst: Bool?
 
     package init(share: Double? = nil, unit: RandomSample.Unit? = nil, comesFirst: Bool? = nil) {
-        (self.share, self.unit, self.comesFirst) = (share, unit, comesFirst)
+        self.share = share
+        self.unit = unit
+        self.comesFirst = comesFirst
     }
 }
 
@@ -71,9 +73,8 @@ extension ModelStore {
         try await write { (db) throws(StoreError) in
             try db.lockProject(project)
             let old = try db.randomSample(of: project)
-            let (share, unit) = (
-                request.share ?? old?.share ?? proposal.share, request.unit ?? old?.unit ?? proposal.unit
-            )
+            let share = request.share ?? old?.share ?? proposal.share
+            let unit = request.unit ?? old?.unit ?? proposal.unit
             let isRedrawn = share != old?.share || unit != old?.unit
             guard !isFixed || !isRedrawn else {
                 throw StoreError(

@@ -74,7 +74,8 @@ extension RandomSample: RowRecord {
         revision = try row.next()
         deleted = try row.next()
         isDrawKnown = try row.next()
-        let (draw, secret): (Int64, Int64) = try (row.next(), row.next())
+        let draw: Int64 = try row.next()
+        let secret: Int64 = try row.next()
         seed = SplitMix64.mix(SplitMix64.mix(~UInt64(bitPattern: secret)) ^ UInt64(bitPattern: draw))
     }
 }

@@ -112,9 +112,11 @@ extension TaskInserting {
             WHERE t.id IN \($0)
             """
         }.decodeAll(PlacedTask.self)
-        var (standings, positions) = ([(TaskID, Int64)](), [(TaskID, Int64)]())
+        var standings = [(TaskID, Int64)]()
+        var positions = [(TaskID, Int64)]()
         for task in tasks {
-            var (standing, position) = (task.standing, task.position)
+            var standing = task.standing
+            var position = task.position
             if let drawing {
                 let drawn = sample?.position(of: task.id, group: task.group)
                 standing =

@@ -36,7 +36,8 @@ extension ProjectStore.Transaction {
             let previousLabel = label.map(merged)
             if let previousLabel, let method {
                 if method == ConsensusLabel.adjudicated {
-                    (history.decisions, experts) = ([.label(previousLabel, key: project.key(of: previousLabel))], 1)
+                    history.decisions = [.label(previousLabel, key: project.key(of: previousLabel))]
+                    experts = 1
                 } else if QuorumDecision.Method(rawValue: method) != nil {
                     history.decisions = []
                 } else {

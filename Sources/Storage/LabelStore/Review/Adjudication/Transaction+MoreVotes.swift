@@ -69,7 +69,8 @@ extension ReviewStore.Transaction {
                 """, task.id
             ).decode(Int.self) + project.policy.max
             + project.form.extraSlots(after: answers.map { FormAnswer($0.answer) })
-        var (agree, current) = (0, verdict(raisedBy: 0))
+        var agree = 0
+        var current = verdict(raisedBy: 0)
         let limit: Int
         if task.state == .contested {
             guard current.state != .contested else { return .failure(.cannotSettle) }

@@ -85,7 +85,9 @@ extension TaskFilter {
 
     var withoutLabels: TaskFilter {
         var filter = self
-        (filter.label, filter.differingModel, filter.differingAnnotator) = (nil, nil, nil)
+        filter.label = nil
+        filter.differingModel = nil
+        filter.differingAnnotator = nil
         return filter
     }
 }

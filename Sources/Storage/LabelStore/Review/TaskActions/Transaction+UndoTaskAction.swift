@@ -9,7 +9,8 @@ extension ReviewStore.Transaction {
         _ action: RunningTaskAction, _ items: [TaskActionItem], of tasks: [TaskID: LockedTask], in project: Project,
         at: Timestamp
     ) throws(StoreError) -> [TaskActionItem] {
-        var (results, changed): ([TaskActionItem], [LockedTask]) = ([], [])
+        var results: [TaskActionItem] = []
+        var changed: [LockedTask] = []
         for item in items {
             let wasLeft = item.outcome == TaskAction.Reason.changedSince.rawValue
             guard let task = tasks[item.task],

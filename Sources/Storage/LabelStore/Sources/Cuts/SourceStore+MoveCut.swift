@@ -106,7 +106,8 @@ extension TaskDeciding {
 
 extension SourceStore.Transaction {
     fileprivate func obstacle(toMoving cut: Cut, _ mover: CutMover, at: Timestamp) throws(StoreError) -> CutObstacle? {
-        let (before, after) = (cut.before.task, cut.after.task)
+        let before = cut.before.task
+        let after = cut.after.task
         let tasks: [LockedTask] = try fetchAll(
             "SELECT \(LockedTask.columns) FROM task t WHERE t.id IN ($1, $2)", before, after)
         if tasks.contains(where: \.isGold) { return .gold }

@@ -181,7 +181,8 @@ extension SourceStore.Transaction {
     fileprivate func apply(
         _ change: SourceChange, to existing: Source?, in project: Project, by actor: UserID?, at: Timestamp
     ) throws(StoreError) -> [TaskID] {
-        let (id, file) = (change.id, change.file)
+        let id = change.id
+        let file = change.file
         switch existing?.state {
         case nil: try insert(change, by: actor, at: at)
         case .failed: try retry(id, with: file, by: actor)
@@ -205,7 +206,8 @@ extension SourceStore.Transaction {
     }
 
     private func insert(_ change: SourceChange, by actor: UserID?, at: Timestamp) throws(StoreError) {
-        let (file, details) = (change.file, change.file.details)
+        let file = change.file
+        let details = change.file.details
         let values: KeyValuePairs<String, any SQLConvertible> = [
             "id": change.id, "project": file.project, "filename": file.filename, "sha256": file.sha256,
             "bytes": file.bytes, "kind": change.kind.rawValue, "state": SourceState.ready.rawValue,

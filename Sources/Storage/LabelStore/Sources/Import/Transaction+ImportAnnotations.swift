@@ -54,7 +54,8 @@ extension SourceStore.Transaction {
 
     /// For the tasks in which an answer other than the voted label has reached the quorum, whether it is as common.
     private func outvoted(among tasks: [TaskID], agree: Int) throws(StoreError) -> [TaskID: Bool] {
-        var (support, rivals): ([TaskID: Int], [TaskID: Int]) = ([:], [:])
+        var support: [TaskID: Int] = [:]
+        var rivals: [TaskID: Int] = [:]
         let rows = try query(tasks, after: [ConsensusLabel.adjudicated]) {
             """
             SELECT a.task, a.answer_key, c.answer_key, COUNT(*) FROM annotation a JOIN consensus c ON c.task = a.task
