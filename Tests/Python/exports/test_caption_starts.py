@@ -1,0 +1,56 @@
+"""The captions of typed transcripts start with the real speech."""
+
+import gzip
+import io
+import itertools
+import random
+import re
+from pathlib import Path
+
+import numpy
+import pytest
+import soundfile
+
+from support.paused_speech import RATE
+from support.recordings import SOUNDS
+from support.timed_talks import Talk
+
+SCRIPT = Path("/usr/share/doc/asterisk-core-sounds-en/core-sounds-en.txt.gz")
+
+
+def sentences(voice: Path, script: Path) -> list[tuple[numpy.ndarray, str]]:
+    """The announcements that are one sentence of at least four words, in a random order."""
+    with gzip.open(script, "rt", encoding="utf-8", errors="replace") as file:
+        texts = dict(re.findall(r"^([\w-]+): ((?:[^\s\[(<.!?]+ ){3,}[^\s\[(<.!?]+\.) *$", file.read(), re.MULTILINE))
+    found = [(soundfile.read(path)[0], text[0].upper() + text[1:]) for name, text in sorted(texts.items())
+             if (path := voice / f"{name}.wav").exists()]
+    random.Random(1).shuffle(found)
+    return found
+
+
+def start_errors(site, folder: Path, spoken: list[tuple[numpy.ndarray, str]], seed: int) -> list[float]:
+    """Joins sentences with pauses of 0.2 to 3 seconds into one task, and types them. Returns, for each cue that begins
+    with a sentence, how far it is from that sentence's speech."""
+    chance = numpy.random.default_rng(seed)
+    parts, starts, words = [], {}, 0
+    for samples, text in spoken:
+        parts.append(chance.normal(0, 0.0005, int(chance.uniform(0.2, 3) * RATE)))
+        starts[words] = (sum(map(len, parts)) + int(numpy.argmax(abs(samples) > 0.03))) / RATE
+        parts.append(samples)
+        words += len(text.split())
+    file = io.BytesIO()
+    soundfile.write(file, numpy.concatenate(parts), RATE, format="WAV")
+    talk = Talk(site, folder, file.getvalue(), chunking={"min": 60, "max": 120, "pause": 0.5})
+    assert len(talk.tasks) == 1
+    cues = talk.correct(" ".join(text for _, text in spoken)).captions()
+    first_words = itertools.accumulate((len(text.split()) for _, _, text in cues), initial=0)
+    return [abs(cue[0] - starts[word]) for cue, word in zip(cues, first_words, strict=False) if word in starts]
+
+
+@pytest.mark.slow
+def test_nineteen_of_twenty_cues_start_within_half_a_second(site, tmp_path):
+    spoken = sentences(SOUNDS, SCRIPT)
+    errors = []
+    for first in range(0, len(spoken), 5):
+        errors += start_errors(site, tmp_path, spoken[first:first + 5], seed=first)
+    assert len(errors) >= 80 and numpy.mean(numpy.array(errors) <= 0.5) >= 0.95, sorted(errors)[-10:]
