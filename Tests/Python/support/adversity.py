@@ -197,13 +197,17 @@ CHILD_FAULT = r"""
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
-static int (*next_execve)(const char *, char *const[], char *const[]);
+enum { MAX_VARIABLES = 1024 };
+
+static typeof(execve) *next_execve;
+static typeof(posix_spawn) *next_spawn;
 static int is_job;
 
 static void read_start(const char *path, char *text, size_t capacity) {
@@ -216,6 +220,7 @@ static void read_start(const char *path, char *text, size_t capacity) {
 /* The file CONTROL has the fault, the command and perhaps its step. A job has its step in its file of arguments. */
 __attribute__((constructor)) static void start(int count, char **words) {
     next_execve = dlsym(RTLD_NEXT, "execve");
+    next_spawn = dlsym(RTLD_NEXT, "posix_spawn");
     is_job = getenv("QUORUM_PARENT") != NULL;
     if (!is_job || count != 3 || !strchr(words[2], '=')) return;
     const char *arguments = strchr(words[2], '=') + 1;
@@ -226,6 +231,8 @@ __attribute__((constructor)) static void start(int count, char **words) {
     if (!strcmp(fault, "none") || strcmp(words[1], command) || strncmp(text + 2, step, strlen(step))) return;
     if (!strcmp(fault, "crash")) {
         setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+        /* Swift's handler would return, and expect the fault to recur. */
+        signal(SIGSEGV, SIG_DFL);
         raise(SIGSEGV);
     }
     if (!strcmp(fault, "report")) {
@@ -239,14 +246,24 @@ __attribute__((constructor)) static void start(int count, char **words) {
     close(filler);
 }
 
-/* A server gives its jobs an environment of their own. */
-int execve(const char *path, char *const words[], char *const environment[]) {
-    char *extended[1024];
+/* A server gives its jobs an environment of their own. It starts them with either of the two functions below. */
+static char **with_library(char *const environment[], char *extended[MAX_VARIABLES]) {
     int count = 0;
-    for (; environment[count] && count < 1022; count++) extended[count] = environment[count];
+    for (; environment[count] && count < MAX_VARIABLES - 2; count++) extended[count] = environment[count];
     if (!is_job) extended[count++] = "LD_PRELOAD=" LIBRARY;
     extended[count] = NULL;
-    return next_execve(path, words, extended);
+    return extended;
+}
+
+int execve(const char *path, char *const words[], char *const environment[]) {
+    char *extended[MAX_VARIABLES];
+    return next_execve(path, words, with_library(environment, extended));
+}
+
+int posix_spawn(pid_t *child, const char *path, const posix_spawn_file_actions_t *actions,
+                const posix_spawnattr_t *attributes, char *const words[], char *const environment[]) {
+    char *extended[MAX_VARIABLES];
+    return next_spawn(child, path, actions, attributes, words, with_library(environment, extended));
 }
 """
 

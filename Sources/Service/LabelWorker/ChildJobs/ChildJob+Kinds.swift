@@ -43,6 +43,7 @@ extension ChildJob where Output == Void {
     static func chunkForCaptions(_ input: String, to output: String) -> Self {
         var job = chunk(input, called: captionedName, to: output)
         job.arguments.append("--kind=audio")
+        job.filename = captionedName
         job.isResumable = true
         return job
     }
