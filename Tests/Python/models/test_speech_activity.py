@@ -1,10 +1,14 @@
 """An ASR model gets only speech, in one language for each recording, and its words are placed on that speech."""
 
+import json
+import subprocess
+
 import pytest
 
 from support.models import ModelServer, ProjectModel
 from support.paused_speech import SENTENCES, TEXT, paused_speech
 from support.predict import Predict, chat_answer
+from support.program import quorum_binary
 from support.site import running_site
 from support.storage import BUCKET
 from support.timed_talks import Talk, cues_of
@@ -78,6 +82,22 @@ def test_words_leave_the_pauses_with_their_sentence(tmp_path):
     cues = cues_of(tmp_path / "talk.srt")
     assert [text for *_, text in cues] == ["Please enter it.", "The leader left."]
     assert [start for start, *_ in cues] == pytest.approx([first, second], abs=0.25)
+
+
+@pytest.mark.parametrize(("milliseconds", "is_speech"), [(30, False), (200, True)])
+def test_a_sound_that_is_shorter_than_any_word_gets_none(tmp_path, milliseconds, is_speech):
+    audio, [start] = paused_speech(1, music=6)
+    (tmp_path / "talk.wav").write_bytes(audio)
+    subprocess.run([quorum_binary(), "chunk", tmp_path / "talk.wav", "--out", tmp_path / "chunks"], check=True)
+    [path] = (tmp_path / "chunks").glob("*.peaks.json")
+    pauses = [[0, 1000], [1000 + milliseconds, round(1000 * start)]]
+    path.write_text(json.dumps(json.loads(path.read_text()) | {"pauses": pauses}))
+    reply = heard(("Please", 0.9, start - 0.5), ("enter", start + 0.3, start + 1), ("it.", start + 1, start + 2))
+    with ModelServer(lambda _: reply) as server:
+        predict = Predict(server, tmp_path)
+        predict.out = tmp_path / "talk.srt"
+        predict(tmp_path / "chunks/chunks.jsonl")
+    assert cues_of(tmp_path / "talk.srt")[0][0] == pytest.approx(1 if is_speech else start, abs=0.25)
 
 
 def test_a_sentence_that_the_chunker_took_for_music_keeps_its_time(tmp_path):

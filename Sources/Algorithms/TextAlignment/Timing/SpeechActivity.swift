@@ -4,6 +4,8 @@ package struct SpeechActivity: Sendable, Hashable {
     private static let minSilence = 0.2
     /// Shorter intervals come from rounding.
     static let minInterval = 0.02
+    /// No word is shorter. The chunker can take a click or the first note of music for speech.
+    private static let minSpeech = 0.08
     /// The seconds that a character can take to say.
     private static let possiblePace = 0.025...0.5
 
@@ -28,7 +30,8 @@ package struct SpeechActivity: Sendable, Hashable {
         let pauses = peaks.pauses?.compactMap { edges -> Range<Double>? in
             edges.count == 2 && edges[0] < edges[1] ? edges[0] / 1000..<edges[1] / 1000 : nil
         }
-        self.init(during: 0...duration, pauses: pauses ?? silences, silences: silences)
+        let speech = (pauses ?? silences).gaps(in: 0...duration).filter { $0.seconds >= Self.minSpeech }
+        self.init(during: 0...duration, pauses: speech.gaps(in: 0...duration), silences: silences)
     }
 
     /// Puts chunks one after the other. Each must start at zero.
