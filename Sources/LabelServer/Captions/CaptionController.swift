@@ -89,7 +89,8 @@ struct CaptionController: Controller {
     }
 
     private func archive(of project: ProjectID, as format: CaptionDownload) async throws -> ExportArchive {
-        let files = try await store.all(in: project).filter { $0.job.state == .done }
+        // Of several captions for one video, the latest get its name without a number.
+        let files = try await store.all(in: project).filter { $0.job.state == .done }.reversed()
         guard !files.isEmpty else { throw DomainError.notFound("No captions are ready yet.") }
         let names = CaptionNames.names(for: files.map(\.filename), fileExtension: format.rawValue)
         var texts: [String: String] = [:]

@@ -4,6 +4,7 @@ import io
 import urllib.parse
 import zipfile
 
+import pytest
 import webvtt
 
 from support.erasure import deployment
@@ -38,6 +39,19 @@ def test_files_get_captions_under_their_own_names_and_are_deleted(tmp_path):
         service.sql("UPDATE job SET finished_at = 0")
         service.restart()
         wait_for(lambda: not voice.call("GET", "captions")["captions"], "the captions to expire")
+
+
+@pytest.mark.slow
+def test_the_latest_captions_of_a_video_get_its_name(tmp_path):
+    tiny_whisper()
+    with deployment(tmp_path, "sqlite") as service:
+        voice = Voice(service, clips=[])
+        for prompt in ["agent-pass", "conf-leaderhasleft"]:
+            voice.call("POST", "captions", recording([prompt], 1), filename="talk.wav", model=TINY)
+        voice.captions()
+        archive = zipfile.ZipFile(io.BytesIO(voice.download("caption-archive")[1]))
+        texts = {name.partition("/")[2]: archive.read(name) for name in archive.namelist()}
+        assert b"conference" in texts["talk.srt"] and b"password" in texts["talk (2).srt"]
 
 
 def test_a_waiting_file_survives_a_kill_but_no_erasure(tmp_path):

@@ -54,6 +54,14 @@ def test_only_a_clear_gain_is_called_one(open_state):
     assert audio.value.ok
 
 
+def test_captions_hide_neither_a_training_nor_its_result(open_state):
+    expect(open_state("captions-while-training").locator("#training")).to_have_attribute("aria-current", "step")
+    page = open_state("captions-before-result")
+    expect(page.locator("#headline")).to_contain_text("Your model makes 53% fewer")
+    expect(page.locator("#training")).to_contain_text("not in this table were not tested")
+    expect(open_state("captions").locator("#captions")).to_have_attribute("aria-current", "step")
+
+
 def test_a_long_example_is_cut_to_the_words_that_changed(open_state):
     page = open_state("result")
     expect(page.locator(".heard dd").first).to_have_text("…simple loaf, and as on every other morning we feed the van…")

@@ -54,6 +54,7 @@ CAPTIONS = [
     caption(901, "Shaping a loaf", "done"), caption(902, "Übung 2", "done", "de"),
     caption(903, "Scoring, part 2", "running", progress=0.6), caption(904, "Хлеб", "queued"),
     caption(905, "Oven", "failed", failure="Oven.mp4 has no audio.")]
+MEANWHILE = [file | {"model": BASE} for file in CAPTIONS[:3]]
 MISMATCH = {"source": 1, "filename": "Übung 1.m4a", "stated": "en", "detected": "de"}
 TOO_LITTLE = {"training-plan": PLAN | {"obstacle": "too_little", "clips": 0, "seconds": 0}}
 STATES = {
@@ -66,6 +67,8 @@ STATES = {
     "few-recordings": training("done", RESULT | {"only_these_recordings": True, "terms": [], "leaked_clips": 2}),
     "worse": training("done", RESULT | {"outcome": "worse", "errors_after": 400, "spoiled_words": 298}),
     "captions": training("done", RESULT) | {"captions": {"captions": CAPTIONS}},
+    "captions-while-training": training("running", stage="training") | {"captions": {"captions": MEANWHILE}},
+    "captions-before-result": training("done", RESULT) | {"captions": {"captions": MEANWHILE[:1]}},
     "failed": training("failed", failure="The disk is full."),
     "cancelled": training("cancelled"),
     "gate": training("failed", gate=LEAK),

@@ -3,7 +3,7 @@ import { standingOf } from "../model/standing.js";
 import { showHeadline } from "../ui/headline.js";
 import { CaptionsStep } from "./captions-step.js";
 import { MyWords } from "./my-words.js";
-import { dueStep, isBusy } from "./state.js";
+import { dueStep, isBusy, isTraining } from "./state.js";
 import { SuggestionsStep } from "./suggestions-step.js";
 import { TrainingStep } from "./training-step.js";
 
@@ -53,6 +53,8 @@ export class SpeechView {
     const { model, predictions, language_mismatches: mismatches, detected_languages: detected } = status;
     const standing = standingOf(model, runs);
     const plan = this.#state?.plan ?? null;
+    // The end of a training is news, whichever step the user has turned to.
+    if (this.#state && isTraining(this.#state.trainings) && !isTraining(trainings)) this.#chosen = undefined;
     this.#state = {
       model, predictions, mismatches, detected, standing, local, tasks, recordings, plan, trainings, captions,
     };

@@ -51,14 +51,20 @@ export const ADVISED_SECONDS = 20 * 60;
  * @returns {StepName}
  */
 export function dueStep({ model, standing, tasks, plan, trainings: [latest], captions }) {
-  if (captions.some(({ job }) => isActive(job))) return "captions";
   if (latest && isActive(latest.job)) return "training";
-  // Both are jobs, so their IDs tell which came last.
-  if (captions.some(({ id }) => id > (latest?.id ?? 0))) return "captions";
+  // Both are jobs, so their IDs tell which came last. Another model's captions must not hide a training's result.
+  const isLater = (/** @type {CaptionFile} */ file) =>
+    (latest?.model ? file.model === latest.model : file.id > (latest?.id ?? 0));
+  if (captions.some((file) => isActive(file.job) || isLater(file))) return "captions";
   if (latest) return latest.model === model?.name ? "captions" : "training";
   if (standing.name === "failed") return "suggestions";
   const hasEnough = plan?.obstacle === null && plan.seconds >= ADVISED_SECONDS;
   return hasEnough || (tasks.open === 0 && tasks.settled > 0) ? "training" : "suggestions";
+}
+
+/** @param {Training[]} trainings */
+export function isTraining(trainings) {
+  return trainings.some(({ job }) => isActive(job));
 }
 
 /** @param {State} state */

@@ -126,5 +126,6 @@ function termResults(terms) {
     element("b", { class: after < total / 2 && "needs-look" }, t("speech.terms.right", { right: after, total })),
   ]);
   const headers = ["truth", "heard-as", "before", "after"].map((name) => t(`speech.example.${name}`));
-  return tightStack(element("h3", {}, title), table(t("speech.words.title"), headers, rows, [2, 3]));
+  const scores = table(t("speech.words.title"), headers, rows, [2, 3]);
+  return tightStack(element("h3", {}, title), scores, muted(t("speech.terms.untested")));
 }
