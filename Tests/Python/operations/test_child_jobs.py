@@ -105,6 +105,8 @@ class Jobs:
     def learn(self):
         desk = Desk(self.site, tickets(200), model=None)
         desk.call("PUT", "classifier", {"features": "words"})
+        drawn = desk.complete_sample()
+        desk.label([task for task in desk.tickets if task not in drawn][:-10])
         return wait_for(lambda: desk.call("GET", "classifier")["classifier"].get("failure"), "the training to fail")
 
 
