@@ -1,3 +1,4 @@
+import DurableFiles
 import Foundation
 import LabelServices
 import LabelStore
@@ -60,14 +61,28 @@ struct DataFolder {
         try await store.sources.mediaLocation() == "folder" ? path + "/media" : nil
     }
 
+    /// Commands take turns to migrate, and wait for a migration however long it takes. Their connections would
+    /// otherwise keep one another from starting it, or time out while it runs.
     private func openStore() async throws -> LabelStore {
         let location = try storeLocation()
-        do {
-            return try await LabelStore.open(location, migrating: false, readsInOrder: readsInOrder)
-        } catch  where error.code == .invalid {
-            if let migration = try await PendingMigration(at: location) { try await apply(migration) }
-            return try await LabelStore.open(location, migrating: false, readsInOrder: readsInOrder)
+        func open() async throws(StoreError) -> LabelStore {
+            try await LabelStore.open(location, migrating: false, readsInOrder: readsInOrder)
         }
+        do {
+            return try await withLock(isExclusive: false, open)
+        } catch let error as StoreError where error.code == .invalid {
+            return try await withLock(isExclusive: true) {
+                if let migration = try await PendingMigration(at: location) { try await apply(migration) }
+                return try await open()
+            }
+        }
+    }
+
+    private func withLock(isExclusive: Bool, _ open: () async throws -> LabelStore) async throws -> LabelStore {
+        let lock = FolderLock(waitingFor: path, isExclusive: isExclusive)
+        let store = try await open()
+        _ = consume lock
+        return store
     }
 
     private func storeLocation() throws -> StoreLocation {

@@ -1,9 +1,13 @@
 """Commands on a data folder that an earlier release left."""
 
 import json
+import re
+import signal
 import sqlite3
 import subprocess
+import time
 from contextlib import closing
+from pathlib import Path
 
 import pytest
 
@@ -50,6 +54,31 @@ def test_commands_that_start_together_all_succeed(data, tmp_path):
     running = [subprocess.Popen(command, stderr=subprocess.PIPE, text=True) for command in commands]
     errors = [process.communicate()[1] for process in running]
     assert [process.returncode for process in running] == [0, 0, 0], errors
+
+
+def test_a_command_waits_for_a_migration_that_outlasts_the_databases_timeout(data, tmp_path):
+    def start(name):
+        command = [quorum_binary(), *map(str, export(data, tmp_path / name))]
+        return subprocess.Popen(command, stderr=subprocess.PIPE, text=True)
+
+    first = start("first")
+    # Only a migration locks the whole file, at the bytes that SQLite keeps for that, and for more than a moment.
+    lock = re.compile(rf"POSIX +ADVISORY +WRITE {first.pid} \S+:{(data / 'quorum.sqlite').stat().st_ino} \d+ 1073742335")
+    sightings = 0
+    while sightings < 30:
+        assert first.poll() is None, "the migration was missed"
+        sightings = sightings + 1 if lock.search(Path("/proc/locks").read_text()) else 0
+        time.sleep(0.002)
+    first.send_signal(signal.SIGSTOP)
+    second = start("second")
+    with pytest.raises(subprocess.TimeoutExpired):
+        try:
+            second.wait(12)
+        finally:
+            first.send_signal(signal.SIGCONT)
+    errors = [process.communicate()[1] for process in (first, second)]
+    assert (first.returncode, second.returncode) == (0, 0), errors
+    assert ["migrated" in text for text in errors] == [True, False]
 
 
 def test_a_database_that_another_process_has_open_is_left_alone(data, tmp_path):

@@ -6,7 +6,7 @@ package struct PendingMigration: Sendable {
     package let from: Int
     package var to: Int { Schema.currentVersion }
 
-    /// How long to wait for other processes, such as a command that started at the same moment, to close the file.
+    /// How long to wait for another process, such as a server that is stopping, to close the file.
     private static let patience = Duration.seconds(2)
 
     /// Returns nil unless the schema is older than this program's.
