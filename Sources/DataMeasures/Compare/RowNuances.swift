@@ -62,13 +62,26 @@ extension PartitionedData {
             let split: Int
             var rows: Int
         }
+        let isWhole = try parts.whole != nil
         let groups = parts.map { part -> KeyTable<Group> in
             var groups = KeyTable<Group>()
-            for (split, (keys, nuances)) in zip(part.rowKeys(variant), part.nuances()).enumerated() {
-                for (key, nuance) in zip(keys, nuances) {
-                    groups.add(Group(split: split, rows: 1), for: key.adding(nuance).tagged(split)) {
-                        $0.rows += $1.rows
-                    }
+            let nuances = part.nuances()
+            func add(_ key: RowKey, split: Int, row: Int) {
+                groups.add(Group(split: split, rows: 1), for: key.adding(nuances[split][row]).tagged(split)) {
+                    $0.rows += $1.rows
+                }
+            }
+            // On one machine, equal rows are known already, which saves reading all texts again.
+            guard isWhole else {
+                for (split, keys) in part.rowKeys(variant).enumerated() {
+                    for (row, key) in keys.enumerated() { add(key, split: split, row: row) }
+                }
+                return groups
+            }
+            let equal = part.rowGroups(variant)
+            for (split, groupOfRow) in equal.groupOfRow.enumerated() {
+                for (row, group) in groupOfRow.enumerated() where equal.sizes[split][Int(group)] > 1 {
+                    add(RowKey(group: group), split: split, row: row)
                 }
             }
             return groups

@@ -35,6 +35,10 @@ enum CellText {
         "", "na", "n/a", "n.a.", "#n/a", "<na>", "null", "(null)", "none", "nil", "nan", "-nan", "-", "--", "?",
         "missing",
     ]
+    /// For each byte, whether one of those starts with it in either case.
+    private static let missingInitials = (0...UInt8.max).map { byte in
+        missingSpellings.contains { $0.utf8.first == byte || $0.uppercased().utf8.first == byte }
+    }
 
     /// Returns whether the cell is a text that stands for a missing value.
     static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
@@ -46,6 +50,7 @@ enum CellText {
             remaining -= 1
             if remaining < 0 { return false }
         }
+        guard cell.first(where: { $0 > 0x20 }).map({ missingInitials[Int($0)] }) ?? true else { return false }
         return missingSpellings.contains(String(decoding: cell, as: UTF8.self).trimmedASCII.lowercased())
     }
 
@@ -65,10 +70,11 @@ enum CellText {
     static func isGarbled(_ cell: UnsafeRawBufferPointer) -> Bool {
         var position: Int = 0
         var previous: UInt32 = 0
-        while case let next = cell.offset(from: position, ofFirst: { ~$0.matches(" ", "~") }), next < cell.count {
-            if next > position {
-                position = next
+        while position < cell.count {
+            guard !(0x20..<0x7F).contains(cell[position]) else {
+                position = cell.offset(from: position) { ~$0.matches(" ", "~") }
                 previous = 0
+                continue
             }
             let scalar = cell.nextScalar(at: &position).value
             switch scalar {

@@ -1,3 +1,4 @@
+internal import CByteScans
 internal import Glibc
 internal import QuorumCore
 
@@ -19,7 +20,11 @@ extension JSONCursor {
         switch try skipNumber() {
         case .integer: return Self.integer(slice(from: start))
         case .real:
-            return .double(slice(from: start).withMemoryRebound(to: CChar.self) { strtod($0.baseAddress!, nil) })
+            let text = slice(from: start)
+            var value = 0.0
+            if scan_double(text.baseAddress, text.count, &value) { return .double(value) }
+            // This is several times slower, but rounds a number that is out of range.
+            return .double(text.withMemoryRebound(to: CChar.self) { strtod($0.baseAddress!, nil) })
         case .notANumber: return .notANumber
         }
     }

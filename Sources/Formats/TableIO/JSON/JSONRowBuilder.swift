@@ -96,7 +96,10 @@ struct JSONRowBuilder {
 
     /// - Parameter expected: the index to try first. Most objects repeat the previous key order, which avoids hashing.
     private mutating func position(of key: [UInt8], expected: Int) -> Int {
-        if expected < columns.count, columns[expected].key == key { return expected }
+        let isExpected =
+            expected < columns.count
+            && key.withUnsafeBytes { key in columns[expected].key.withUnsafeBytes { $0.hasBytes(of: key) } }
+        if isExpected { return expected }
         let name = String(decoding: key, as: UTF8.self)
         if let known = positions[name] { return known }
         positions[name] = columns.count
