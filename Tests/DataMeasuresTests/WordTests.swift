@@ -56,6 +56,35 @@ import TextSimilarity
         }
     }
 
+    /// Texts are scanned in blocks of a few hundred bytes, and plain words take faster paths than others.
+    @Test func theWordsOfATextAreThoseOfItsPieces() {
+        var generator = SplitMix64(seed: 5)
+        let plain = [
+            "a", "Word", "x_1", "é", "жук", "नम", "sixteen_bytes_ab", ".", "-", String(repeating: "Long", count: 120),
+        ]
+        let others = ["É", "e\u{301}", "日本", "—", "\u{A0}", "🚢"]
+        var hasher = WordHasher()
+        func words(_ text: String) -> [UInt64] {
+            Array(text.utf8).withUnsafeBytes { hasher.read($0) }
+            return hasher.words
+        }
+        for round in 0..<300 {
+            let alphabet = round.isMultiple(of: 2) ? plain : plain + others
+            let pieces = (0..<Int.random(in: 0..<60, using: &generator)).map { _ in
+                (0...Int.random(in: 0..<3, using: &generator)).map { _ in alphabet.randomElement(using: &generator)! }
+                    .joined()
+            }
+            let text = pieces.joined(separator: " ")
+            // A dash that is not ASCII sends a piece through the slowest path.
+            let expected = pieces.flatMap { words("—" + $0.replacing(".", with: "—").replacing("-", with: "—")) }
+            #expect(words(text) == expected, "\(text)")
+            Array(text.utf8).withUnsafeBytes { bytes in
+                #expect(WordHasher.countWords(in: bytes) == expected.count, "\(text)")
+                #expect(WordHasher.countWords(in: bytes, upTo: 20) == min(20, expected.count), "\(text)")
+            }
+        }
+    }
+
     @Test(arguments: [
         ("The quick (“brown”) fox can’t jump 32.3 feet, right?", 9), ("l'été à Saint-Étienne", 4), ("", 0),
         ("a_b c.d 1,000;5", 3), ("___ --- ...", 0),

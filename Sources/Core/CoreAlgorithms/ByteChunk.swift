@@ -73,7 +73,18 @@ extension UnsafeRawBufferPointer {
     package func endOfASCII(from start: Int) -> Int { offset(from: start) { $0.nonASCII } }
 
     /// Decodes the UTF-8 sequence at `position` and moves past it. A byte that starts none yields U+FFFD.
+    @inlinable @inline(__always)
     package func nextScalar(at position: inout Int) -> Unicode.Scalar {
+        let lead = self[position]
+        guard lead &- 0xC2 < 30, position &+ 1 < count, self[position &+ 1] & 0xC0 == 0x80 else {
+            return nextScalarOfAnyLength(at: &position)
+        }
+        position &+= 2
+        return Unicode.Scalar(UInt32(lead & 0x1F) &<< 6 | UInt32(self[position &- 1] & 0x3F)).unsafelyUnwrapped
+    }
+
+    @usableFromInline
+    func nextScalarOfAnyLength(at position: inout Int) -> Unicode.Scalar {
         let start = position
         let lead = self[position]
         position += 1

@@ -59,6 +59,10 @@ extension Array {
 }
 
 extension [UInt64] {
+    package var possiblyRepeatedIndices: [Int32] { withUnsafeBufferPointer(\.possiblyRepeatedIndices) }
+}
+
+extension UnsafeBufferPointer<UInt64> {
     /// The indices of the hashes that occur more than once, and of about one in seventy of the others, in ascending order.
     package var possiblyRepeatedIndices: [Int32] {
         let repeats = RepeatFilter(count: count) { UInt32(self[$0] >> 32) }

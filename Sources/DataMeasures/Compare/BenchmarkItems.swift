@@ -82,9 +82,11 @@ struct BenchmarkItems {
                         && (isPrompt || corpora.allSatisfy { $0.wordCounts[row] <= words })
             }
             let position = reference.columnNames.firstIndex(of: column.name)!
-            summary.postings.elements += ItemIndex.postings(of: corpus, rows: rows.map { Int32($0) }, threads: threads)
+            let items = corpus.contentHashes(threads: threads)
+            summary.postings.elements += ItemIndex.postings(
+                of: corpus, rows: rows.map { Int32($0) }, items: items, threads: threads)
             summary.places.elements += rows.map {
-                Place(item: corpus.contentHashes[$0], ordinal: reference.ordinal($0), column: position)
+                Place(item: items[$0], ordinal: reference.ordinal($0), column: position)
             }
         }
         return summary

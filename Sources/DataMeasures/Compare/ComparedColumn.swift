@@ -143,8 +143,9 @@ extension ComparedColumn {
                 column.withCells { cells in for row in rows { update(row) { ByteHash.hash(cells[row], seed: $0) } } }
             case .normalised(let column):
                 column.withCells { cells in
+                    var buffer = TextNormaliser.Buffer()
                     for row in rows {
-                        TextNormaliser.withNormalised(cells[row]) { text in
+                        buffer.withNormalised(cells[row]) { text in
                             update(row) { ByteHash.hash(text, seed: $0) }
                         }
                     }

@@ -102,7 +102,7 @@ struct FrequentNGrams {
         let counted = parallelMap(parts.count, threads: parts.count) { part in
             var counts = NGramCounts()
             chosen.withUnsafeBufferPointer { chosen in
-                Self.forEach(parts[part], isCommon, length) { if chosen[bucket(of: $0)] { counts.add($0) } }
+                Self.forEach(parts[part], isCommon, length, where: { chosen[bucket(of: $0)] }) { counts.add($0) }
             }
             return counts
         }
@@ -183,10 +183,8 @@ struct FrequentNGrams {
                 var next = partitions.starts[part]
                 next.withUnsafeMutableBufferPointer { next in
                     chosen.withUnsafeBufferPointer { chosen in
-                        Self.forEach(parts[part], isCommon, length) { nGram in
-                            let bucket = self.bucket(of: nGram)
-                            guard chosen[bucket] else { return }
-                            let partition = bucket >> partitions.shift
+                        Self.forEach(parts[part], isCommon, length, where: { chosen[bucket(of: $0)] }) { nGram in
+                            let partition = bucket(of: nGram) >> partitions.shift
                             nGrams.initializeElement(at: next[partition], to: nGram)
                             next[partition] += 1
                         }
@@ -197,25 +195,41 @@ struct FrequentNGrams {
         }
     }
 
-    /// Calls `body` with each n-gram that consists only of frequent words.
+    /// Calls `body` with each chosen n-gram that consists only of frequent words.
+    ///
+    /// Both tests are made on a batch at a time and without a branch, because their results cannot be predicted.
     @inline(__always)
     private static func forEach(
-        _ words: [Int32], _ isCommon: [Bool], _ length: Int, _ body: (NGram) -> Void
+        _ words: [Int32], _ isCommon: [Bool], _ length: Int, where isChosen: (NGram) -> Bool = { _ in true },
+        _ body: (NGram) -> Void
     ) {
-        words.withUnsafeBufferPointer { words in
-            isCommon.withUnsafeBufferPointer { isCommon in
-                // -1 marks an infrequent word or the end of a text. A bitwise OR is negative if any code is.
-                var (first, second): (Int32, Int32) = (-1, -1)
-                for word in words {
-                    let third = word >= 0 && isCommon[Int(word)] ? word : -1
-                    if length == 2 {
-                        if second | third >= 0 { body(NGram(first: second, second: third, third: -1)) }
-                    } else if first | second | third >= 0 {
-                        body(NGram(first: first, second: second, third: third))
-                    }
-                    (first, second) = (second, third)
+        let batch = UnsafeMutableBufferPointer<NGram>.allocate(capacity: 1024)
+        defer { batch.deallocate() }
+        // -1 marks an infrequent word or the end of a text. A bitwise OR is negative if any code is.
+        let marks = [Int8].tabulating(isCommon.count + 1) { $0 > 0 && isCommon[$0 - 1] ? 0 : -1 }
+        let ifBigram: Int32 = length == 2 ? -1 : 0
+        var first: Int32 = -1
+        var second: Int32 = -1
+        for range in words.indices.blocks(of: batch.count) {
+            var count = 0
+            marks.withUnsafeBufferPointer { marks in
+                for word in words[range] {
+                    let third = word | Int32(marks[Int(word) &+ 1])
+                    batch[count] =
+                        length == 2
+                        ? NGram(first: second, second: third, third: -1)
+                        : NGram(first: first, second: second, third: third)
+                    count &+= (first & ~ifBigram) | second | third >= 0 ? 1 : 0
+                    first = second
+                    second = third
                 }
             }
+            var chosen = 0
+            for index in 0..<count {
+                batch[chosen] = batch[index]
+                chosen &+= isChosen(batch[index]) ? 1 : 0
+            }
+            for index in 0..<chosen { body(batch[index]) }
         }
     }
 

@@ -1,9 +1,9 @@
 // The inner loops of MinHash. They are written in C because Swift cannot compile a function for several CPU targets.
 #include "CMinHash.h"
 
-typedef uint32_t vector __attribute__((vector_size(32), aligned(4)));
+typedef uint32_t vector __attribute__((vector_size(64), aligned(4)));
 
-enum { LANES = 8, VECTORS = MINHASH_BATCH / LANES };
+enum { LANES = 16, VECTORS = MINHASH_BATCH / LANES };
 
 /// Works on one batch of permutations at a time, so that their parameters and minima stay in registers.
 static inline __attribute__((always_inline)) void sign(
@@ -35,12 +35,19 @@ __attribute__((target("avx2"))) static void sign_avx2(
     uint32_t *signature, long length) {
     sign(hashes, count, multipliers, keys, uses_xor, signature, length);
 }
+
+__attribute__((target("avx512f"), min_vector_width(512))) static void sign_avx512(
+    const uint32_t *hashes, long count, const uint32_t *multipliers, const uint32_t *keys, bool uses_xor,
+    uint32_t *signature, long length) {
+    sign(hashes, count, multipliers, keys, uses_xor, signature, length);
+}
 #endif
 
 void minhash_sign(
     const uint32_t *hashes, long count, const uint32_t *multipliers, const uint32_t *keys, bool uses_xor,
     uint32_t *signature, long length) {
 #if defined(__x86_64__)
+    if (__builtin_cpu_supports("avx512f")) return sign_avx512(hashes, count, multipliers, keys, uses_xor, signature, length);
     if (__builtin_cpu_supports("avx2")) return sign_avx2(hashes, count, multipliers, keys, uses_xor, signature, length);
 #endif
     sign(hashes, count, multipliers, keys, uses_xor, signature, length);

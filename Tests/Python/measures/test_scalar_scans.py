@@ -17,6 +17,7 @@ CHECKS = "stats.columns,stats.text,duplicates.exact,duplicates.near,integrity.va
 def test_reports_are_equal(suffix, tmp_path, monkeypatch):
     chance = random.Random(1)
     texts = ["x" + "".join(chance.choices(PIECES, k=chance.randrange(80))) for _ in range(400)]
+    texts += ["".join(chance.choices(PIECES[:9], k=200)), " ".join(chance.choices(PIECES, k=500))]
     texts += [" " * chance.randrange(20) + text.upper() for text in texts[:100]]
     amounts = [chance.choice(["3", "3.0", "+3", "-4.50", "3e0"]) for _ in texts]
     path = write(pandas.DataFrame({"text": texts, "amount": amounts}), tmp_path / f"rows.{suffix}")

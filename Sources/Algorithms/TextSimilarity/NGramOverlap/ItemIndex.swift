@@ -38,10 +38,12 @@ package struct ItemIndex: Sendable {
     /// The number of items that can be found.
     package var itemCount: Int { runCounts.count }
 
-    /// The postings of the given rows, whose items are the `contentHashes` of the corpus.
-    package static func postings(of corpus: NGramCorpus, rows: [Int32], threads: Int) -> [Posting] {
+    /// The postings of the given rows.
+    ///
+    /// - Parameter items: The `contentHashes` of the corpus.
+    package static func postings(of corpus: NGramCorpus, rows: [Int32], items: [UInt64], threads: Int) -> [Posting] {
         corpus.reduceNGrams(rows, length: runLength, threads: threads, into: [Posting]()) { postings, row, hashes in
-            for hash in hashes { postings.append(Posting(hash: hash, item: corpus.contentHashes[Int(row)])) }
+            for hash in hashes { postings.append(Posting(hash: hash, item: items[Int(row)])) }
         }.flatMap { $0 }
     }
 

@@ -5,23 +5,32 @@ package struct NGramCorpus: Sendable {
     private let texts: PackedTexts
     /// The number of words in each row, or -1 if the text is missing.
     package let wordCounts: [Int32]
-    /// A hash of the words of each row.
-    package let contentHashes: [UInt64]
 
     package init(_ texts: PackedTexts, threads: Int) {
         self.texts = texts
-        let batches = Self.inBatches(texts.count, threads: threads) { rows -> [(count: Int32, content: UInt64)] in
+        wordCounts = Self.inBatches(texts.count, threads: threads) { rows in
+            texts.withCells { cells in rows.map { texts.isValid($0) ? Int32(WordHasher.countWords(in: cells[$0])) : -1 }
+            }
+        }.flatMap { $0 }
+    }
+
+    /// A hash of the words of each row.
+    ///
+    /// - Parameter rows: The only rows to read, in ascending order. The others get 0, like those without a text.
+    package func contentHashes(of rows: [Int32]? = nil, threads: Int) -> [UInt64] {
+        let rows = (rows?.map { Int($0) } ?? Array(wordCounts.indices)).filter(texts.isValid)
+        let batches = Self.inBatches(rows.count, threads: threads) { indices in
             var hasher = WordHasher()
             return texts.withCells { cells in
-                rows.map { row in
-                    guard texts.isValid(row) else { return (-1, 0) }
+                rows[indices].map { row in
                     hasher.read(cells[row])
-                    return (Int32(hasher.words.count), hasher.contentHash)
+                    return hasher.contentHash
                 }
             }
         }
-        wordCounts = batches.flatMap { $0.map(\.count) }
-        contentHashes = batches.flatMap { $0.map(\.content) }
+        var hashes = [UInt64](repeating: 0, count: texts.count)
+        for (row, hash) in zip(rows, batches.joined()) { hashes[row] = hash }
+        return hashes
     }
 
     package var words: Int { wordCounts.reduce(0) { $0 + max(0, Int($1)) } }

@@ -67,12 +67,14 @@ extension NGramCorpus {
         }.flatMap { $0 }
         RadixSort.sort(&occurrences) { $0.hash }
         let positions = wordCounts.indices.map(position)
+        let contents = contentHashes(of: rows, threads: threads)
         var tallies: [NGramTally] = []
         tallies.reserveCapacity(occurrences.count)
         var start = 0
         while start < occurrences.count {
             let end = occurrences.endOfRun(from: start)
-            tallies.append(tally(occurrences[start..<end], first: positions[Int(occurrences[start].row)]))
+            let first = positions[Int(occurrences[start].row)]
+            tallies.append(NGramTally(occurrences[start..<end], first: first, contentHashes: contents))
             start = end
         }
         return tallies
@@ -86,18 +88,25 @@ extension NGramCorpus {
             if hashes.contains(where: { index[$0] != nil }) { rows.append(row) }
         }.flatMap { $0 }
     }
+}
 
-    /// - Parameter occurrences: All occurrences of one n-gram.
-    func tally(_ occurrences: ArraySlice<NGramOccurrence>, first: Int) -> NGramTally {
+extension NGramTally {
+    /// - Parameters:
+    ///   - occurrences: All occurrences of one n-gram.
+    ///   - contentHashes: By row. They are not needed for an n-gram that occurs once.
+    init(_ occurrences: ArraySlice<NGramOccurrence>, first: Int, contentHashes: [UInt64]) {
         let hash = occurrences[occurrences.startIndex].hash
-        guard occurrences.count > 1 else { return NGramTally(hash: hash, texts: 1, first: first) }
+        guard occurrences.count > 1 else {
+            self.init(hash: hash, texts: 1, first: first)
+            return
+        }
         var contents: [UInt64] = []
         for occurrence in occurrences {
             let content = contentHashes[Int(occurrence.row)]
             if !contents.contains(content) { contents.append(content) }
             if contents.count > Boilerplate.maxTexts { break }
         }
-        return NGramTally(hash: hash, texts: contents.count, first: first)
+        self.init(hash: hash, texts: contents.count, first: first)
     }
 }
 

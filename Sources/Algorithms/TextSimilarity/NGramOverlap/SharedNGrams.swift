@@ -50,18 +50,30 @@ struct SharedNGrams: Sendable {
                 largerFilter.add(entries[larger][start...].prefix(4096).map(\.hash))
             }
             entries[smaller] = Self.entries(sides[smaller], length, partition, largerFilter, threads)
+            var mayBeCopy = isShared.map { [Bool](repeating: false, count: $0.count) }
+            Self.forEachShared(entries) { _, ranges in
+                for side in 0..<2 where ranges[side].count > 1 {
+                    for entry in entries[side][ranges[side]] { mayBeCopy[side][Int(entry.row)] = true }
+                }
+            }
+            let contents = zip(sides, mayBeCopy).map { $0.texts.contentHashes(of: Self.rows($1), threads: threads) }
             Self.forEachShared(entries) { hash, ranges in
                 hashes.append(hash)
                 for side in 0..<2 {
                     let occurrences = entries[side][ranges[side]]
-                    tallies[side].append(sides[side].texts.tally(occurrences, first: Int(occurrences.first!.row)))
+                    tallies[side].append(
+                        NGramTally(occurrences, first: Int(occurrences.first!.row), contentHashes: contents[side]))
                     for entry in occurrences { isShared[side][Int(entry.row)] = true }
                 }
             }
         }
         self.tallies = tallies
-        rows = isShared.map { rows in rows.indices.filter { rows[$0] }.map { Int32($0) } }
+        rows = isShared.map(Self.rows)
         table = KeyNumbers(hashes)
+    }
+
+    private static func rows(_ isChosen: [Bool]) -> [Int32] {
+        isChosen.indices.filter { isChosen[$0] }.map { Int32($0) }
     }
 
     /// N-grams that were joined elsewhere, and may repeat. Only `side` can be searched with them.

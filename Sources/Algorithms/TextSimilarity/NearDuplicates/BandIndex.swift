@@ -7,6 +7,7 @@ internal import CoreAlgorithms
 struct BandIndex {
     /// Larger buckets are not compared pairwise.
     static let maxBucketSize = 64
+    private static let bandsInMemory = 8
 
     /// The sorted candidate pairs, each packed with the lower sketch index in the high 32 bits.
     private(set) var pairs: [UInt64] = []
@@ -15,9 +16,25 @@ struct BandIndex {
 
     /// - Parameter members: The indices of the sketches to compare.
     init(_ sketches: Sketches, members: [Int32], threads: Int) {
-        let candidatesByBand = parallelMap(Sketcher.bands, threads: threads) { band in
-            Self.candidates(sketches, members: members, band: band)
-        }
+        // Reading the sketches takes most of the time, so each thread reads several bands at once.
+        let groups = (0..<Sketcher.bands).blocks(of: max(1, Self.bandsInMemory / threads))
+        let candidatesByBand = parallelMap(groups.count, threads: threads) { group in
+            let bands = groups[group]
+            let keys = [UInt64](count: bands.count * members.count) { keys in
+                for (index, sketch) in members.enumerated() {
+                    for band in bands {
+                        keys[(band &- bands.lowerBound) &* members.count &+ index] =
+                            sketches.bucketKey(of: Int(sketch), band: band)
+                    }
+                }
+            }
+            return (0..<bands.count).map { band in
+                keys.withUnsafeBufferPointer { keys in
+                    let own = keys[band * members.count..<(band + 1) * members.count]
+                    return Self.candidates(sketches, members: members, keys: .init(rebasing: own))
+                }
+            }
+        }.joined()
         pairs.reserveCapacity(candidatesByBand.reduce(0) { $0 + $1.pairs.count })
         for entry in candidatesByBand {
             pairs += entry.pairs
@@ -26,10 +43,10 @@ struct BandIndex {
         pairs.sortUnique()
     }
 
+    /// - Parameter keys: The bucket of each member in one band.
     private static func candidates(
-        _ sketches: Sketches, members: [Int32], band: Int
+        _ sketches: Sketches, members: [Int32], keys: UnsafeBufferPointer<UInt64>
     ) -> (pairs: [UInt64], oversizedBuckets: [[Int32]]) {
-        let keys = [UInt64].tabulating(members.count) { sketches.bucketKey(of: Int(members[$0]), band: band) }
         var entries = keys.possiblyRepeatedIndices.map { (key: keys[Int($0)], sketch: members[Int($0)]) }
         RadixSort.sort(&entries) { $0.key }
         var pairs: [UInt64] = []

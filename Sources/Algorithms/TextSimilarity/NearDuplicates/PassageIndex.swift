@@ -34,15 +34,21 @@ package struct PassageIndex: Sendable {
         private(set) var repeats: [Int32] = []
 
         init(_ number: UInt32, of sketches: Sketches, members: [Int32]) {
-            var entries: [(passage: UInt32, text: Int32)] = []
-            entries.reserveCapacity((sketches.passages.count >> Self.bits) / 8 * 9)
-            for member in members {
-                // Winnowing chooses small hashes, so only their low bits are spread evenly.
-                for index in sketches.passageRange(of: Int(member))
-                where sketches.passages[index] & (1 << Self.bits - 1) == number {
-                    entries.append((sketches.passages[index], member))
+            // Only the pages in use take memory.
+            let all = [(passage: UInt32, text: Int32)](unsafeUninitializedCapacity: sketches.passages.count + 1) {
+                buffer, length in
+                let entries = buffer
+                var count = 0
+                for member in members {
+                    for passage in sketches.passages[sketches.passageRange(of: Int(member))] {
+                        entries[count] = (passage, member)
+                        // Winnowing chooses small hashes, so only their low bits are spread evenly.
+                        count &+= passage & (1 << Self.bits - 1) == number ? 1 : 0
+                    }
                 }
+                length = count
             }
+            var entries = all.possiblyRepeated { UInt32(ByteHash.hash(word: UInt64($0.passage), seed: 0) >> 32) }
             RadixSort.sort(&entries) { UInt64($0.passage) }
             var start = 0
             while start < entries.count {

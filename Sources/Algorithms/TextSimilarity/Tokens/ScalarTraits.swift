@@ -16,29 +16,36 @@ package struct ScalarTraits {
     private static var kindShift: UInt32 { 24 }
     private static var unstableFlag: UInt32 { 1 << 21 }
     private static var alphabeticFlag: UInt32 { 1 << 22 }
+    private static var casedFlag: UInt32 { 1 << 23 }
     /// The `bits` of each scalar, or 0 before it is first seen. Only the pages in use take memory.
     private nonisolated(unsafe) static let known = calloc(0x110000, 4).assumingMemoryBound(to: Atomic<UInt32>.self)
 
     /// The lowercase scalar in the low 21 bits, then the flags and the kind.
     private let bits: UInt32
 
+    @inline(__always)
     package init(_ scalar: Unicode.Scalar) {
-        var bits = Self.known[Int(scalar.value)].load(ordering: .relaxed)
-        if bits == 0 {
-            bits =
-                scalar.properties.lowercaseMapping.unicodeScalars.first!.value
-                | (Self.mayChangeUnderNFC(scalar) ? Self.unstableFlag : 0)
-                | (scalar.properties.isAlphabetic ? Self.alphabeticFlag : 0)
-                | Self.kind(of: scalar).rawValue << Self.kindShift
-            Self.known[Int(scalar.value)].store(bits, ordering: .relaxed)
-        }
-        self.bits = bits
+        let known = Self.known[Int(scalar.value)].load(ordering: .relaxed)
+        bits = known != 0 ? known : Self.lookUp(scalar)
+    }
+
+    @inline(never)
+    private static func lookUp(_ scalar: Unicode.Scalar) -> UInt32 {
+        let lowercase = scalar.properties.lowercaseMapping.unicodeScalars.first!
+        let flags =
+            (mayChangeUnderNFC(scalar) ? unstableFlag : 0) | (scalar.properties.isAlphabetic ? alphabeticFlag : 0)
+            | (lowercase != scalar ? casedFlag : 0)
+        let bits = lowercase.value | flags | kind(of: scalar).rawValue << kindShift
+        known[Int(scalar.value)].store(bits, ordering: .relaxed)
+        return bits
     }
 
     var kind: Kind { Kind(rawValue: bits >> Self.kindShift)! }
     /// Whether NFC may change the scalar or compose it with the previous one.
     var isUnstable: Bool { bits & Self.unstableFlag != 0 }
     package var isAlphabetic: Bool { bits & Self.alphabeticFlag != 0 }
+    /// Whether the scalar is its own lower case, and NFC keeps it.
+    var isNormalised: Bool { bits & (Self.casedFlag | Self.unstableFlag) == 0 }
 
     /// Calls `body` with each byte of the scalar's lower case, which is at most half as long again.
     @inline(__always)

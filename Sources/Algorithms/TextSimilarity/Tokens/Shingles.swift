@@ -80,11 +80,6 @@ package struct Shingles: Sendable {
         var width = 0
         let shingleLength = characterShingleLength
         normalised.withUnsafeBytes { bytes in
-            func endOfScalar(at start: Int) -> Int {
-                var end = start + 1
-                while end < bytes.count, bytes[end] & 0xC0 == 0x80 { end += 1 }
-                return end
-            }
             @inline(__always) func hash(_ start: Int, count: Int) -> UInt64 {
                 Self.mixed(
                     ByteHash.hash(.init(start: bytes.baseAddress?.advanced(by: start), count: count), seed: 0x4348_4152)
@@ -94,21 +89,25 @@ package struct Shingles: Sendable {
                 width = Self.charactersPerShingle
                 return hashes.refill(count: bytes.count - width + 1) { hash($0, count: Self.charactersPerShingle) }
             }
-            var start = 0
-            var end = 0
-            while width < shingleLength, end < bytes.count {
-                end = endOfScalar(at: end)
-                width = width + 1
-            }
             hashes.refill(maxCount: bytes.count + 1) { hashes in
-                var count = 0
-                while end <= bytes.count {
-                    hashes[count] = hash(start, count: end &- start)
-                    start = endOfScalar(at: start)
-                    end = endOfScalar(at: end)
-                    count = count + 1
+                // Each hash replaces the offset of its first scalar.
+                var scalars = 0
+                for offset in bytes.indices {
+                    hashes[scalars] = UInt64(truncatingIfNeeded: offset)
+                    scalars &+= bytes[offset] & 0xC0 == 0x80 ? 0 : 1
                 }
-                return count
+                hashes[scalars] = UInt64(bytes.count)
+                let length = min(shingleLength, scalars)
+                for first in 0...scalars - length {
+                    let start = Int(truncatingIfNeeded: hashes[first])
+                    let count = Int(truncatingIfNeeded: hashes[first &+ length]) &- start
+                    // Hashing a constant number of bytes is several times faster.
+                    hashes[first] =
+                        count == Self.charactersPerShingle
+                        ? hash(start, count: Self.charactersPerShingle) : hash(start, count: count)
+                }
+                width = length
+                return scalars - length + 1
             }
         }
         boilerplate?.remove(from: &hashes, width: width)

@@ -12,19 +12,32 @@ package enum TextNormaliser {
     package static func withNormalised<Result>(
         _ text: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Result
     ) -> Result {
-        let (buffer, count) = normalised(text, isComposed: false)
-        defer { buffer.deallocate() }
-        return body(.init(rebasing: buffer[..<count]))
+        var buffer = Buffer()
+        return buffer.withNormalised(text, body)
     }
 
-    /// The caller must deallocate the buffer.
-    private static func normalised(_ text: UnsafeRawBufferPointer, isComposed: Bool)
-        -> (buffer: UnsafeMutableRawBufferPointer, count: Int)
-    {
-        let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: text.count + text.count / 2 + 8, alignment: 1)
-        if let count = write(text, isComposed: isComposed, to: buffer) { return (buffer, count) }
-        buffer.deallocate()
-        return withComposed(text) { normalised($0, isComposed: true) }
+    /// Room for normalising many texts, one after another.
+    package struct Buffer: ~Copyable {
+        private var bytes = UnsafeMutableRawBufferPointer(start: nil, count: 0)
+
+        package init() {}
+
+        deinit { bytes.deallocate() }
+
+        package mutating func withNormalised<Result>(
+            _ text: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Result
+        ) -> Result {
+            let count = fill(text, isComposed: false) ?? withComposed(text) { fill($0, isComposed: true)! }
+            return body(.init(rebasing: bytes[..<count]))
+        }
+
+        private mutating func fill(_ text: UnsafeRawBufferPointer, isComposed: Bool) -> Int? {
+            if case let needed = text.count + text.count / 2 + 8, needed > bytes.count {
+                bytes.deallocate()
+                bytes = .allocate(byteCount: needed, alignment: 1)
+            }
+            return write(text, isComposed: isComposed, to: bytes)
+        }
     }
 
     package static func areEqual(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Bool {
@@ -81,29 +94,28 @@ package enum TextNormaliser {
             count += 1
         }
         while position < text.count {
-            if text[position] < 0x80 {
-                let length = scan_lowercase(
-                    text.baseAddress! + position, text.count - position, followsSpace, output.baseAddress! + count)
-                position += length
-                count += length
-                if position == text.count { break }
-            }
-            let start = position
-            let byte = text[position]
-            guard byte >= 0x80 else {
-                // Of ASCII, only white space is left over.
-                if !followsSpace { put(0x20) }
-                position += 1
+            guard text[position] >= 0x80 else {
+                var length = count
+                position += scan_normalise(
+                    text.baseAddress! + position, text.count - position, output.baseAddress, &length)
+                count = length
                 continue
             }
+            let start = position
             let scalar = text.nextScalar(at: &position)
             let traits = ScalarTraits(scalar)
+            let isUTF8 = position > start + 1
             // Converting also replaces the bytes that are not UTF-8.
-            guard isComposed || !traits.isUnstable && position > start + 1 else { return nil }
-            if traits.kind != .whitespace {
+            guard isComposed || !traits.isUnstable && isUTF8 else { return nil }
+            if traits.kind == .whitespace {
+                if !followsSpace { put(0x20) }
+            } else if traits.isNormalised, isUTF8, start + 4 <= text.count {
+                output.storeBytes(
+                    of: text.loadUnaligned(fromByteOffset: start, as: UInt32.self), toByteOffset: count, as: UInt32.self
+                )
+                count += position - start
+            } else {
                 traits.forEachLowercaseByte(of: scalar, put)
-            } else if !followsSpace {
-                put(0x20)
             }
         }
         return count > 0 && followsSpace ? count - 1 : count

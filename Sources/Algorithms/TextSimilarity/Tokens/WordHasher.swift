@@ -31,15 +31,30 @@ package struct WordHasher: Sendable {
         TextNormaliser.withComposed(text) { _ = scan($0, isComposed: true) }
     }
 
-    /// Counts the words of a text up to a limit, without reading much further.
-    package static func countWords(in text: UnsafeRawBufferPointer, upTo limit: Int) -> Int {
-        var hasher = WordHasher()
+    /// Counts the words of a text up to a limit, without reading much further. This is faster than hashing them.
+    package static func countWords(in text: UnsafeRawBufferPointer, upTo limit: Int = .max) -> Int {
         var count = 0
+        var arePlain = true
+        text.forEachWordBlock { block in
+            let read = UnsafeRawBufferPointer(rebasing: text[..<block.range.upperBound])
+            var position = read.endOfASCII(from: block.range.lowerBound)
+            while arePlain, position < read.count {
+                let traits = ScalarTraits(read.nextScalar(at: &position))
+                arePlain = traits.kind == .word && !traits.isUnstable
+                position = read.endOfASCII(from: position)
+            }
+            count += block.isLongRun ? 1 : block.count
+            return arePlain && count < limit
+        }
+        if arePlain { return min(count, limit) }
+        var hasher = WordHasher()
         var start = 0
+        count = 0
         while count < limit, start < text.count {
-            let end = text[min(start + 8 * limit, text.count)...].firstIndex(of: UInt8(ascii: " ")) ?? text.count
+            let enough = start + min(text.count - start, 8 * min(limit, text.count))
+            let end = text[enough...].firstIndex(of: UInt8(ascii: " ")) ?? text.count
             hasher.read(.init(rebasing: text[start..<end]))
-            count = count + hasher.words.count
+            count += hasher.words.count
             start = end
         }
         return min(count, limit)
@@ -87,18 +102,28 @@ package struct WordHasher: Sendable {
         // With what ends it, a word takes at least two bytes on average.
         found.refill(maxCount: text.count / 2 + 1) { hashes in
             var count = 0
-            text.forEachRunOfWordBytes { run in
-                if let hash = Self.hash(ofASCII: run, in: text) {
+            func add(_ run: Range<Int>) {
+                if let hash = Self.hash(ofPlainWord: run, in: text) {
                     hashes[count] = hash
-                    count &+= 1
-                } else if isStable,
-                    let more = split(
-                        .init(rebasing: text[run]), isComposed: isComposed, into: .init(rebasing: hashes[count...]))
+                    count += 1
+                } else if let more = split(
+                    .init(rebasing: text[run]), isComposed: isComposed, into: .init(rebasing: hashes[count...]))
                 {
                     count += more
                 } else {
                     isStable = false
                 }
+            }
+            text.forEachWordBlock { block in
+                if block.isLongRun { add(block.range) }
+                var run = 0
+                while run < block.count {
+                    let other = Self.hashShortASCIIWords(of: block, from: run, into: hashes.baseAddress! + count)
+                    count += other - run
+                    if other < block.count { add(block.rangeInText(of: other)) }
+                    run = other + 1
+                }
+                return isStable
             }
             return count
         }
@@ -106,30 +131,58 @@ package struct WordHasher: Sendable {
         return isStable
     }
 
-    /// Returns nil if the word has other bytes.
-    @inline(__always)
-    private static func hash(ofASCII range: Range<Int>, in text: UnsafeRawBufferPointer) -> UInt64? {
-        if case let length = range.upperBound &- range.lowerBound, length <= 16 {
-            // The same as the loop below, but without a branch on the length.
-            let count = min(8, length)
-            let head = ByteChunk(text, in: range)
-            let tail = ByteChunk(text, in: Range(uncheckedBounds: (range.upperBound &- count, range.upperBound)))
-            guard head.nonASCII | tail.nonASCII == 0 else { return nil }
-            let ifLong = UInt64(truncatingIfNeeded: (8 &- length) &>> 63)
-            var word = Word(
-                folded: ByteHash.hash(word: head.lowercased.bits.byteSwapped, seed: 0) & ifLong,
-                pending: tail.lowercased.bits.byteSwapped &>> (64 &- 8 &* count),
-                length: UInt64(truncatingIfNeeded: length))
-            return word.finish()
+    /// The loop in which most words are hashed, without a branch on their length. It returns the first run that it
+    /// leaves, which has more than 16 bytes or some that are not ASCII.
+    @inline(never)
+    private static func hashShortASCIIWords(
+        of block: WordBlock, from first: Int, into hashes: UnsafeMutablePointer<UInt64>
+    )
+        -> Int
+    {
+        func chunk(at offset: Int) -> UInt64 {
+            UInt64(bigEndian: block.lowercase.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
         }
+        return masks.withUnsafeBufferPointer { masks in
+            var run = first
+            while run < block.count {
+                let length = block[run].upperBound &- block[run].lowerBound
+                guard length <= 16 else { break }
+                let head = chunk(at: block[run].lowerBound) & masks[length].head
+                let tail = chunk(at: block[run].upperBound &- 8) & masks[length].tail
+                guard ByteChunk(bits: head | tail).nonASCII == 0 else { break }
+                var word = Word(
+                    folded: ByteHash.hash(word: head, seed: 0) & masks[length].head, pending: tail,
+                    length: UInt64(truncatingIfNeeded: length))
+                hashes[run &- first] = word.finish()
+                run &+= 1
+            }
+            return run
+        }
+    }
+
+    /// For each length, the bits of a word's first and last eight bytes that `Word` would have taken.
+    private static let masks: [(head: UInt64, tail: UInt64)] = (0...16).map { length in
+        (length > 8 ? .max : 0, .max >> (64 - 8 * min(8, length)))
+    }
+
+    /// Returns nil unless the run is one word, and normalising would change only its ASCII.
+    @inline(never)
+    private static func hash(ofPlainWord range: Range<Int>, in text: UnsafeRawBufferPointer) -> UInt64? {
         var word = Word()
-        var start = range.lowerBound
-        repeat {
+        var checked = range.lowerBound
+        for start in stride(from: range.lowerBound, to: range.upperBound, by: 8) {
             let chunk = ByteChunk(text, in: Range(uncheckedBounds: (start, range.upperBound)))
-            guard chunk.nonASCII == 0 else { return nil }
+            var others = chunk.nonASCII
+            while others != 0 {
+                if case let offset = start &+ ByteChunk.count(before: others), offset >= checked {
+                    checked = offset
+                    let traits = ScalarTraits(text.nextScalar(at: &checked))
+                    guard traits.isNormalised, traits.kind == .word else { return nil }
+                }
+                others &= others &- 1
+            }
             word.append(chunk.lowercased, count: min(8, range.upperBound &- start))
-            start &+= 8
-        } while start < range.upperBound
+        }
         return word.finish()
     }
 

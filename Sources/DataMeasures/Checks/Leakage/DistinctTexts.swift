@@ -50,7 +50,7 @@ struct DistinctTexts: Codable {
 
     /// Texts with the same words go to the same bucket, where they count as one towards boilerplate.
     func divided(among buckets: Buckets) -> [Int: DistinctTexts] {
-        let hashes = NGramCorpus(texts.column, threads: 1).contentHashes
+        let hashes = NGramCorpus(texts.column, threads: 1).contentHashes(threads: 1)
         return buckets.divide(counts.indices) { hashes[$0] }.mapValues { taken in
             DistinctTexts(texts.column.rows(taken), counts: taken.map { counts[$0] }, rows: taken.map(firstOrdinals))
         }

@@ -19,14 +19,26 @@ long scan_scalar_count(const void *text, long count);
 
 long scan_ascii_letter_count(const void *text, long count);
 
-/// Copies ASCII in lower case, up to any other byte or any white space but a single space. Returns the length.
-/// It may also copy the lower-case letters of Latin-1.
+/// Appends ASCII to the `*length` bytes of `output`, in lower case and with single spaces for white space, except at the
+/// start. It stops at any other byte but for some lower-case letters of Latin-1, and returns the number of bytes read.
 ///
-/// `output` has room for `count` bytes, all of which may be overwritten.
-long scan_lowercase(const void *text, long count, bool follows_space, void *output);
+/// `output` has room for `count` more bytes, all of which may be overwritten.
+long scan_normalise(const void *text, long count, void *output, long *length);
 
-/// A bit for each of up to 64 bytes, set for ASCII letters, digits, underscores and all that is not ASCII.
-uint64_t scan_word_bytes(const void *text, long count);
+enum { WORD_BLOCK_LENGTH = 447 };
+
+typedef struct {
+    /// The number of runs, and of the bytes that have been read.
+    long runs, length;
+    /// Whether these bytes are instead one run, which is too long for a block.
+    bool is_long_run;
+} WordScan;
+
+/// Finds the runs of ASCII letters, digits, underscores and bytes that are not ASCII in the first block of a text.
+///
+/// `lowercase` gets the block with its ASCII in lower case, and `bounds` the start and the end of each run. Both need
+/// room for `WORD_BLOCK_LENGTH + 64` elements.
+WordScan scan_words(const void *text, long count, uint8_t *lowercase, uint16_t *bounds);
 
 typedef struct {
     long points, pluses;

@@ -20,7 +20,7 @@ struct QuotedTexts: ComposedTexts {
         offsets.reserveCapacity(scripts.count + 1)
         scripts.withCells { scripts in
             for row in 0..<source.count {
-                var script = scripts[row][...]
+                var script = scripts[row]
                 offsets.append(offsets[row] + (script.isEmpty ? 0 : script.takeNumber()))
             }
         }
@@ -83,12 +83,14 @@ struct QuotedTexts: ComposedTexts {
     func write(_ row: Int, to cell: UnsafeMutableRawBufferPointer) {
         source.withCells { sources in
             scripts.withCells { scripts in
-                var (script, source, unwritten) = (scripts[row][...], sources[row][...], cell[...])
+                var script = scripts[row]
+                var source = sources[row]
+                var unwritten = cell
                 _ = script.takeNumber()
                 while !script.isEmpty {
                     let literalBytes = script.takeNumber()
                     script.move(literalBytes, to: &unwritten)
-                    source.removeFirst(script.takeNumber())
+                    source.skip(script.takeNumber())
                     source.move(script.takeNumber(), to: &unwritten)
                 }
             }
@@ -112,22 +114,29 @@ extension [UInt8] {
     }
 }
 
-extension Slice<UnsafeRawBufferPointer> {
-    fileprivate mutating func takeNumber() -> Int {
-        var (number, shift) = (0, 0)
-        while true {
-            let byte = removeFirst()
-            number |= Int(byte & 0x7F) << shift
-            guard byte >= 0x80 else { return number }
-            shift += 7
-        }
+extension UnsafeRawBufferPointer {
+    fileprivate mutating func skip(_ length: Int) {
+        precondition(length <= count)
+        self = UnsafeRawBufferPointer(rebasing: self[length...])
     }
 
-    /// Copies the first bytes, and advances both slices past them.
-    fileprivate mutating func move(_ count: Int, to target: inout Slice<UnsafeMutableRawBufferPointer>) {
-        UnsafeMutableRawBufferPointer(rebasing: target).copyMemory(
-            from: UnsafeRawBufferPointer(rebasing: prefix(count)))
-        removeFirst(count)
-        target.removeFirst(count)
+    fileprivate mutating func takeNumber() -> Int {
+        var number = 0
+        var length = 0
+        repeat {
+            number |= Int(self[length] & 0x7F) &<< (7 * length)
+            length += 1
+        } while self[length - 1] >= 0x80
+        skip(length)
+        return number
+    }
+
+    /// Copies the first bytes, and advances both buffers past them.
+    fileprivate mutating func move(_ length: Int, to target: inout UnsafeMutableRawBufferPointer) {
+        precondition(length <= target.count)
+        let start = self
+        skip(length)
+        target.copyMemory(from: UnsafeRawBufferPointer(rebasing: start[..<length]))
+        target = UnsafeMutableRawBufferPointer(rebasing: target[length...])
     }
 }
