@@ -6,6 +6,14 @@ extension YAMLNode {
 
     package func yaml() throws -> String { try Yams.serialize(node: node, width: 110, allowUnicode: true) }
 
+    /// A value in block style, with sorted keys.
+    package static func yaml(encoding value: some Encodable) throws -> String {
+        let encoder = YAMLEncoder()
+        encoder.options.sortKeys = true
+        encoder.options.allowUnicode = true
+        return try encoder.encode(value)
+    }
+
     /// A text as it can stand anywhere within one line of YAML, in quotes unless it is a plain word or integer.
     package static func inline(_ text: String) -> String {
         let scalars = text.unicodeScalars

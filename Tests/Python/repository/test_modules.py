@@ -79,6 +79,10 @@ def test_only_serving_knows_http():
     assert importers("LabelServer") == {"quorum/Serving"}
 
 
+def test_only_one_module_uses_yams():
+    assert {folder.split("/")[0] for folder in importers("Yams")} == {"YAMLFiles"}
+
+
 def test_migrations_run_in_the_order_of_their_numbers():
     folder = SOURCES / "Storage/LabelStore/Migrations"
     listed = re.findall(r"\bv(\d+)([A-Z]\w+)", (folder / "Schema.swift").read_text())

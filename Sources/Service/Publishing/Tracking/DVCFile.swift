@@ -2,7 +2,7 @@ internal import Crypto
 internal import Foundation
 internal import MediaStorage
 internal import QuorumCore
-internal import Yams
+internal import YAMLFiles
 
 /// A `.dvc` file as `dvc add` writes it for a local export, or `dvc import-url` for one in S3.
 struct DVCFile: Encodable {
@@ -45,12 +45,7 @@ struct DVCFile: Encodable {
         ]
     }
 
-    func yaml() throws -> String {
-        let encoder = YAMLEncoder()
-        encoder.options.sortKeys = true
-        encoder.options.allowUnicode = true
-        return try encoder.encode(self)
-    }
+    func yaml() throws -> String { try YAMLNode.yaml(encoding: self) }
 
     /// DVC names a folder by the MD5 of its file list, spaced as by Python's `json.dumps`. An export's paths are ASCII.
     private static func folder(of export: LocalExport, path: String) async throws -> Output {
