@@ -14,6 +14,9 @@ package enum CrashCode: String {
 
 extension CommandFailure {
     package var crash: CrashCode? { CrashCode(rawValue: code) }
+
+    /// A failure that a worker finds itself, with a message for the user who started the job.
+    static func permanent(_ message: Message) -> CommandFailure { CommandFailure("failed", explanation: message) }
 }
 
 extension DomainError {

@@ -17,7 +17,9 @@ struct ChunkJobHandler: Sendable {
     func perform(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let job = claim.job
         onProgress(.cutting, 0)
-        guard let id = job.source else { throw JobFailure("The job has no source; upload the file again.") }
+        guard let id = job.source else {
+            throw CommandFailure.permanent("The job has no source; upload the file again.")
+        }
         let source = try await store.sources.source(id)
         // An earlier attempt finished the work but was stopped before it could complete the job.
         if source.state == .ready { return }
@@ -59,7 +61,7 @@ struct ChunkJobHandler: Sendable {
                     await removeFiles(MediaKey.chunk(attemptPrefix) + "/", except: nil, logger)
                 }
                 // Another attempt would be refused too.
-                if error.code == .invalid { throw JobFailure("\(source.filename): \(error.message)") }
+                if error.code == .invalid { throw CommandFailure.permanent("\(source.filename): \(error.message)") }
                 throw error
             }
             // Other folders may be somebody's new cuts.
@@ -90,10 +92,12 @@ struct ChunkJobHandler: Sendable {
 
     private func check(_ manifest: ChunkManifest, of source: Source) throws {
         guard manifest.source.sha256 == source.sha256 else {
-            throw JobFailure("\(source.filename): its bytes on the server have changed; upload the file again.")
+            throw CommandFailure.permanent(
+                "\(source.filename): its bytes on the server have changed; upload the file again.")
         }
         guard !manifest.chunks.isEmpty else {
-            throw JobFailure("\(source.filename): it contains nothing to label; upload a file with sound or text.")
+            throw CommandFailure.permanent(
+                "\(source.filename): it contains nothing to label; upload a file with sound or text.")
         }
     }
 }

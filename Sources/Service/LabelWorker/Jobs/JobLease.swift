@@ -11,7 +11,7 @@ typealias JobProgressHandler = @Sendable (JobStage, Double) -> Void
 final class JobLease: Sendable {
     enum Outcome {
         case done
-        case failed(JobFailure)
+        case failed(CommandFailure)
         /// An unexpected error; a retry may succeed.
         case interrupted(any Error)
         /// This process is stopping.
@@ -60,10 +60,8 @@ final class JobLease: Sendable {
                         self.status.withLock { $0 = Status(stage: stage, progress: progress) }
                     }
                     return .done
-                } catch let failure as JobFailure {
-                    return .failed(failure)
                 } catch let failure as CommandFailure {
-                    return .failed(JobFailure(failure.message))
+                    return .failed(failure)
                 } catch {
                     return .interrupted(error)
                 }

@@ -75,7 +75,7 @@ struct JobRunner: Service {
         return outcome
     }
 
-    /// - Throws: `JobFailure` or `CommandFailure` for a permanent failure. Any other error leads to a retry.
+    /// - Throws: `CommandFailure` for a permanent failure. Any other error leads to a retry.
     private func dispatch(_ claim: JobClaim, onProgress: @escaping JobProgressHandler, logger: Logger) async throws {
         let data = blobs.data
         let media = blobs.media

@@ -18,13 +18,13 @@ extension VersionJobHandler {
         onProgress(.measuring, 0)
         let version = try await frozenVersion(of: job)
         let project = try await store.projects.project(version.project)
-        guard let format = job.format else { throw JobFailure("The job has no format; export again.") }
+        guard let format = job.format else { throw CommandFailure.permanent("The job has no format; export again.") }
         var request = try job.options.map { try ExportRequest(storedJSON: $0) } ?? ExportRequest(format: format)
         let name = job.exportName ?? format
         // A name other than the plain format means that the job had options. If an erasure has cleared them, fail
         // rather than export without the filters.
         guard job.options != nil || name == format else {
-            throw JobFailure("Data in this version has been erased; run the job again.")
+            throw CommandFailure.permanent("Data in this version has been erased; run the job again.")
         }
         // The command could neither find Python nor share a model that is loaded already.
         if let model = request.align.take() {
@@ -50,7 +50,7 @@ extension VersionJobHandler {
         _ version: DatasetVersion, for request: ExportRequest, with name: String, onProgress: JobProgressHandler
     ) async throws {
         guard let format = ExportFormat(rawValue: request.format) else {
-            throw JobFailure("The job has no format; export again.")
+            throw CommandFailure.permanent("The job has no format; export again.")
         }
         let audio = StoredAudio(runner, data: data, media: media, quorumURL: nil, token: Secret())
         do {
@@ -61,9 +61,9 @@ extension VersionJobHandler {
                     }
             }
         } catch let error as DatasetError {
-            throw JobFailure(error.explanation)
+            throw CommandFailure.permanent(error.explanation)
         } catch let error as ExportError {
-            throw JobFailure(error.explanation)
+            throw CommandFailure.permanent(error.explanation)
         }
     }
 
@@ -102,7 +102,7 @@ extension VersionJobHandler {
         }
         guard let gate = refusal else { return }
         try await record(gate, of: claim)
-        throw claim.job.kind == .train ? JobFailure.sharedSound : JobFailure(stoppedBy: gate, version: version)
+        throw claim.job.kind == .train ? CommandFailure.sharedSound : CommandFailure(stoppedBy: gate, version: version)
     }
 
     private func replaceExport(at prefix: String, with folder: String, of version: DatasetVersion, by job: JobID)
@@ -147,10 +147,10 @@ extension VersionJobHandler {
     }
 }
 
-extension JobFailure {
+extension CommandFailure {
     fileprivate init(stoppedBy gate: GateResult, version: DatasetVersion) {
         let findings = gate.failures.map(\.description).joined(separator: "; ")
-        self.init(
+        self = .permanent(
             "The quality gate stopped the export of \(version.name): \(findings). Fix the data and freeze a new "
                 + "version, export anyway with a \"reason\", or choose other checks with \"fail_on\".")
     }

@@ -52,12 +52,12 @@ struct VersionJobHandler: Sendable {
             // An erasure that only renames a file shows in the job, which it fails.
             guard try await store.jobs.job(job).state == .failed || hasLostExamples else { return }
             try await media.removeAll(prefix + "/")
-            throw JobFailure("\(version.name): data was erased while the job ran; run it again.")
+            throw CommandFailure.permanent("\(version.name): data was erased while the job ran; run it again.")
         }.value
     }
 
     func frozenVersion(of job: Job) async throws -> DatasetVersion {
-        guard let id = job.version else { throw JobFailure("The job has no version; run it again.") }
+        guard let id = job.version else { throw CommandFailure.permanent("The job has no version; run it again.") }
         return try await store.versions.version(id)
     }
 }

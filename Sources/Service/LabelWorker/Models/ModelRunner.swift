@@ -80,7 +80,7 @@ struct ModelRunner: Service {
                 .withModel(claim.model.settings.name, of: claim.project.id) {
                     try await perform(claim, token: token, localModel: $0)
                 }
-        } catch let failure as JobFailure {
+        } catch let failure as CommandFailure {
             throw ModelError(.internalError, detail: failure.description)
         }
     }

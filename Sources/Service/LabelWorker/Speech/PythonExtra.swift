@@ -23,13 +23,14 @@ package enum PythonExtra: String, Sendable {
         return try PythonInterpreters.installCommand(extra: rawValue)
     }
 
-    /// - Throws: `JobFailure` unless this machine has it.
+    /// - Throws: `CommandFailure` unless this machine has it.
     func interpreter() async throws -> String {
         do {
             if let path = try await PythonModel.interpreter(with: packages) { return path }
-            throw JobFailure(Self.absence(installedBy: try PythonInterpreters.installCommand(extra: rawValue)))
+            throw CommandFailure.permanent(
+                Self.absence(installedBy: try PythonInterpreters.installCommand(extra: rawValue)))
         } catch let error as DatasetError {
-            throw JobFailure(error.explanation)
+            throw CommandFailure.permanent(error.explanation)
         }
     }
 }

@@ -50,12 +50,12 @@ package struct SpeechModels: Sendable {
 
     /// Calls `body` with a model. One from remote storage is on this machine only until `body` returns.
     ///
-    /// - Throws: `JobFailure` if there is no such model.
+    /// - Throws: `CommandFailure` if there is no such model.
     func withModel<Value>(
         _ name: String, of project: ProjectID, _ body: (LocalWhisper) async throws -> Value
     ) async throws -> Value {
         if let model = LocalWhisper.named(name, in: settings.whisperModels) { return try await body(model) }
-        let absence = JobFailure(LocalWhisper.absence(of: name))
+        let absence = CommandFailure.permanent(LocalWhisper.absence(of: name))
         guard let training = try await trained(in: project).first(where: { $0.model == name }) else { throw absence }
         let prefix = MediaKey.model(of: training.job)
         return try await DataDirectory(path: settings.data).withScratchFolder(for: "model") { downloads in

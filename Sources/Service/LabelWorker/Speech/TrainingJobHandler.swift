@@ -23,10 +23,10 @@ struct TrainingJobHandler: Sendable {
         let training = try await store.trainings.training(job.id, in: job.project)
         let settings = training.settings
         guard let base = LocalWhisper.named(settings.baseModel, in: versions.settings.whisperModels) else {
-            throw JobFailure(LocalWhisper.absence(of: settings.baseModel))
+            throw CommandFailure.permanent(LocalWhisper.absence(of: settings.baseModel))
         }
         guard let request = try job.options.map({ try ExportRequest(storedJSON: $0) }) else {
-            throw JobFailure("Data in this version has been erased; run the job again.")
+            throw CommandFailure.permanent("Data in this version has been erased; run the job again.")
         }
         let cost = TrainingCost(settings, base: base, trainClips: training.train.clips, testClips: training.test.clips)
         try await data.withScratchFolder(resuming: job.id) { folder in
@@ -40,10 +40,10 @@ struct TrainingJobHandler: Sendable {
                 onProgress(.storing, 1)
                 try await publish(folder + "/model", base: base, result: result)
             } catch  where Self.isLackOfSpace(error) {
-                throw JobFailure.tooLittleSpace(for: cost)
+                throw CommandFailure.tooLittleSpace(for: cost)
             }
         } keepingIf: { error in
-            guard !(error is JobFailure || error is CommandFailure) else { return false }
+            guard !(error is CommandFailure) else { return false }
             // A new task, because a shutdown has cancelled this one.
             return (try? await Task { try await store.jobs.isValid(claim) }.value) ?? true
         }
@@ -54,7 +54,7 @@ struct TrainingJobHandler: Sendable {
         guard !FileManager.default.fileExists(atPath: output) else { return }
         // Filling the disk would stop labeling too.
         let free = try FileManager.default.attributesOfFileSystem(forPath: folder)[.systemFreeSize] as? NSNumber
-        guard free?.intValue ?? .max >= cost.diskBytes else { throw JobFailure.tooLittleSpace(for: cost) }
+        guard free?.intValue ?? .max >= cost.diskBytes else { throw CommandFailure.tooLittleSpace(for: cost) }
         try await versions.runExport(
             request, of: claim, to: output, recordedAs: "training \(job.id)",
             onProgress: begin(.writing, cost))
@@ -69,7 +69,7 @@ struct TrainingJobHandler: Sendable {
                 try await versions.runner.run(step, in: logs, onProgress: begin(stage, cost))
             }
         } catch let failure as CommandFailure where failure.crash == .killed {
-            throw JobFailure.tooLittleMemory
+            throw CommandFailure.tooLittleMemory
         }
     }
 
