@@ -1,8 +1,5 @@
 import ArgumentParser
 import AudioChunker
-import AudioMeasures
-import DataMeasures
-import DatasetReader
 import LabelServices
 import QuorumCore
 import VersionMeasures
@@ -57,18 +54,9 @@ struct EvaluationCommand: ParsableCommand {
         func run() async throws {
             try await CommandFailure.reporting(json: true) {
                 let version = try await frozen.evaluatedVersion(models: [])
-                let models = try [before, after].map { try ModelPredictions(path: $0, column: "prediction") }
-                var options = EvaluationOptions()
-                options.kind = .text
-                options.question = question
-                // Clips that are too long for Whisper have no transcript.
-                options.missing = .skip
+                let comparison = try TrainingComparison(before: before, after: after, question: question)
                 try await frozen.withInput { input, recordings, _ in
-                    let audio: any AudioReading = recordings ?? AudioFileReader()
-                    let settings = MeasureSettings(threads: 1, exampleLimit: 5, audio: audio)
-                    let evaluation = try version.evaluate(models, on: input, options: options, settings: settings)
-                    try recordings?.checkComplete()
-                    print(try evaluation.trainingResult(tasks: version.tasks).storedJSON())
+                    print(try comparison.score(on: input, of: version, recordings: recordings).storedJSON())
                 }
             }
         }

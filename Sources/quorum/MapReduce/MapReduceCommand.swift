@@ -1,4 +1,5 @@
 import ArgumentParser
+import DataMeasures
 import QuorumCore
 
 /// `quorum mapreduce`: `quorum measure` as tasks for an engine such as Spark.

@@ -3,6 +3,7 @@ import DataMeasures
 import DatasetReader
 import DurableFiles
 import Foundation
+import LabelWorker
 import QuorumCore
 
 /// `quorum init`: writes a dataset's settings file.

@@ -4,6 +4,7 @@ import DataMeasures
 import DatasetReader
 import DurableFiles
 import Foundation
+import LabelWorker
 import QuorumCore
 import VersionMeasures
 

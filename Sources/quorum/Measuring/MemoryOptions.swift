@@ -2,6 +2,7 @@ import ArgumentParser
 import BoundedMemory
 import CSystemCalls
 import Foundation
+import LabelWorker
 import QuorumCore
 
 /// Options that limit a command's memory.

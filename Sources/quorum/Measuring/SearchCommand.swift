@@ -2,6 +2,7 @@ import ArgumentParser
 import AudioMeasures
 import DataMeasures
 import Foundation
+import LabelWorker
 import PictureDecoder
 import QuorumCore
 

@@ -126,7 +126,7 @@ struct ImportCommand: AsyncParsableCommand {
             settings.transcripts.mayWait =
                 transcripts.forUpload && !CompanionOptions.isArchive(name ?? "")
                 || dryRun && files.contains { FileLocation(path: $0).isRecording }
-            settings.scratchFolder = ImportedFiles.scratchFolder(of: location)
+            settings.scratchFolder = ImportedFiles.scratchFolder(of: location.data)
             // The server names every file that it passes on, and a copy from S3 is no more trusted than an upload.
             settings.readsLocalFiles = CurrentProcess.filename == nil && !files.contains(where: ImportedFiles.isRemote)
             (settings.cutting, settings.documentCutting) = (audio.cutting, audio.documentCutting)
@@ -156,7 +156,7 @@ struct ImportCommand: AsyncParsableCommand {
         for project: Project?, of store: LabelStore?, _ name: String?, _ settings: ImportSettings
     ) async throws {
         for file in files {
-            let preview = try await ImportedFiles.withPath(of: file, in: location) {
+            let preview = try await ImportedFiles.withPath(of: file, dataFolder: location.data) {
                 try await Importer.preview(filesAt: $0, format, name: name, for: project, of: store, settings)
             }
             print(try CommandOutput.json(preview))
@@ -166,7 +166,7 @@ struct ImportCommand: AsyncParsableCommand {
     private func run(_ importer: Importer, _ name: String?, _ progressLine: ProgressLine) async throws {
         for file in importer.inOrder(files, name: \.self) {
             progressLine.reset()
-            var report = try await ImportedFiles.withPath(of: file, in: location) { path in
+            var report = try await ImportedFiles.withPath(of: file, dataFolder: location.data) { path in
                 if dryRun {
                     return ImportReport(file: file, try await importer.check(filesAt: path, format, name: name))
                 }

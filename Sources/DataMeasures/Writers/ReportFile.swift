@@ -1,8 +1,8 @@
-import DurableFiles
-import Foundation
+internal import DurableFiles
+internal import Foundation
 
 /// Decides which files a report may overwrite.
-enum ReportFile {
+package enum ReportFile {
     /// For each format, a string that appears near the start of every report or cleaning plan.
     private static let reportSignatures = [
         #""schema": "quorum.report/"#, "<title>Data report: ", "# Data report: ", "split,position,file,row,to,reason,",
@@ -11,7 +11,7 @@ enum ReportFile {
     private static let headLength = 1024
 
     /// Whether the path is standard output, a device, or a file that is missing, empty or has one of the signatures.
-    static func mayReplace(_ path: String, signatures: [String] = reportSignatures) -> Bool {
+    package static func mayReplace(_ path: String, signatures: [String] = reportSignatures) -> Bool {
         guard path != StandardOutput.name else { return true }
         let attributes = try? FileManager.default.attributesOfItem(
             atPath: URL(filePath: path).resolvingSymlinksInPath().path)

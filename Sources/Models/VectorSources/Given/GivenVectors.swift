@@ -1,17 +1,16 @@
-import DatasetReader
-import Foundation
-import QuorumCore
-import SemanticSimilarity
-import VectorSources
+package import DatasetReader
+internal import Foundation
+internal import QuorumCore
+package import SemanticSimilarity
 
 /// What the values of `--vectors` name.
-enum GivenVectors {
+package enum GivenVectors {
     case column(String)
     /// A file without a split covers all that have none of their own.
     case files([(split: String?, path: String)])
 
     /// Nil if there are no values.
-    init?(_ values: [String]) {
+    package init?(_ values: [String]) {
         guard let first = values.first else { return nil }
         // NumPy's and PyTorch's other files count too, so that their error says how to convert them.
         let isFile = first.lowercased().contains(/\.(npy|npz|pkl|pickle|pt)$|^\.{0,2}\/|=/)
@@ -26,14 +25,14 @@ enum GivenVectors {
     }
 
     /// What reports call them.
-    var source: String {
+    package var source: String {
         switch self {
         case .column(let name): "column '\(name)'"
         case .files(let files): files.map { URL(filePath: $0.path).lastPathComponent }.joined(separator: ", ")
         }
     }
 
-    func read(for tables: [Dataset.Split], threads: Int) throws -> DenseVectors {
+    package func read(for tables: [Dataset.Split], threads: Int) throws -> DenseVectors {
         guard case .files(let files) = self else { return try DenseVectors(columnOf: tables, threads: threads) }
         let names = tables.map(\.name)
         let owners = names.map { name in files.firstIndex { $0.split == name } ?? files.firstIndex { $0.split == nil } }
