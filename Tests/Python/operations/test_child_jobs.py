@@ -2,7 +2,9 @@
 
 import json
 import re
+import sqlite3
 from collections.abc import Callable
+from contextlib import closing
 from dataclasses import dataclass
 from itertools import count
 
@@ -25,6 +27,7 @@ ARCHIVE = zipped({"rows.csv": TABLE})
 PREDICTIONS = b"id,label\n" + b"".join(b"item-%d,cat\n" % number for number in range(100))
 SOUND = bursts(2)
 CORPUS = zipped({"a.wav": SOUND, "a.vtt": b"WEBVTT\n\n00:00.000 --> 00:01.000\nGood morning.\n"})
+CHUNKING = {"min": 1, "max": 2.5, "pause": 0.2}
 JUNK = b"PAR1\0\1\2 and no more"
 DISK_FULL = "The server's disk is full"
 CRASHED = r"processing crashed \(signal 11\)"
@@ -37,7 +40,7 @@ class Jobs:
         self.service = service
         self.site = Team(service.visitor, service.client(), service.data)
         self.numbers = count()
-        self.speech = self.site.create_project("Speech", policy="1/1", chunking={"min": 1, "max": 2.5, "pause": 0.2})
+        self.speech = self.site.create_project("Speech", policy="1/1", chunking=CHUNKING)
         self.talks = f"/projects/{self.speech['id']}"
         assert service.upload(self.talks, bursts(4), "talk.wav")["state"] == "ready"
         self.pets = f"/projects/{create_evaluated_project(self.site, 'Pets').id}"
@@ -96,8 +99,14 @@ class Jobs:
         voice.call("POST", "captions", content, filename="a.wav")
         return self._outcome(voice.captions()[0]["job"])
 
-    def join_chunks(self):
-        model = ProjectModel(self.site.lead, self.speech)
+    def join_chunks(self, damage=None):
+        project = self.site.create_project(f"Windows {next(self.numbers)}", policy="1/1", chunking=CHUNKING)
+        others = set(self.service.data.rglob("*.flac"))
+        assert self.service.upload(f"/projects/{project['id']}", bursts(4), "talk.wav")["state"] == "ready"
+        if damage:
+            for chunk in set(self.service.data.rglob("*.flac")) - others:
+                chunk.write_bytes(damage)
+        model = ProjectModel(self.site.lead, project)
         with ModelServer(transcribe_tones) as server:
             model.connect(server.url)
             return json.dumps([model.run(), model.failures()])
@@ -106,8 +115,11 @@ class Jobs:
         desk = Desk(self.site, tickets(200), model=None)
         desk.call("PUT", "classifier", {"features": "words"})
         drawn = desk.complete_sample()
-        desk.label([task for task in desk.tickets if task not in drawn][:-10])
-        return wait_for(lambda: desk.call("GET", "classifier")["classifier"].get("failure"), "the training to fail")
+        # A reader keeps SQLite from reusing its log, in which a training could find room on a full disk.
+        with closing(sqlite3.connect(self.service.data / "quorum.sqlite")) as reader:
+            reader.executescript("PRAGMA wal_checkpoint(TRUNCATE); BEGIN; SELECT count(*) FROM sqlite_schema")
+            desk.label([task for task in desk.tickets if task not in drawn][:-10])
+            return wait_for(lambda: desk.call("GET", "classifier")["classifier"].get("failure"), "the training to fail")
 
 
 @dataclass
@@ -116,7 +128,7 @@ class Kind:
     # The command, and its step if it has several.
     command: str
     # Patterns for the status and the message.
-    on_full_disk: str | None
+    on_full_disk: str
     on_crash: str
     # The bad input and its pattern. The other jobs read only what the server has stored.
     on_bad_input: tuple[object, str] | None = None
@@ -127,6 +139,9 @@ class Kind:
 REFUSED, FAILED = f": 507 .*{DISK_FULL}", f"^failed {DISK_FULL}"
 NOT_COMPARED = ": 500 .*The comparison failed"
 NOT_READ = ": 500 .*Reading the file was stopped or crashed"
+DAMAGED = "its file is missing or damaged"
+# The run fails, and no task is blamed.
+RUN_FAILED = r'"code": "internal_error".*"state": "failed".*, \[\]\]$'
 KINDS = [
     Kind(Jobs.chunk, "chunk", FAILED, rf"^failed \d+\.wav: {CRASHED}.*Convert it", (JUNK, r"^failed \d+\.wav: ")),
     Kind(Jobs.import_upload, "import", FAILED, rf"^failed \d+\.zip: {CRASHED}", (JUNK, r"^failed \d+\.zip: ")),
@@ -142,10 +157,12 @@ KINDS = [
     Kind(Jobs.decode, "lookup decode", REFUSED, f": 422 .*{CRASHED}", (JUNK, ": 422 .*no audio that can be read")),
     Kind(Jobs.lookup, "lookup compare", REFUSED, NOT_COMPARED, writes_files=False),
     Kind(Jobs.caption, "chunk", FAILED, f"^failed recording: {CRASHED}", (JUNK, "^failed recording: ")),
-    # The rest of this job, and training, need Whisper. test_training.py fills the disk and kills the trainer.
-    Kind(Jobs.caption, "predict", None, f"^failed recording: {CRASHED}"),
-    Kind(Jobs.join_chunks, "join-chunks", None, "its file is missing or damaged"),
-    Kind(Jobs.learn, "learn", None, "^crashed$"),
+    # No bad input: it reads only what the step above has just written.
+    Kind(Jobs.caption, "predict", FAILED, f"^failed recording: {CRASHED}"),
+    Kind(Jobs.join_chunks, "join-chunks", RUN_FAILED, DAMAGED, (JUNK, DAMAGED)),
+    # No bad input: it reads only validated tasks and labels. The API has one code for both failures.
+    Kind(Jobs.learn, "learn", "^crashed$", "^crashed$"),
+    # test_training.py fills the disk and kills Whisper's trainer.
 ]
 
 
@@ -153,9 +170,8 @@ def cases():
     for kind in KINDS:
         name = f"{kind.run.__name__} ({kind.command})"
         yield pytest.param(kind, "crash", (), kind.on_crash, id=f"{name}-crash")
-        if kind.on_full_disk:
-            yield pytest.param(kind, "full", (), kind.on_full_disk, id=f"{name}-full disk")
-        if kind.on_full_disk and kind.writes_files:
+        yield pytest.param(kind, "full", (), kind.on_full_disk, id=f"{name}-full disk")
+        if kind.writes_files:
             yield pytest.param(kind, "report", (), kind.on_full_disk, id=f"{name}-only room for a report")
         if kind.on_bad_input:
             yield pytest.param(kind, "none", kind.on_bad_input[:1], kind.on_bad_input[1], id=f"{name}-bad input")
