@@ -4,18 +4,21 @@ internal import Statistics
 ///
 /// A row's *closeness* is the distance to its nearest training row, divided by that to the fifth nearest. It is small
 /// for an edited copy, wherever the row lies. Training's own rows, each left out in turn, show how small it gets by
-/// chance.
+/// chance. One changed cell of a table, such as the name of a source, can move a copy as far as any neighbour, so rows
+/// that agree in all other cells are counted too.
 package struct CloseCopies: Sendable {
     package struct Twin: Sendable {
         package let row: Int
         package let twin: Int
         package let closeness: Double
+        /// One of the nearest rows that differs in at most one column.
+        fileprivate var nearlyEqual: Int?
     }
 
     private static let neighbours = 5
     private static let limits = [0.05, 0.2, 0.4, 0.6, 0.8]
 
-    /// The rows below the limit of closeness at which the evidence is strongest, closest first.
+    /// The rows by the criterion for which the evidence is strongest, closest first.
     package let twins: [Twin]
     /// How many of them training's own rate explains.
     package let expected: Double
@@ -28,14 +31,23 @@ package struct CloseCopies: Sendable {
             .map { row, near in
                 guard near.count == neighbours else { return Twin(row: row, twin: row, closeness: 1) }
                 let closeness = (near[0].distance + 0.001) / (near[neighbours - 1].distance + 0.001)
-                return Twin(row: row, twin: near[0].row, closeness: Double(closeness))
+                var twin = Twin(row: row, twin: near[0].row, closeness: Double(closeness))
+                if case .table(let points) = space {
+                    twin.nearlyEqual = near.first { points.areNearlyEqual(row, $0.row) }?.row
+                }
+                return twin
             }
     }
 
     /// - Parameter usual: The twins of training rows.
     package init(_ found: [Twin], usual: [Twin]) {
-        let tests = Self.limits.map { limit in
-            let (close, usualCount) = (found.filter { $0.closeness <= limit }, usual.count { $0.closeness <= limit })
+        func nearlyEqual(_ twins: [Twin]) -> [Twin] {
+            twins.compactMap { own in own.nearlyEqual.map { Twin(row: own.row, twin: $0, closeness: own.closeness) } }
+        }
+        let byCloseness = Self.limits.map { limit in
+            (found.filter { $0.closeness <= limit }, usual.count { $0.closeness <= limit })
+        }
+        let tests = (byCloseness + [(nearlyEqual(found), nearlyEqual(usual).count)]).map { close, usualCount in
             let expected = Double(usualCount * found.count) / Double(usual.count)
             // Rows with the same twin are one piece of evidence.
             let hits = Set(close.map(\.twin)).count
