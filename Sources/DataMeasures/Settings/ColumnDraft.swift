@@ -39,7 +39,8 @@ struct ColumnDraft {
         let isPrivate = isText || splits.contains(where: \.isIdentifying)
         let isTarget = name == data.labelColumn || data.schema.target.contains { $0.source == name }
         // A target that is simply named may be withheld from a split.
-        if splits.count == data.splits.count || !isTarget {
+        let labeled = splits.filter { !isTarget || $0.tally.kinds.type != nil }
+        if labeled.count == data.splits.count || !isTarget {
             rules.append((.required, "required: \(splits.count == data.splits.count)"))
         }
         let found = isText ? nil : Self.values(tally, isLabel: name == data.labelColumn)
@@ -55,7 +56,6 @@ struct ColumnDraft {
         } else if !isPrivate, !splits[0].isTime, [.integer, .float].contains(tally.kinds.type) {
             rules += Self.limits(tally.numbers, areIntegers: tally.kinds.type == .integer).map { (.range, $0) }
         }
-        let labeled = splits.filter { !isTarget || $0.tally.kinds.type != nil }
         if let share = labeled.compactMap({ Self.maxMissing($0.tally.kinds) }).max(), share < 1 {
             rules.append((.missing, "missing: \(share.numeral)"))
         }

@@ -2,12 +2,14 @@
 
 import csv
 import json
+import subprocess
 
 import numpy
 import pandas
 import pytest
 
-from support.measure import run, write
+from support.measure import measure, run, write
+from support.program import quorum_binary
 from support.settings import flagged, orders, outcome, settings_file, write_splits
 
 
@@ -269,3 +271,17 @@ def test_an_expression_goes_on_after_a_row_on_which_it_fails(tmp_path):
     settings = settings_file(tmp_path, {"rules": [{"sql": "json_extract(extra, '$.a') > 0"}]})
     run(tmp_path / "data.csv", "--settings", settings, "--checks", "rules", "--rows", tmp_path / "rows")
     assert list(pandas.read_csv(tmp_path / "rows" / "rules.sql.csv")["position"]) == [0, 2, 3, 4, 6]
+
+
+@pytest.mark.parametrize("rule, verdict", [({"missing": 0}, "pass"), ({"missing": 0, "required": True}, "fail")])
+def test_labels_may_be_withheld_unless_they_are_required(tmp_path, rule, verdict):
+    data = write_splits(tmp_path / "data", train=orders(1, 200), test=orders(2, 50, 1000).assign(churn=None))
+    settings = settings_file(tmp_path, {"label": "churn", "columns": {"churn": rule}})
+    report = measure(data, "--settings", settings, "--checks", "rules.missing")
+    assert report["checks"][0]["verdict"] == verdict
+
+
+def test_the_draft_for_withheld_labels_holds(tmp_path):
+    write_splits(tmp_path / "data", train=orders(1, 200), test=orders(2, 50, 1000).assign(churn=None))
+    subprocess.run([quorum_binary(), "init", "data", "--label", "churn"], cwd=tmp_path, check=True)
+    run("--settings", tmp_path / "quorum.yaml", "--checks", "rules", expect=(0,))

@@ -42,10 +42,18 @@ struct RuleScan {
         rules = data.settings.rules.filter { data.settings.checks?.contains(RuleCheck($0).id) ?? true }
     }
 
-    /// The splits in which a rule can be tested.
+    /// The splits in which a rule can be tested. One without labels withholds them, unless they are `required`.
     func splits(of rule: Rule) -> [Int] {
-        data.splits.indices.filter { split in
-            rule.columns.allSatisfy { columns.has($0, in: split) && ($0 != data.labelColumn || data.hasLabels(split)) }
+        var demandsLabels = false
+        if case .missing = rule.condition {
+            demandsLabels = data.settings.rules.contains { other in
+                if case .required(true) = other.condition { other.columns == rule.columns } else { false }
+            }
+        }
+        return data.splits.indices.filter { split in
+            rule.columns.allSatisfy {
+                columns.has($0, in: split) && ($0 != data.labelColumn || data.hasLabels(split) || demandsLabels)
+            }
         }
     }
 
