@@ -89,7 +89,9 @@ struct Quorum: AsyncParsableCommand {
             let resolved = invocation.resolvingAliases
             if resolved != arguments { return try parse(resolved, as: root) }
             // In `--label -x`, the word that looks like an option is meant as a value.
-            guard !root.message(for: error).hasPrefix("Missing value"), let message = invocation.unknownNameError
+            let problem = root.message(for: error)
+            guard !problem.hasPrefix("Missing value"),
+                let message = invocation.unknownNameError ?? invocation.surplusFilesError(problem)
             else { throw error }
             exitWithUsageError(message)
         }

@@ -204,7 +204,11 @@ struct DataComparison {
             : compared == 0
                 ? "no sampled row is unchanged, so their labels were not compared"
                 : "the labels of \(Wording.count(compared, "unchanged row")) were compared"
-        return "the labels' shares are about as before; " + rows
+        let relabeled = compared > 0 ? overlaps.values.reduce(0) { $0 + $1.relabeled } : 0
+        let differences =
+            relabeled > 0
+            ? ", and \(Wording.count(relabeled)) \(relabeled == 1 ? "differs" : "differ"), too few to warn" : ""
+        return "the labels' shares are about as before; " + rows + differences
     }
 
     /// Changed cells are reported only if no other change of a column explains them.

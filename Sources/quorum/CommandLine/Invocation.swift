@@ -48,7 +48,20 @@ struct Invocation {
     ///
     /// An unknown name is reported first, because other errors often follow from it.
     var unknownNameError: String? {
-        guard let problem = unknownCommand ?? unknownOption else { return nil }
+        (unknownCommand ?? unknownOption).map(usageError)
+    }
+
+    /// The parser's error with advice, if it is about more files than the one that a dataset's command takes.
+    func surplusFilesError(_ message: String) -> String? {
+        guard message.lowercased().contains("unexpected argument"), options.own.isSuperset(of: ["train", "test"]) else {
+            return nil
+        }
+        return usageError(
+            "\(message). Name splits with --train and --test, or give their folder or a quoted pattern such as '*.csv'."
+        )
+    }
+
+    private func usageError(_ problem: String) -> String {
         let usage = Quorum.usageString(for: command).replacingOccurrences(of: "\n", with: "\n       ")
         return """
             Error: \(problem.escapingControlCharacters)

@@ -45,6 +45,7 @@ struct CleanCommand: AsyncParsableCommand {
 
     func run() async throws {
         var command = try MeasureCommand.parse(["--checks", "none"])
+        command.isOnlyCleaning = true
         command.data = data
         command.described = described
         command.writeClean = out

@@ -63,6 +63,9 @@ struct DataOptions: ParsableArguments {
         options.tables.vectorColumn = vectorColumn
         options.declaredColumns = declared
         options.hashesFiles = hashesFiles
+        if let file, file.hasSuffix(".yaml") || file.hasSuffix(".yml") {
+            throw CommandFailure("usage", "\(file): this looks like settings, not data; pass it with --settings")
+        }
         let inputCount = [file != nil, !splits.files.isEmpty, frozen.isSpecified].count { $0 }
         guard inputCount == 1 else {
             throw CommandFailure(

@@ -108,6 +108,9 @@ struct MeasureCommand: AsyncParsableCommand {
 
     private var shouldClean: Bool { writeClean != nil || cleanPlan != nil }
 
+    /// Set by `quorum clean`.
+    var isOnlyCleaning = false
+
     func validate() throws { try embedding.requireOneSource() }
 
     func run() async throws {
@@ -192,7 +195,7 @@ struct MeasureCommand: AsyncParsableCommand {
             if let findings, let rows {
                 try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
             }
-            if !isSilent { output.printSummary(report, alsoWritten: rows) }
+            if !isSilent { output.printSummary(report, alsoWritten: rows, hasNoChecks: isOnlyCleaning) }
             if shouldClean {
                 status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
                 let summary = try clean(input, settings, cleanOptions)

@@ -86,9 +86,13 @@ struct ReportOptions: ParsableArguments {
     /// An incomplete report must not replace a baseline.
     private func baselinePath(for report: Report) -> String? { report.isComplete ? writeBaseline : nil }
 
-    func printSummary(_ report: Report, alsoWritten other: String? = nil) {
+    /// - Parameter hasNoChecks: Whether the command offers none, so that their absence needs no mention.
+    func printSummary(_ report: Report, alsoWritten other: String? = nil, hasNoChecks: Bool = false) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
-        print(report.text(style, listsAllChecks: all), terminator: "")
+        let showsOnlyReading = hasNoChecks && report.checks.isEmpty
+        print(
+            showsOnlyReading ? report.readingText(style) : report.text(style, listsAllChecks: all, page: html),
+            terminator: "")
         for case let path? in [html, markdown, json, baselinePath(for: report), other] { print("Wrote \(path)") }
     }
 

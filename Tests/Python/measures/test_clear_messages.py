@@ -89,3 +89,16 @@ def test_the_note_about_a_missing_label_says_how_to_turn_it_off(tmp_path):
     [note] = [note for note in measure(data, *QUICK)["notes"] if "--label shape" in note]
     assert "--label none" in note
     assert not any("--label shape" in note for note in measure(data, *QUICK, "--label", "none")["notes"])
+
+
+def test_files_in_the_wrong_place_get_the_option_that_takes_them(tmp_path, data):
+    assert "Name splits with --train and --test" in run(data, data, expect=(2,)).stderr
+    assert "pass it with --settings" in run(settings_file(tmp_path, "label: churn"), expect=(2,)).stderr
+
+
+def test_no_output_advises_what_was_done_or_misses_what_was_not_asked(tmp_path):
+    twice = write(pandas.concat([orders(1, 60)] * 2), tmp_path / "twice.csv")
+    text = " ".join(run(twice, "--checks", "duplicates.exact", "--html", tmp_path / "r.html").stdout.split())
+    assert "each problem, open" in text and "add --html" not in text
+    cleaned = quorum("clean", twice, "--out", tmp_path / "clean").stdout
+    assert cleaned.startswith("Read ") and "checks" not in cleaned.lower()

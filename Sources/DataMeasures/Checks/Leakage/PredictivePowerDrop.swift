@@ -74,8 +74,8 @@ struct PredictivePowerDrop: Sendable {
 
     var difference: Double { train - other }
 
-    var summarySuffix: String {
-        "; '\(feature)' predicts the label much worse in \(split) (predictive power \(Wording.decimal(other, 2)), "
+    var summary: String {
+        "'\(feature)' predicts the label much worse in \(split) (predictive power \(Wording.decimal(other, 2)), "
             + "against \(Wording.decimal(train, 2)) in training)"
     }
 

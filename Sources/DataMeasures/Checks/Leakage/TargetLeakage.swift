@@ -116,10 +116,11 @@ struct TargetLeakage: Check {
             leaking.isEmpty
             ? "" : "; \(Wording.list(leaking)) also \(leaking.count == 1 ? "gives" : "give") the label away"
         let rows = min(labeled, Self.maxRows)
+        let statesRanking = ranking.verdict > .pass || largeDrops.isEmpty
         return Measurement(
             verdict: largeDrops.isEmpty ? ranking.verdict : max(ranking.verdict, .warn),
-            summary: ranking.summary + others + (largeDrops.first?.summarySuffix ?? "")
-                + Wording.sampleSuffix(rows, of: labeled, "row"),
+            summary: ((statesRanking ? [ranking.summary + others] : []) + largeDrops.prefix(1).map(\.summary))
+                .joined(separator: "; ") + Wording.sampleSuffix(rows, of: labeled, "row"),
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
                 + "prediction time. If it names a person or a source with several rows, split by it "
                 + "(\(option: .group)).",

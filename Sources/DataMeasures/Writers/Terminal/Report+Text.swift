@@ -9,16 +9,14 @@ extension Report {
     /// Formats the report for a terminal: the conclusion, what was read, the problems, and what to do next.
     public func text(_ style: TerminalStyle = .plain) -> String { text(style, listsAllChecks: false) }
 
-    package func text(_ style: TerminalStyle, listsAllChecks: Bool) -> String {
+    /// - Parameter page: The file to which the HTML report was written.
+    package func text(_ style: TerminalStyle, listsAllChecks: Bool, page: String? = nil) -> String {
         var text = ReportLines(style: style)
         let problems = problems
         text.add([conclusion(problems), reason(problems)].filter { !$0.isEmpty }.joined(separator: " "))
         text.addBlank()
         let account = reading.lines(isComplete: listsAllChecks)
-        for line in account { text.add(line.text, under: line.heading) }
-        if account.isEmpty || reading.account.sources.contains(where: { $0.splits.count > 1 }) {
-            text.add(inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", "), under: "Rows")
-        }
+        addReading(to: &text, isComplete: listsAllChecks)
         let listed = problems.filter { $0.severity > .minor }
         for (index, problem) in listed.enumerated() { text.add(problem, number: listed.count > 1 ? index + 1 : nil) }
         text.addBlank()
@@ -46,10 +44,26 @@ extension Report {
             addAcceptances(to: &text, listsAll: listsAllChecks)
         } else if !listed.isEmpty {
             if repair(problems) == nil { text.addBlank() }
-            text.add(
-                "To see the rows behind each problem, add --html report.html. \(option: .all) shows how to accept one.")
+            let step = page.map { "open \($0)" } ?? "add --html report.html"
+            text.add("To see the rows behind each problem, \(step). \(option: .all) shows how to accept one.")
         }
         return text.lines.joined(separator: "\n") + "\n"
+    }
+
+    /// What was read and noted about it, for a command that runs no checks.
+    package func readingText(_ style: TerminalStyle) -> String {
+        var text = ReportLines(style: style)
+        addReading(to: &text, isComplete: false)
+        text.add(remarks, under: "Notes")
+        return text.lines.joined(separator: "\n") + "\n"
+    }
+
+    private func addReading(to text: inout ReportLines, isComplete: Bool) {
+        let account = reading.lines(isComplete: isComplete)
+        for line in account { text.add(line.text, under: line.heading) }
+        if account.isEmpty || reading.account.sources.contains(where: { $0.splits.count > 1 }) {
+            text.add(inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", "), under: "Rows")
+        }
     }
 
     private func addChecks(to text: inout ReportLines, withAlarms: Bool) {
