@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sets up, lints, builds and runs the tests, and prints their CPU seconds and the time of each phase.
 #
-#   scripts/test.sh --core     the lint, the Swift tests and the Python tests of Tests/core.txt: `make test`
+#   scripts/test.sh --core     the lint, most Swift tests and the Python tests of Tests/core.txt: `make test`
 #   scripts/test.sh            the same with all Python tests that are not slow: `make test-full`
 #   scripts/test.sh --rest     after --core, only what that has left out; see Tests/Python/support/tiers.py
 #   scripts/test.sh AREA...    these areas of Tests/areas.txt, on both databases and without linting
@@ -28,9 +28,7 @@ if [ $# = 0 ]; then
     areas=("${all_areas[@]}")
     export QUORUM_TEST_ONE_DATABASE=1
 fi
-swift_areas=("${areas[@]}")
-# The core runs some of the store's tests on SQLite only.
-[ "$tier" != rest ] || swift_areas=(store)
+swift_variants=$(grep '^[A-Z]' Tests/swift-variants.txt | paste --serial --delimiters '|')
 python_tests=()
 for area in "${areas[@]}"; do
     [[ " ${all_areas[*]} " = *" $area "* ]] || fail "choose an AREA from: ${all_areas[*]}"
@@ -62,10 +60,17 @@ build() {
 
 # Runs one target at a time, so that each gets its own CPU time.
 swift_tests() {
-    local area target status=0 TIMEFORMAT='%U %S'
-    for area in "${swift_areas[@]}"; do
+    local area target choice status=0 TIMEFORMAT='%U %S'
+    for area in "${areas[@]}"; do
         while read -r target; do
-            { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh --filter "^$target\\." \
+            choice=(--filter "^$target\\.")
+            [ "$tier" != core ] || choice+=(--skip "$swift_variants")
+            # The core runs some of the store's tests on SQLite only.
+            if [ "$tier" = rest ] && [ "$area" != store ]; then
+                choice=(--filter "$(grep "^$target\\." Tests/swift-variants.txt | paste --serial --delimiters '|')")
+                [ -n "${choice[1]}" ] || continue
+            fi
+            { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh "${choice[@]}" \
                 >"$logs/swift" 2>&1 </dev/null; } 2>"$logs/time" || status=1
             tail -n 1 "$logs/time" | tr , . |
                 awk -v name="$area\t$target" '{ print name "\tswift\t" $1 + $2 }' >>"$QUORUM_CPU_LOG"

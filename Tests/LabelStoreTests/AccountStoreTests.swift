@@ -6,7 +6,7 @@ import Testing
 struct AccountStoreTests {
     private let now = World.now
 
-    @Test("The first admin can be created only once", arguments: Database.available)
+    @Test("The first admin can be created only once", arguments: Database.variants)
     func firstAdmin(database: Database) async throws {
         try await database.withStore { store in
             #expect(try await !store.accounts.hasUsers())
@@ -20,7 +20,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("Only one of many concurrent setups succeeds", arguments: Database.available)
+    @Test("Only one of many concurrent setups succeeds", arguments: Database.variants)
     func firstAdminRace(database: Database) async throws {
         try await database.withStore { store in
             let winners = await withTaskGroup(of: Bool.self) { group in
@@ -38,7 +38,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("User names are unique ignoring case", arguments: Database.available)
+    @Test("User names are unique ignoring case", arguments: Database.variants)
     func names(database: Database) async throws {
         try await database.withStore { store in
             let admin = try await store.accounts.createFirstAdmin(name: "Ada", passwordHash: "secret", at: now)
@@ -53,7 +53,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("A session lasts until it expires or is deleted", arguments: Database.available)
+    @Test("A session lasts until it expires or is deleted", arguments: Database.variants)
     func sessions(database: Database) async throws {
         try await database.withStore { store in
             let admin = try await store.accounts.createFirstAdmin(name: "Ada", passwordHash: "h", at: now)
@@ -72,7 +72,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("A login verified against a replaced password gets no session", arguments: Database.available)
+    @Test("A login verified against a replaced password gets no session", arguments: Database.variants)
     func changedPassword(database: Database) async throws {
         try await database.withStore { store in
             let admin = try await store.accounts.createFirstAdmin(name: "Ada", passwordHash: "old", at: now)
@@ -93,7 +93,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("Text with NUL is rejected, not truncated", arguments: Database.available)
+    @Test("Text with NUL is rejected, not truncated", arguments: Database.variants)
     func nul(database: Database) async throws {
         try await database.withStore { store in
             await expectRefusal(.invalid, mentioning: "NUL") {
@@ -104,7 +104,7 @@ struct AccountStoreTests {
         }
     }
 
-    @Test("Actions are logged in a hash chain", arguments: Database.available)
+    @Test("Actions are logged in a hash chain", arguments: Database.variants)
     func audit(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 2, chunks: 1)

@@ -13,7 +13,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("A group is proposed, confirmed, settled in one action and frozen", arguments: Database.available)
+    @Test("A group is proposed, confirmed, settled in one action and frozen", arguments: Database.variants)
     func settle(database: Database) async throws {
         try await world(database) { world in
             let group = try await world.propose([world.tasks])[0]
@@ -46,7 +46,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Erasing a group's tasks also erases the expert's label", arguments: Database.available)
+    @Test("Erasing a group's tasks also erases the expert's label", arguments: Database.variants)
     func erased(database: Database) async throws {
         try await world(database) { world in
             let project = world.world.project.id
@@ -65,7 +65,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Undoing a label serves each task again once", arguments: Database.available)
+    @Test("Undoing a label serves each task again once", arguments: Database.variants)
     func askAgain(database: Database) async throws {
         try await world(database) { world in
             let group = try await world.propose([world.tasks])[0]
@@ -85,7 +85,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Groups support remove, split, merge and dissolve", arguments: Database.available)
+    @Test("Groups support remove, split, merge and dissolve", arguments: Database.variants)
     func membership(database: Database) async throws {
         try await world(database) { world in
             let tasks = world.tasks
@@ -112,7 +112,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Invalid actions are rejected with a reason", arguments: Database.available)
+    @Test("Invalid actions are rejected with a reason", arguments: Database.variants)
     func refusals(database: Database) async throws {
         try await world(database) { world in
             let groups = try await world.propose([Array(world.tasks[..<2]), Array(world.tasks[2...])])
@@ -151,7 +151,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Two required experts must give the group the same label", arguments: Database.available)
+    @Test("Two required experts must give the group the same label", arguments: Database.variants)
     func twoExperts(database: Database) async throws {
         try await world(database, experts: 2) { world in
             let second = try await world.store.accounts.createUser(
@@ -180,7 +180,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("Undoing a group's label keeps a label that enough other experts gave", arguments: Database.available)
+    @Test("Undoing a group's label keeps a label that enough other experts gave", arguments: Database.variants)
     func supportedLabel(database: Database) async throws {
         try await world(database, experts: 2) { world in
             let group = try await world.propose([try await world.contest(2)])[0]
@@ -199,7 +199,7 @@ struct GroupStoreTests {
         }
     }
 
-    @Test("A task is represented by its most frequent answer", arguments: Database.available)
+    @Test("A task is represented by its most frequent answer", arguments: Database.variants)
     func leadingAnswers(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "3/4", chunks: 2)
@@ -213,7 +213,7 @@ struct GroupStoreTests {
     }
 
     /// Applies sixty random actions, undoing some immediately and the rest at the end.
-    @Test("Undoing any sequence of actions restores every state", arguments: Database.available, [1, 2])
+    @Test("Undoing any sequence of actions restores every state", arguments: Database.variants, [1, 2])
     func undoing(database: Database, seed: UInt64) async throws {
         try await world(database, tasks: 12) { world in
             _ = try await world.propose([Array(world.tasks[..<5]), Array(world.tasks[5..<8]), Array(world.tasks[8...])])

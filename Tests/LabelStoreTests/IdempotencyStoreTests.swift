@@ -35,7 +35,7 @@ struct IdempotencyStoreTests {
         }
     }
 
-    @Test("A request runs once and its response is stored", arguments: Database.available)
+    @Test("A request runs once and its response is stored", arguments: Database.variants)
     func once(database: Database) async throws {
         try await withAdmin(database) { store, admin in
             let first = attempt("a", by: admin)
@@ -54,7 +54,7 @@ struct IdempotencyStoreTests {
         }
     }
 
-    @Test("A retry takes over from an attempt that died before writing", arguments: Database.available)
+    @Test("A retry takes over from an attempt that died before writing", arguments: Database.variants)
     func takenOver(database: Database) async throws {
         try await withAdmin(database) { store, admin in
             let (slow, second) = (attempt("a", by: admin), attempt("b", by: admin))
@@ -70,7 +70,7 @@ struct IdempotencyStoreTests {
         }
     }
 
-    @Test("An attempt that died after writing is not repeated", arguments: Database.available)
+    @Test("An attempt that died after writing is not repeated", arguments: Database.variants)
     func lostResponse(database: Database) async throws {
         try await withAdmin(database) { store, admin in
             let first = attempt("a", by: admin)
@@ -81,7 +81,7 @@ struct IdempotencyStoreTests {
         }
     }
 
-    @Test("An attempt that changed nothing can be retried immediately", arguments: Database.available)
+    @Test("An attempt that changed nothing can be retried immediately", arguments: Database.variants)
     func abandonedAttempt(database: Database) async throws {
         try await withAdmin(database) { store, admin in
             let first = attempt("a", by: admin)
@@ -92,7 +92,7 @@ struct IdempotencyStoreTests {
         }
     }
 
-    @Test("Erasing a user deletes their keys", arguments: Database.available)
+    @Test("Erasing a user deletes their keys", arguments: Database.variants)
     func erased(database: Database) async throws {
         try await withAdmin(database) { store, admin in
             let bea = try await store.accounts.createUser(

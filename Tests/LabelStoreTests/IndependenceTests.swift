@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Answers are independent")
 struct IndependenceTests {
-    @Test("A user who saw a task's answers is not served that task", arguments: Database.available)
+    @Test("A user who saw a task's answers is not served that task", arguments: Database.variants)
     func reader(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 3, chunks: 2)
@@ -28,7 +28,7 @@ struct IndependenceTests {
         }
     }
 
-    @Test("Viewing unanswered tasks or one's own answers has no effect", arguments: Database.available)
+    @Test("Viewing unanswered tasks or one's own answers has no effect", arguments: Database.variants)
     func nothingToSee(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 2, chunks: 1)
@@ -38,7 +38,7 @@ struct IndependenceTests {
         }
     }
 
-    @Test("A user who read a version is not served its tasks", arguments: Database.available)
+    @Test("A user who read a version is not served its tasks", arguments: Database.variants)
     func versionReader(database: Database) async throws {
         try await database.withStore { store in
             let world = try await GroupWorld.make(in: store, experts: 1, tasks: 3)
@@ -54,7 +54,7 @@ struct IndependenceTests {
         }
     }
 
-    @Test("Versions know which answers were given blind", arguments: Database.available)
+    @Test("Versions know which answers were given blind", arguments: Database.variants)
     func blindVotes(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/2", people: 2, chunks: 1)
@@ -72,7 +72,7 @@ struct IndependenceTests {
         }
     }
 
-    @Test("A second expert learns nothing of the first one's decision", arguments: Database.available)
+    @Test("A second expert learns nothing of the first one's decision", arguments: Database.variants)
     func secondExpert(database: Database) async throws {
         try await database.withStore { store in
             let world = try await GroupWorld.make(in: store, experts: 2, tasks: 3)

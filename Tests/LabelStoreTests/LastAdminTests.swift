@@ -17,7 +17,7 @@ struct LastAdminTests {
         return admins
     }
 
-    @Test("Admins who cannot log in do not count", arguments: Database.available)
+    @Test("Admins who cannot log in do not count", arguments: Database.variants)
     func disabledOnesDoNotCount(database: Database) async throws {
         try await database.withStore { store in
             let both = try await admins(["Ada", "Bea"], in: store)
@@ -36,7 +36,7 @@ struct LastAdminTests {
         }
     }
 
-    @Test("Other users can be removed while only one admin can log in", arguments: Database.available)
+    @Test("Other users can be removed while only one admin can log in", arguments: Database.variants)
     func otherUsersCanBeRemoved(database: Database) async throws {
         try await database.withStore { store in
             let admin = try await admins(["Ada", "Bea"], in: store)[0]
@@ -47,7 +47,7 @@ struct LastAdminTests {
         }
     }
 
-    @Test("Concurrent erasures leave one admin", arguments: Database.available)
+    @Test("Concurrent erasures leave one admin", arguments: Database.variants)
     func race(database: Database) async throws {
         try await database.withStore { store in
             let names = ["Ada", "Bea", "Cy", "Dan"]

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Media location")
 struct MediaLocationTests {
-    @Test("The first server sets the location, and a move changes it", arguments: Database.available)
+    @Test("The first server sets the location, and a move changes it", arguments: Database.variants)
     func settling(database: Database) async throws {
         try await database.withStore { store in
             #expect(try await store.sources.mediaLocation() == "folder")
@@ -17,7 +17,7 @@ struct MediaLocationTests {
         }
     }
 
-    @Test("Files that predate the setting are in the data folder", arguments: Database.available)
+    @Test("Files that predate the setting are in the data folder", arguments: Database.variants)
     func before(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -27,7 +27,7 @@ struct MediaLocationTests {
         }
     }
 
-    @Test("Files deleted by retention are not reported as missing", arguments: Database.available)
+    @Test("Files deleted by retention are not reported as missing", arguments: Database.variants)
     func kept(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, chunks: 2)
@@ -48,7 +48,7 @@ struct MediaLocationTests {
     /// Two stores on one database simulate two processes. SQLite uses file locks instead.
     @Test("One process at a time records or removes uploads")
     func oneAtATime() async throws {
-        guard Database.available.contains(.postgres) else { return }
+        guard Database.variants.contains(.postgres) else { return }
         try await Database.postgres.withLocation { location in
             let stores = [try await LabelStore.open(location), try await LabelStore.open(location)]
             let inside = Counter()

@@ -15,7 +15,7 @@ struct NumberMarksMigrationTests {
         }
     }
 
-    @Test("An earlier -5 matches a new -5, but not a new 5", arguments: Database.available)
+    @Test("An earlier -5 matches a new -5, but not a new 5", arguments: Database.variants)
     func openTasks(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", chunks: 1)
@@ -26,7 +26,7 @@ struct NumberMarksMigrationTests {
         }
     }
 
-    @Test("A settled task stays as it is", arguments: Database.available)
+    @Test("A settled task stays as it is", arguments: Database.variants)
     func settledTasks(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", chunks: 1)
@@ -38,7 +38,7 @@ struct NumberMarksMigrationTests {
         }
     }
 
-    @Test("Gold answers get their signs back", arguments: Database.available)
+    @Test("Gold answers get their signs back", arguments: Database.variants)
     func gold(database: Database) async throws {
         try await database.withStore { store in
             let task = try await World.make(in: store, chunks: 1).tasks[0].id

@@ -6,7 +6,7 @@ import Testing
 struct SourceStoreTests {
     private let now = World.now
 
-    @Test("A source becomes chunks and tasks, once", arguments: Database.available)
+    @Test("A source becomes chunks and tasks, once", arguments: Database.variants)
     func chunking(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, chunks: 2)
@@ -36,7 +36,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("A duplicate file is rejected unless it failed before", arguments: Database.available)
+    @Test("A duplicate file is rejected unless it failed before", arguments: Database.variants)
     func duplicate(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -56,7 +56,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("Only a source that failed can be removed", arguments: Database.available)
+    @Test("Only a source that failed can be removed", arguments: Database.variants)
     func remove(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -77,7 +77,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("Text passages keep their bytes", arguments: Database.available)
+    @Test("Text passages keep their bytes", arguments: Database.variants)
     func passages(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", chunks: 0)
@@ -93,7 +93,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("Jobs that write the same export run in turn", arguments: Database.available)
+    @Test("Jobs that write the same export run in turn", arguments: Database.variants)
     func sameExport(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -111,7 +111,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("An identical job is not queued twice", arguments: Database.available)
+    @Test("An identical job is not queued twice", arguments: Database.variants)
     func pendingJob(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store)
@@ -132,7 +132,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("A missing row is reported as not found", arguments: Database.available)
+    @Test("A missing row is reported as not found", arguments: Database.variants)
     func missing(database: Database) async throws {
         try await database.withStore { store in
             await expectRefusal(.notFound) { _ = try await store.projects.project(ProjectID(9)) }
@@ -144,7 +144,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("Data survives reopening the database", arguments: Database.available)
+    @Test("Data survives reopening the database", arguments: Database.variants)
     func reopen(database: Database) async throws {
         try await database.withLocation { location in
             var store = try await LabelStore.open(location)
@@ -159,7 +159,7 @@ struct SourceStoreTests {
         }
     }
 
-    @Test("Connections closed by the server are reopened", .enabled(if: Database.available.contains(.postgres)))
+    @Test("Connections closed by the server are reopened", .enabled(if: Database.variants.contains(.postgres)))
     func reconnects() async throws {
         try await Database.postgres.withLocation { location in
             guard case .postgres(let url) = location else { return }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Frozen versions")
 struct VersionStoreTests {
-    @Test("A version holds the settled tasks, their votes, and whole groups in a split", arguments: Database.available)
+    @Test("A version holds the settled tasks, their votes, and whole groups in a split", arguments: Database.variants)
     func content(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "2/3", people: 3, sources: 10, chunks: 4)
@@ -46,7 +46,7 @@ struct VersionStoreTests {
         }
     }
 
-    @Test("Identical content reuses the version, and new content creates the next", arguments: Database.available)
+    @Test("Identical content reuses the version, and new content creates the next", arguments: Database.variants)
     func digest(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 3, chunks: 2)
@@ -68,7 +68,7 @@ struct VersionStoreTests {
         }
     }
 
-    @Test("A version is found by name, digest and part of the digest", arguments: Database.available)
+    @Test("A version is found by name, digest and part of the digest", arguments: Database.variants)
     func names(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1)
@@ -85,7 +85,7 @@ struct VersionStoreTests {
         }
     }
 
-    @Test("Groups keep their split as the data grows", arguments: Database.available)
+    @Test("Groups keep their split as the data grows", arguments: Database.variants)
     func stableSplits(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, sources: 6, chunks: 2)
@@ -106,7 +106,7 @@ struct VersionStoreTests {
         }
     }
 
-    @Test("A source without a group forms its own group", arguments: Database.available)
+    @Test("A source without a group forms its own group", arguments: Database.variants)
     func ownGroup(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(in: store, policy: "1/1", people: 1, chunks: 1)
@@ -120,10 +120,10 @@ struct VersionStoreTests {
         }
     }
 
-    @Test("SQLite and PostgreSQL compute the same digest", .enabled(if: Database.available.count == 2))
+    @Test("SQLite and PostgreSQL compute the same digest", .enabled(if: Database.variants.count == 2))
     func portableDigest() async throws {
         var digests: Set<String> = []
-        for database in Database.available {
+        for database in Database.variants {
             try await database.withStore { store in
                 let world = try await World.make(in: store, policy: "2/3", people: 3, sources: 5)
                 try await world.settleAll()
@@ -133,7 +133,7 @@ struct VersionStoreTests {
         #expect(digests.count == 1)
     }
 
-    @Test("Annotators can answer while a version is being frozen", arguments: Database.available)
+    @Test("Annotators can answer while a version is being frozen", arguments: Database.variants)
     func freezingDoesNotBlockAnswers(database: Database) async throws {
         try await database.withStore { store in
             let world = try await World.make(

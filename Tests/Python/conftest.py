@@ -63,7 +63,8 @@ def pytest_collection_modifyitems(items):
         items[:] = [item for item in items if "chromium" in item.fixturenames]
     elif not IS_WHOLE:
         items[:] = [item for item in items if not item.get_closest_marker("slow")]
-    if os.environ.get("QUORUM_TEST_ONE_DATABASE") and not IS_WHOLE:
+    # The core has the SQLite cases, and leaves most of those on PostgreSQL to the rest.
+    if os.environ.get("QUORUM_TEST_ONE_DATABASE") and not IS_WHOLE and os.environ.get("QUORUM_TEST_TIER") != "core":
         items[:] = _without_repeats_on_sqlite(items)
     items.sort(key=lambda item: item.path.name not in SLOW_FILES)
 

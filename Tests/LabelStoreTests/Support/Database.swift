@@ -11,7 +11,7 @@ enum Database: String, CaseIterable, Sendable, CustomTestStringConvertible {
 
     static let available: [Database] = postgresURL == nil ? [.sqlite] : [.sqlite, .postgres]
 
-    /// For tests that do not guard against lost or leaked data. `make test` leaves their PostgreSQL case to the full run.
+    /// `make test` leaves the PostgreSQL case of these tests to the full run.
     static let variants: [Database] =
         ProcessInfo.processInfo.environment["QUORUM_TEST_TIER"] == "core" ? [.sqlite] : available
 

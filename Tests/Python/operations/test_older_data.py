@@ -63,7 +63,8 @@ def test_a_command_waits_for_a_migration_that_outlasts_the_databases_timeout(dat
 
     first = start("first")
     # Only a migration locks the whole file, at the bytes that SQLite keeps for that, and for more than a moment.
-    lock = re.compile(rf"POSIX +ADVISORY +WRITE {first.pid} \S+:{(data / 'quorum.sqlite').stat().st_ino} \d+ 1073742335")
+    inode = (data / "quorum.sqlite").stat().st_ino
+    lock = re.compile(rf"POSIX +ADVISORY +WRITE {first.pid} \S+:{inode} \d+ 1073742335")
     sightings = 0
     while sightings < 30:
         assert first.poll() is None, "the migration was missed"

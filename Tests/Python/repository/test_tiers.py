@@ -53,6 +53,19 @@ def passed(done: subprocess.CompletedProcess) -> list[str]:
     return re.findall(r"^PASSED \S+/(\S+)", done.stdout, re.MULTILINE)
 
 
+def test_a_case_on_postgresql_is_in_the_core_only_by_name(repository):
+    (repository / FILES[1]).write_text(TESTS.replace('"a", "b"', '"sqlite", "a-postgres", "b-postgres"'))
+    (repository / "Tests/core.txt").write_text(f"{FILES[1]}\n    test_one\n    test_one[a-postgres]\n")
+    assert [name.partition("[")[2] for name in passed(run(repository, "core"))] == ["sqlite]", "a-postgres]"]
+    assert "test_chunker_2.py::test_one[b-postgres]" in passed(run(repository, "rest"))
+
+
+def test_the_swift_variants_exist():
+    listed = (REPOSITORY / "Tests/swift-variants.txt").read_text()
+    for target, suite, name in re.findall(r"^(\w+)\.(\w+)/(\w+)$", listed, re.MULTILINE):
+        assert f"func {name}(" in (REPOSITORY / "Tests" / target / f"{suite}.swift").read_text()
+
+
 def test_each_test_is_in_exactly_one_tier(repository):
     core, rest, whole = (run(repository, tier) for tier in ("core", "rest", ""))
     assert passed(core) == [

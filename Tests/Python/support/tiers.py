@@ -44,7 +44,11 @@ def file_of(path: Path) -> str:
 
 def is_in_core(item) -> bool:
     names = CORE.get(file_of(item.path))
-    return names is not None and (not names or item.name in names or item.originalname in names)
+    if names is None:
+        return False
+    if "postgres" in item.name.partition("[")[2]:
+        return item.name in names
+    return not names or item.name in names or item.originalname in names
 
 
 def pytest_ignore_collect(collection_path):
