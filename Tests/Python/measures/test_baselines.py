@@ -96,7 +96,7 @@ def test_changed_labels_are_found_in_any_order_and_format(tmp_path):
 def test_too_few_changed_labels_to_warn_of_are_still_counted(tmp_path):
     table = orders(1, 300)
     old = baseline(write(table, tmp_path / "old.csv"))
-    one = write(table.assign(churn=table["churn"] ^ (table.index == 7)), tmp_path / "one.csv")
+    one = write(table.assign(churn=table["churn"] ^ (table.index == 7).astype(int)), tmp_path / "one.csv")
     assert "and 1 differs, too few to warn" in " ".join(run(one, *QUICK, "--compare", old, "--all").stdout.split())
 
 
