@@ -135,8 +135,8 @@ def test_a_run_of_one_label_is_no_shift(tmp_path):
 @pytest.mark.parametrize("copies, verdict", [(0, "pass"), (25, "fail")])
 def test_copies_that_differ_in_one_column_are_found(copies, verdict, tmp_path):
     chance = Random(4)
-    rows = pandas.DataFrame({f"grade{n}": chance.choices("abc", k=2000) for n in range(3)} | {
-        f"amount{n}": [chance.randrange(5) for _ in range(2000)] for n in range(9)} | {"origin": "crm"})
+    rows = pandas.DataFrame({f"amount{n}": [chance.random() for _ in range(2000)] for n in range(6)})
+    rows["origin"] = "crm"
     train = pandas.concat([rows[:1600], rows[1600:1600 + copies].assign(origin="backfill")])
     report = measure(write_splits(tmp_path / "data", train=train, test=rows[1600:]), "--checks", "leakage.neighbours")
     assert report["checks"][0]["verdict"] == verdict
