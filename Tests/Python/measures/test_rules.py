@@ -276,9 +276,9 @@ def test_an_expression_goes_on_after_a_row_on_which_it_fails(tmp_path):
 @pytest.mark.parametrize("rule, verdict", [({"missing": 0}, "pass"), ({"missing": 0, "required": True}, "fail")])
 def test_labels_may_be_withheld_unless_they_are_required(tmp_path, rule, verdict):
     data = write_splits(tmp_path / "data", train=orders(1, 200), test=orders(2, 50, 1000).assign(churn=None))
-    settings = settings_file(tmp_path, {"label": "churn", "columns": {"churn": rule}})
-    report = measure(data, "--settings", settings, "--checks", "rules.missing")
-    assert report["checks"][0]["verdict"] == verdict
+    settings = settings_file(tmp_path, {"label": "churn", "columns": {"churn": {"type": "integer"} | rule}})
+    report = measure(data, "--settings", settings, "--checks", "rules")
+    assert {check["id"]: check["verdict"] for check in report["checks"]}["rules.missing"] == verdict
 
 
 def test_the_draft_for_withheld_labels_holds(tmp_path):

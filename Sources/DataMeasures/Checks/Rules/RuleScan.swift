@@ -93,7 +93,11 @@ struct RuleScan {
             ![.required, .rows, .unique, .gaps, .aggregate].contains(RuleCheck(rules[$0]))
         }
         let tasks = Dictionary(grouping: tested) { rules[$0].columns }.values.sorted { $0[0] > $1[0] }
-            .flatMap { indices in splits(of: rules[indices[0]]).map { (indices: indices, split: $0) } }
+            .flatMap { indices in
+                part.splits.indices.map { split in
+                    (indices: indices.filter { splits(of: rules[$0]).contains(split) }, split: split)
+                }
+            }.filter { !$0.indices.isEmpty }
         let results = parallelMap(tasks.count, threads: data.settings.threads) {
             [rules, columns, splits = part.splits] task in
             let own = tasks[task].indices.map { rules[$0] }
