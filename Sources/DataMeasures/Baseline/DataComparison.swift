@@ -203,7 +203,7 @@ struct DataComparison {
             ? "the earlier report has no sample of rows, so their labels were not compared"
             : compared == 0
                 ? "no sampled row is unchanged, so their labels were not compared"
-                : "the labels of \(Wording.count(compared, "unchanged row")) were compared"
+                : "the labels of a sample of \(Wording.count(compared, "unchanged row")) were compared"
         let relabeled = compared > 0 ? overlaps.values.reduce(0) { $0 + $1.relabeled } : 0
         let differences =
             relabeled > 0

@@ -22,9 +22,9 @@ struct Regression: Equatable, Sendable {
                 if finding.standing != nil || before?.wasAccepted == true {
                     return Entry(verdict: finding.verdict, detail: label + "no longer accepted")
                 }
-                guard Growth(novelty: data.novelty(in: finding.splits)).isWorse(finding, than: before?.finding) else {
-                    return nil
-                }
+                let growth = Growth(
+                    novelty: data.novelty(in: finding.splits), isEstimated: check.id == LabelErrors().id)
+                guard growth.isWorse(finding, than: before?.finding) else { return nil }
                 let sizes = before.map {
                     "\(finding.size.unit): \($0.finding.size.figure) before, \(finding.size.figure) now"
                 }

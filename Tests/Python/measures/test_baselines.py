@@ -100,6 +100,22 @@ def test_too_few_changed_labels_to_warn_of_are_still_counted(tmp_path):
     assert "and 1 differs, too few to warn" in " ".join(run(one, *QUICK, "--compare", old, "--all").stdout.split())
 
 
+def test_label_errors_must_grow_by_more_than_fitting_again_explains(tmp_path):
+    random = numpy.random.default_rng(3)
+    table = pandas.DataFrame(random.normal(size=(3100, 4)), columns=list("abcd"))
+    table["label"] = (table["a"] + table["b"] > 0) ^ (random.random(len(table)) < 0.04)
+    only = ("--checks", "labels.errors")
+    run(write(table[:3000], tmp_path / "old.csv"), *only, "--write-baseline", tmp_path / "old.json")
+
+    def new_findings(rows):
+        now = write(rows, tmp_path / "now.csv")
+        return outcome(now, *only, "--compare", tmp_path / "old.json", "--fail-on", "new")[1]
+
+    assert not any(new_findings(table[:3000 + more]) for more in (1, 3, 10, 30))
+    wrong = table.assign(label=table["label"] ^ (table.index >= 3000))
+    assert "labels.errors" in new_findings(wrong)
+
+
 def test_a_changed_column_hides_neither_itself_nor_changed_labels(tmp_path):
     table = orders(1, 1500)
     old = baseline(write(table, tmp_path / "old.csv"))
