@@ -76,7 +76,8 @@ public struct CleanPlan: Sendable {
             let data = try partitioned.parts.whole!
             var rules = try CleanRules(partitioned, options: options)
             if !options.dropped.isEmpty {
-                rules.flagged = try FlaggedDrops(options.dropped, from: input, settings: settings)
+                let kept = data.splits.indices.filter { rules.isPreserved[$0] }.map { data.splits[$0].name }
+                rules.flagged = try FlaggedDrops(options.dropped, from: input, keeping: kept, settings: settings)
             }
             self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
         } catch {

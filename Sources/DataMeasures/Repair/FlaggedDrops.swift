@@ -9,8 +9,11 @@ struct FlaggedDrops {
 
     /// Runs the checks. Their surplus rows are dropped, whether or not they are enough for an alarm.
     ///
-    /// - Parameter names: Checks, families and the names of rules.
-    init(_ names: [String], from input: Dataset, settings: MeasureSettings) throws(DatasetError) {
+    /// - Parameters:
+    ///   - names: Checks, families and the names of rules.
+    ///   - kept: The splits that lose no rows. What leaks into one of them is dropped from the other side.
+    init(_ names: [String], from input: Dataset, keeping kept: [String], settings: MeasureSettings) throws(DatasetError)
+    {
         let (checks, rules) = try Self.resolve(names, settings)
         var settings = settings
         settings.checks = checks.union(rules.map { RuleCheck($0).id })
@@ -19,7 +22,9 @@ struct FlaggedDrops {
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
-            for row in rows() where row.isSurplus || check.traits.contains(.flagsDoubts) {
+            for row in rows() {
+                let leaksIntoKept = row.reason.otherSplit.map(kept.contains) ?? false
+                guard row.isSurplus || leaksIntoKept || check.traits.contains(.flagsDoubts) else { continue }
                 guard checks.contains(check.id) || rules.contains(where: { $0.name == row.reason.kind }) else {
                     continue
                 }
@@ -33,6 +38,10 @@ struct FlaggedDrops {
         for check in report.checks {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
+            }
+            if check.id == EditedCopies().id, check.verdict > .pass {
+                warnings.append(
+                    "--drop: \(check.id) cannot tell copies from rows that are close by chance: \(check.summary)")
             }
             guard !listed.contains(check.id), names.contains(check.id) else { continue }
             warnings.append(

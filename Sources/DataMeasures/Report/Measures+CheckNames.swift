@@ -38,6 +38,10 @@ public struct UnknownCheck: Error, Equatable, CustomStringConvertible {
     public let name: String
 
     public var description: String {
+        if ProblemFamily(rawValue: name) != nil {
+            return
+                "'\(name)' is a problem that several checks can find; name one of them, which measuring with --all lists"
+        }
         guard let suggestion = Measures.suggestion(for: name) else {
             return "there is no check '\(name)'; the checks are: \(Measures.checkIDs.joined(separator: ", "))"
         }

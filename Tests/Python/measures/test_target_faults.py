@@ -6,7 +6,7 @@ from random import Random
 import pandas
 import pytest
 
-from support.measure import measure
+from support.measure import measure, run
 from support.planted import completions, dataset, only_problem, problems
 from support.settings import orders, write_splits
 from support.shapes import turns
@@ -138,5 +138,11 @@ def test_copies_that_differ_in_one_column_are_found(copies, verdict, tmp_path):
     rows = pandas.DataFrame({f"amount{n}": [chance.random() for _ in range(2000)] for n in range(6)})
     rows["origin"] = "crm"
     train = pandas.concat([rows[:1600], rows[1600:1600 + copies].assign(origin="backfill")])
-    report = measure(write_splits(tmp_path / "data", train=train, test=rows[1600:]), "--checks", "leakage.neighbours")
-    assert report["checks"][0]["verdict"] == verdict
+    data = write_splits(tmp_path / "data", train=train, test=rows[1600:])
+    assert measure(data, "--checks", "leakage.neighbours")["checks"][0]["verdict"] == verdict
+
+    cleaning = (data, "--checks", "none", "--write-clean", tmp_path / "clean", "--keep", "test", "--drop")
+    assert "several checks can find" in run(*cleaning, "leakage.copies", expect=(2,)).stderr
+    assert ("close by chance" in run(*cleaning, "leakage.neighbours").stderr) == bool(copies)
+    assert list(pandas.read_csv(tmp_path / "clean/train.csv")["origin"]) == ["crm"] * 1600
+    assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
