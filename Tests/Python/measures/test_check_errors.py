@@ -1,20 +1,18 @@
 """A check that throws costs no other check its result, and its report is never a pass."""
 
 import json
-from pathlib import Path
 
 import pytest
 
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.gate import Project, items
 from support.measure import run
-from support.program import quorum_binary
-from support.python_package import WHEEL_SITE, quorum_data
+from support.program import is_test_build
+from support.python_package import quorum_data
 from support.settings import orders, settings_file, write_splits
 from support.site import running_site
 
-pytestmark = pytest.mark.skipif(
-    bool(WHEEL_SITE) or Path(quorum_binary()).parent.name == "release", reason="only the test build can break a check")
+pytestmark = pytest.mark.skipif(not is_test_build(), reason="only the test build can break a check")
 
 BROKEN = "leakage.exact_overlap"
 ENVIRONMENT = {"QUORUM_TEST_BROKEN_CHECK": BROKEN}

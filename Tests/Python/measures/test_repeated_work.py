@@ -1,4 +1,4 @@
-"""Counts of work, which show a loss of speed on any machine. Only the test build keeps them."""
+"""Counts of work, which show a loss of speed on any machine."""
 
 import json
 import random
@@ -9,7 +9,10 @@ import pytest
 from support.desk import LABELS, Team
 from support.lifecycle import quorum
 from support.measure import run
+from support.program import is_test_build
 from support.site import running_site
+
+pytestmark = pytest.mark.skipif(not is_test_build(), reason="only the test build counts its work")
 
 ROWS = 3000
 

@@ -1,13 +1,12 @@
 """The clock of a test build, which a test can put forward."""
 
-import os
 import time
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from support.program import quorum_binary
+from support.program import is_test_build
 
 
 class Clock:
@@ -22,7 +21,7 @@ class Clock:
         return time.time() + self.offset.total_seconds()
 
     def advance(self, duration: timedelta) -> None:
-        if os.environ.get("QUORUM_WHEEL_SITE") or Path(quorum_binary()).parent.name == "release":
+        if not is_test_build():
             pytest.skip("only the test build has a clock that can be put forward")
         self.offset += duration
         draft = self.path.with_suffix(".new")
