@@ -8,7 +8,11 @@ cd "$(dirname "$0")/.."
 . scripts/common.sh
 
 case ${1:-} in
-    release) folder=.build options=(--static-swift-stdlib) ;;
+    release)
+        # A generic type that is built from its name makes the runtime search all 21,000 protocol conformances.
+        folder=.build
+        options=(--static-swift-stdlib -Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
+        ;;
     debug)
         # This is the release configuration without optimisation. The debug configuration takes half as long again to
         # compile, and makes ArgumentParser spend a quarter of a second on its own checks whenever the program starts.
