@@ -188,11 +188,11 @@ struct ItemFields {
         return text.unicodeScalars.contains { !$0.properties.isWhitespace }
     }
 
-    func validated(_ text: String, _ row: Int, _ field: String) throws(ImportError) -> String {
+    func validated(_ text: String, _ row: Int, _ field: @autoclosure () -> String) throws(ImportError) -> String {
         guard text.utf8.count <= Self.maxTextLength else {
-            throw error(row, field, "it has \(text.utf8.count) bytes; give at most \(Self.maxTextLength)")
+            throw error(row, field(), "it has \(text.utf8.count) bytes; give at most \(Self.maxTextLength)")
         }
-        guard !text.containsNUL else { throw error(row, field, "it contains a NUL character; remove it") }
+        guard !text.containsNUL else { throw error(row, field(), "it contains a NUL character; remove it") }
         return text
     }
 
