@@ -25,6 +25,9 @@ extension Report {
 
     private func headline(of first: Problem) -> String {
         if first.id == ProblemFamily.copies.rawValue, let extent = first.extent {
+            if checks.filter({ first.checks.contains($0.id) }).allSatisfy(EditedCopies.foundOnlySome) {
+                return "At least \(extent.phrase) has a copy in \(first.splits[1])."
+            }
             guard extent.share < 0.01 else { return "\(extent.phrase) has a copy in \(first.splits[1])." }
             return
                 "The leak is small: \(Wording.count(extent.rows)) of \(Wording.count(extent.total)) \(first.splits[0]) rows."

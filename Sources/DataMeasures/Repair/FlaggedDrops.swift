@@ -22,6 +22,7 @@ struct FlaggedDrops {
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
+            guard !EditedCopies.foundOnlySome(check) else { return }
             for row in rows() {
                 let leaksIntoKept = row.reason.otherSplit.map(kept.contains) ?? false
                 guard row.isSurplus || leaksIntoKept || check.traits.contains(.flagsDoubts) else { continue }
@@ -39,7 +40,10 @@ struct FlaggedDrops {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
             }
-            if check.id == EditedCopies().id, check.verdict > .pass {
+            if EditedCopies.foundOnlySome(check) {
+                warnings.append(
+                    "--drop: \(check.id) drops nothing, because it has compared only a sample. \(check.advice ?? "")")
+            } else if check.id == EditedCopies().id, check.verdict > .pass {
                 warnings.append(
                     "--drop: \(check.id) cannot tell copies from rows that are close by chance: \(check.summary)")
             }

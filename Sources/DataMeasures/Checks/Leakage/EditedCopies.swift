@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// `leakage.neighbours`: finds splits whose rows have closer twins in training than training's own rows have, as
@@ -25,6 +26,11 @@ struct EditedCopies: Check {
     private static let maxTrainingQueries = 2000
 
     private typealias Result = (split: Int, copies: CloseCopies)
+
+    /// Whether the result is this check's alarm about a sample, so that it counts and lists only some of the copies.
+    static func foundOnlySome(_ result: CheckResult) -> Bool {
+        result.id == Self().id && result.verdict > .pass && result.values["is_sample"] == .bool(true)
+    }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard data.outline.comparisonNote == nil, !data.outline.hasRecordings, data.outline.pictureParts.isEmpty else {
@@ -55,13 +61,20 @@ struct EditedCopies: Check {
             let size = Finding.Size(rows: Int(excess(result)), of: sample.ranges[result.split].count)
             return data.finding(verdict(result, sample), size, in: [result.split, data.trainingSplit])
         }
+        let isSample =
+            training.count < sample.available[data.trainingSplit]
+            || (found.isEmpty ? results : found).contains { sample.ranges[$0.split].count < sample.available[$0.split] }
         return .measured(
             Measurement(
                 verdict: verdict(worst, sample),
                 summary: (found.isEmpty
                     ? "no split lies closer to training than its own rows do" : summary(worst, sample))
                     + Wording.sampleSuffix(training.count, of: sample.available[data.trainingSplit], "training row"),
-                values: ["pairs": table.values(results)],
+                advice: editedColumn(worst, sample).map {
+                    "Most of the pairs differ only in '\($0)'. If they are the same records, measure and clean with "
+                        + "\(option: .ignore) for that column: all rows are then compared without it, and the files keep it."
+                },
+                values: ["pairs": table.values(results), "is_sample": .bool(isSample)],
                 examples: found.isEmpty ? [] : examples(worst.copies, sample),
                 figures: [table.figure("Rows with a close twin in training", results)],
                 extent: data.splitPairs.map { pair in
@@ -71,16 +84,31 @@ struct EditedCopies: Check {
                         ?? 0
                 },
                 possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
-                rows: { flaggedRows(found, sample) },
+                rows: { flaggedRows(found, sample, isSample: isSample) },
                 findings: findings))
     }
 
-    /// Times are left out, since a record that is exported again gets a new one. Groups and codes say whose it is.
     private func space(_ sample: ModelSample) -> RowSpace? {
         guard case .table = sample.space else { return sample.space }
-        let times = sample.data.timeColumns
-        let columns = (sample.features + sample.groups + sample.codes).filter { !times.contains($0.name) }
+        let columns = comparedColumns(sample)
         return columns.isEmpty ? nil : .table(TablePoints(columns))
+    }
+
+    /// Times are left out, since a record that is exported again gets a new one. Groups and codes say whose it is.
+    private func comparedColumns(_ sample: ModelSample) -> [SampleColumn] {
+        let times = sample.data.timeColumns
+        return (sample.features + sample.groups + sample.codes).filter { !times.contains($0.name) }
+    }
+
+    /// The column of a table that is the only difference in most of the pairs that chance does not explain.
+    private func editedColumn(_ result: Result, _ sample: ModelSample) -> String? {
+        guard case .table = sample.space, verdict(result, sample) > .pass else { return nil }
+        let columns = comparedColumns(sample)
+        let differences = result.copies.twins.map { pair in
+            columns.filter { $0.codes[pair.row] != $0.codes[pair.twin] }.map(\.name)
+        }
+        let needed = result.copies.expected + excess(result) / 2
+        return columns.map(\.name).first { name in Double(differences.count { $0 == [name] }) > needed }
     }
 
     private func excess(_ result: Result) -> Double { Double(result.copies.twins.count) - result.copies.expected }
@@ -111,10 +139,11 @@ struct EditedCopies: Check {
         }
     }
 
-    private func flaggedRows(_ found: [Result], _ sample: ModelSample) -> [FlaggedRow] {
+    /// No row of a sample is surplus. Dropping them would leave most copies, and hide those from the next run.
+    private func flaggedRows(_ found: [Result], _ sample: ModelSample, isSample: Bool) -> [FlaggedRow] {
         let data = sample.data
         let training = sample.data.trainingSplit
-        return found.flatMap { split, copies in
+        var rows: [FlaggedRow] = found.flatMap { split, copies in
             let twins = Dictionary(
                 uniqueKeysWithValues: copies.twins.map { (sample.place($0.row).row, sample.place($0.twin).row) })
             return data.leakedRows(twins.keys.sorted(), from: split, in: training, kind: "close") {
@@ -124,6 +153,8 @@ struct EditedCopies: Check {
                     .init(Int32($0))
                 }
         }
+        for index in rows.indices where isSample { rows[index].isSurplus = false }
+        return rows
     }
 
     private func table(_ sample: ModelSample) -> FindingTable<Result> {
