@@ -63,6 +63,8 @@ struct Measurement: Codable {
     var statement: String?
     /// Replaces the check's advice, where the finding allows a more specific one.
     var advice: String?
+    /// Likewise replaces its `problemTitle`.
+    var problemTitle: String?
     var values: ReportValue
     var examples: [ReportValue] = []
     /// The pictures of the first examples.
@@ -85,9 +87,8 @@ struct Measurement: Codable {
     var clauses: [Clause] = []
 
     private enum CodingKeys: CodingKey {
-        case verdict, isMinor, summary, statement, advice, values, examples, figures, extent, possibleCauses, columns,
-            isRepairable,
-            findings, clauses
+        case verdict, isMinor, summary, statement, advice, problemTitle, values, examples, figures, extent,
+            possibleCauses, columns, isRepairable, findings, clauses
     }
 }
 
@@ -109,6 +110,7 @@ extension Check {
         var result = plainResult(of: outcome)
         if result.verdict > .pass, result.advice == nil { result.advice = advice }
         result.problemTitle = problemTitle
+        if case .measured(let measurement) = outcome, let own = measurement.problemTitle { result.problemTitle = own }
         result.traits = traits
         result.likeness = likeness
         return result

@@ -36,8 +36,11 @@ def test_predictive_power_equals_f1_over_guessing(tmp_path):
     assert (change["feature"], change["split"], change["rows"]) == ("hint", "test", 4000)
     assert close(change["pps"], power(train)) and close(change["pps_there"], power(test))
     assert change["difference"] > 0.2 and report["verdict"] == "warn"
+    assert report["problems"][0]["title"] == "A column that gives the label away"
     alike = measure(*files(tmp_path, rows(4000, 0.2), test), "--label", "label", "--checks", "leakage.target")
     assert alike["verdict"] == "pass"
+    weak = measure(*files(tmp_path, rows(4000, 0.15), rows(4000, 0.5)), "--checks", "leakage.target")
+    assert weak["problems"][0]["title"] == "A column that predicts the label better in training"
 
 
 @pytest.mark.parametrize("share, compared", [(1, False), (0.998, False), (0.95, True)])

@@ -124,6 +124,7 @@ struct TargetLeakage: Check {
             advice: "Check when this column is filled in. Do not train on information that is unavailable at "
                 + "prediction time. If it names a person or a source with several rows, split by it "
                 + "(\(option: .group)).",
+            problemTitle: statesRanking ? nil : "A column that predicts the label better in training",
             values: [
                 "label_kind": .text(model.labelKind), "features": ranking.features,
                 "changes": PredictivePowerDrop.table.values(drops.prefix(Self.maxListed)),
