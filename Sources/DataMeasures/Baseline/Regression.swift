@@ -23,7 +23,7 @@ struct Regression: Equatable, Sendable {
                     return Entry(verdict: finding.verdict, detail: label + "no longer accepted")
                 }
                 let growth = Growth(
-                    novelty: data.novelty(in: finding.splits), isEstimated: check.id == LabelErrors().id)
+                    novelty: data.novelty(in: finding.splits), isEstimated: check.traits.contains(.fitsModel))
                 guard growth.isWorse(finding, than: before?.finding) else { return nil }
                 let sizes = before.map {
                     "\(finding.size.unit): \($0.finding.size.figure) before, \(finding.size.figure) now"

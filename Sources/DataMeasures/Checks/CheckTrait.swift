@@ -15,6 +15,8 @@ package enum CheckTrait: String, CaseIterable, Sendable {
     case doubtsLabels = "doubts_labels"
     /// It flags rows without calling any surplus, so dropping its rows means all of them.
     case flagsDoubts = "flags_doubts"
+    /// It judges rows by a model of all rows, so any change to the data can change which ones it flags.
+    case fitsModel = "fits_model"
     /// Leakage counts as checked if such a check has run.
     case comparesSplits = "compares_splits"
     /// It compares the words of rows, which different recordings may well share.

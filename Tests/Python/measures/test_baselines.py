@@ -116,6 +116,19 @@ def test_label_errors_must_grow_by_more_than_fitting_again_explains(tmp_path):
     assert "labels.errors" in new_findings(wrong)
 
 
+def test_removing_rows_makes_no_new_outliers(tmp_path):
+    table = pandas.DataFrame(numpy.random.default_rng(2).standard_t(3, size=(3000, 4)), columns=list("abcd"))
+    only = ("--checks", "integrity.outliers")
+    run(write(table, tmp_path / "old.csv"), *only, "--write-baseline", tmp_path / "old.json")
+
+    def new_findings(rows):
+        now = write(rows, tmp_path / "now.csv")
+        return outcome(now, *only, "--compare", tmp_path / "old.json", "--fail-on", "new")[1]
+
+    assert not any(new_findings(table.sample(frac=0.99, random_state=seed).sort_index()) for seed in range(5))
+    assert "integrity.outliers" in new_findings(table.assign(a=table["a"] + 1000 * (table.index % 200 == 0)))
+
+
 def test_a_changed_column_hides_neither_itself_nor_changed_labels(tmp_path):
     table = orders(1, 1500)
     old = baseline(write(table, tmp_path / "old.csv"))
