@@ -42,7 +42,8 @@ struct FlaggedDrops {
             }
             if EditedCopies.foundOnlySome(check) {
                 warnings.append(
-                    "--drop: \(check.id) drops nothing, because it has compared only a sample. \(check.advice ?? "")")
+                    "--drop: \(check.id) drops nothing, because it has compared only a sample. To compare all rows, "
+                        + "use --ignore for the edited columns of a table, or --join-similar for texts")
             } else if check.id == EditedCopies().id, check.verdict > .pass {
                 warnings.append(
                     "--drop: \(check.id) cannot tell copies from rows that are close by chance: \(check.summary)")

@@ -38,6 +38,9 @@ struct CleanCommand: AsyncParsableCommand {
     @OptionGroup(title: "Memory")
     var memory: MemoryOptions
 
+    @Flag(help: "Let --drop also run the checks that a large dataset skips to save time.")
+    var thorough = false
+
     @Flag(help: "Print no summary and no progress.")
     var quiet = false
 
@@ -53,6 +56,7 @@ struct CleanCommand: AsyncParsableCommand {
         command.cleaning = cleaning
         command.embedding = embedding
         command.memory = memory
+        command.checks.thorough = thorough
         command.output.quiet = quiet
         try await command.run()
     }

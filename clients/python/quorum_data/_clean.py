@@ -80,6 +80,7 @@ def clean(
     validation: Split[FrameT] | None = None,
     settings: Settings | None = None,
     drop: str | Sequence[str] = (),
+    thorough: bool = False,
     keep: str | Sequence[str] = (),
     divide: bool = True,
     max_loss: float | None = None,
@@ -176,7 +177,8 @@ def clean(
         command.add_options(checks="none", fail_on="none", json="-", max_loss=max_loss, clean_format=out_format)
         command.add_file_options(header, separator, encoding, sheet)
         command.limit_memory(memory)
-        command.add_flags(no_split=not divide, join_similar=join_similar, exact_labels=exact_labels, progress=True)
+        command.add_flags(no_split=not divide, join_similar=join_similar, exact_labels=exact_labels)
+        command.add_flags(thorough=thorough, progress=True)
         report = command.run(progress, title="clean")
         plan = inputs.without_redundant_files(parse_table(command.read(plan_file)))
 
