@@ -154,8 +154,10 @@ def test_copies_in_a_sample_are_not_dropped_but_lead_to_all_of_them(tmp_path):
     copies = rows[:600].assign(g=rows["g"] + 0.001)
     data = write_splits(tmp_path / "data", train=rows[:13_000], test=pandas.concat([rows[13_000:], copies]))
     only = ("--checks", "leakage.neighbours")
-    said = " ".join(run(data, *only).stdout.split())
+    said = " ".join(run(data, *only, "--rows", tmp_path / "rows").stdout.split())
     assert "At least 1" in said and "differ only in 'g'" in said and "--ignore for that column" in said
+    listed = pandas.read_csv(tmp_path / "rows/leakage.neighbours.csv")
+    assert len(listed) > 100 and not listed["surplus"].any()
 
     dropping = run(data, "--checks", "none", "--write-clean", tmp_path / "partly", "--drop", "leakage")
     assert "leakage.neighbours drops nothing" in dropping.stderr
