@@ -11,6 +11,8 @@ package enum CheckTrait: String, CaseIterable, Sendable {
     case readsTranscripts = "reads_transcripts"
     case readsRecordings = "reads_recordings"
 
+    /// Its failure means that labels are wrong, missing or unlike between splits, which cleaning cannot mend.
+    case judgesLabels = "judges_labels"
     /// The label of every row that it flags may be wrong, and people can decide that.
     case doubtsLabels = "doubts_labels"
     /// It flags rows without calling any surplus, so dropping its rows means all of them.

@@ -10,6 +10,21 @@ enum RowEquality: String, Codable {
     case features
     /// Only the normalised input of examples with parts, such as the prompt without the response.
     case prompts
+    /// The columns of `raw` and the identifier. Checks use this definition only where chance explains other matches.
+    case records
+    /// The columns of `features` and the identifier.
+    case recordFeatures = "record_features"
+
+    /// The same definition without the identifier.
+    var withoutIdentifier: RowEquality {
+        switch self {
+        case .records: .raw
+        case .recordFeatures: .features
+        case .raw, .normalised, .features, .prompts: self
+        }
+    }
+
+    var comparesIdentifier: Bool { self != withoutIdentifier }
 
     var isNormalised: Bool { self == .normalised || self == .prompts }
 }
@@ -43,6 +58,8 @@ extension MeasurementContext {
         case .features:
             outline.comparedColumns.filter { $0 != roles.label?.column && !schema.targetColumns.contains($0) }
         case .prompts: [schema.inputColumn].compactMap { $0 }
+        case .records, .recordFeatures:
+            comparedColumns(variant.withoutIdentifier) + [roles.recordIdentifier].compactMap(\.self)
         }
     }
 }

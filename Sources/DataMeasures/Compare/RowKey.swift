@@ -44,7 +44,19 @@ extension RowKey {
 extension MeasuredData {
     /// The key of each row, by split. Rows have the same key if `rowGroups(variant)` would group them.
     func rowKeys(_ variant: RowEquality) -> [[RowKey]] {
-        rowKeys(by: comparedColumns(variant), normalised: variant.isNormalised)
+        var keys = rowKeys(by: comparedColumns(variant), normalised: variant.isNormalised)
+        if variant.comparesIdentifier { separateRowsWithoutIdentifier(in: &keys) }
+        return keys
+    }
+
+    /// Gives each row whose identifier is missing a key of its own, because such rows are not known to be one record.
+    func separateRowsWithoutIdentifier(in keys: inout [[RowKey]]) {
+        for (split, identifiers) in columns(named: roles.recordIdentifier!).enumerated() {
+            let texts = identifiers.isUTF8 ? identifiers.asText() : nil
+            for row in keys[split].indices where identifiers.isNull(row) || texts?.range(row).isEmpty == true {
+                keys[split][row] = RowKey(uniqueTo: address(split, row: row))
+            }
+        }
     }
 
     /// The keys that correspond to `rowGroups(by:normalised:)`.

@@ -45,6 +45,7 @@ final class MeasuredData: MeasurementContext {
             case .normalised where isUnchanged: rowGroups(.raw)
             case .raw where variants.contains(.normalised) && !isUnchanged && names == comparedColumns(.normalised):
                 rowGroups(by: names, normalised: false, within: rowGroups(.normalised))
+            case .records, .recordFeatures: RowGroups(keys: [rowKeys(variant)])
             default: rowGroups(by: names, normalised: variant.isNormalised)
             }
         groups[variant] = computed

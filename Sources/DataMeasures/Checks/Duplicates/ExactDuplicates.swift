@@ -6,7 +6,8 @@ internal import MapReduce
 /// Rows are compared byte for byte on one machine, and by their `RowKey` in a distributed job. There are up to three
 /// variants: as written (`raw`), after text normalisation (`normalised`) and without the label (`features`).
 ///
-/// Duplicates that chance explains pass. Repeated transcripts (`textIsAnswer`) only warn, since the audio may differ.
+/// Duplicates that chance explains pass, unless they have the same identifier too (`records`). Repeated transcripts
+/// (`textIsAnswer`) only warn, since the audio may differ.
 struct ExactDuplicates: Check {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
@@ -55,9 +56,14 @@ struct ExactDuplicates: Check {
                 }
             })
         if ignoresLabels { for index in counts.indices { counts[index].conflicting = 0 } }
-        let worst = counts.filter { $0.variant != .features }.max { $0.share(data) < $1.share(data) }!
-        let conflicting = counts.map(\.conflicting).max() ?? 0
-        let copies = chance.filter(\.matches.exceedsChance).map(\.count)
+        let excused = chance.filter { !$0.matches.exceedsChance && $0.count.variant == .raw }.map(\.count.split)
+        let records = try repeatedRecords(in: excused, data)
+        let copies = chance.filter(\.matches.exceedsChance).map(\.count) + records
+        // The repeated records are the only duplicates of their splits that chance does not explain.
+        let described = records.isEmpty ? counts : copies
+        let worst = described.filter { $0.variant != .features }.max { $0.share(data) < $1.share(data) }!
+        let conflicting = described.map(\.conflicting).max() ?? 0
+        counts += records
         let isLarge = !copies.isEmpty && worst.share(data) > data[Self.maxSurplus] && !data.roles.textIsAnswer
         // One duplicate says little about a small split, so it counts half.
         func isNotable(_ count: Count) -> Bool {
@@ -85,18 +91,28 @@ struct ExactDuplicates: Check {
                 possibleCauses: worst.surplus == 0 ? ["labels.conflicts"] : [],
                 // Cleaning keeps copies with different labels, and rows that differ in a column that is not compared.
                 isRepairable: conflicting == 0 && data.roles.text?.choice != .given && !data.roles.textIsAnswer,
-                rows: try data.flaggedRows(flaggedRows),
+                rows: try data.flaggedRows { flaggedRows($0, onlyRecordsIn: records.map(\.split)) },
                 findings: findings))
     }
 
+    /// Counts the duplicates that have the same identifier too, in those of `splits` that have any.
+    private func repeatedRecords(in splits: [Int], _ data: PartitionedData) throws -> [Count] {
+        try splits.mapTogether { split -> Count? in
+            guard let variant = try data.repeatedRecords(.raw, in: split, and: split) else { return nil }
+            let found = try data.duplicateGroups(variant).get()[split]
+            return Count(split: split, variant: variant, groups: found.groups, rows: found.rows)
+        }.compactMap(\.self)
+    }
+
     /// Omits rows that differ only in their label. Neither is redundant, and `labels.conflicts` lists them.
-    private func flaggedRows(_ data: MeasuredData) -> [FlaggedRow] {
+    private func flaggedRows(_ data: MeasuredData, onlyRecordsIn recordSplits: [Int]) -> [FlaggedRow] {
         let identical = data.rowGroups(.raw)
-        let groups = data.variants.contains(.normalised) ? data.rowGroups(.normalised) : identical
+        let equal = data.variants.contains(.normalised) ? data.rowGroups(.normalised) : identical
         let raw = FlaggedRow.Reason("raw")
         let normalised = FlaggedRow.Reason("normalised")
         var rows: [FlaggedRow] = []
         for (split, nuances) in data.nuances().enumerated() {
+            let groups = recordSplits.contains(split) ? data.rowGroups(.records) : equal
             let repeated = groups.groupOfRow[split].enumerated().filter { groups.sizes[split][Int($1)] > 1 }
                 .map { (row: $0, key: RowKey(group: $1).adding(nuances[$0])) }
             let members = Dictionary(grouping: repeated, by: \.key)
@@ -121,7 +137,12 @@ struct ExactDuplicates: Check {
         let repeats =
             "\(Wording.count(worst.surplus)) of \(Wording.count(rows, noun)) in \(data.splits[worst.split].name) "
             + "\(worst.surplus == 1 ? "is a duplicate" : "are duplicates")"
-        let qualifier = worst.variant == .normalised ? " (normalised)" : ""
+        let qualifier =
+            switch worst.variant {
+            case .normalised: " (normalised)"
+            case .records: ", with the same '\(data.roles.recordIdentifier!)'"
+            default: ""
+            }
         let conflicts =
             conflicting > 0
             ? "; \(Wording.count(conflicting, "group")) of identical inputs \(conflicting == 1 ? "has" : "have") "

@@ -11,7 +11,7 @@ struct LabelConflicts: Check {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
     let needs: [MissingInput] = [.label]
-    let traits: Set<CheckTrait> = [.readsLabels, .comparesAnswers, .doubtsLabels]
+    let traits: Set<CheckTrait> = [.readsLabels, .comparesAnswers, .doubtsLabels, .judgesLabels]
     let advice = "Review each group. Correct the wrong label, or add the feature that distinguishes the rows."
 
     static let failShare = Threshold(
@@ -31,6 +31,8 @@ struct LabelConflicts: Check {
 
     /// The conflicts among identical inputs.
     private struct Identical {
+        /// The definition of identical inputs that the verdict rests on.
+        let variant: RowEquality
         let entries: [Entry]
         /// Set if chance explains them.
         var chance: ChanceMatches?
@@ -40,8 +42,9 @@ struct LabelConflicts: Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if let reason = try data.reasonForNoClasses() { return .skipped(reason) }
-        guard let variant = data.inputVariants.last else { return .skipped(data.reasonForNoComparison) }
+        guard !data.inputVariants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         let (identical, near) = try together({ try identicalConflicts(data) }, { try nearConflicts(data) })
+        let variant = identical.variant
         let entries = identical.entries + near
         // The first entry of a variant covers all labeled splits.
         let equal = entries.first { $0.variant == variant.rawValue }!
@@ -73,17 +76,32 @@ struct LabelConflicts: Check {
             let groups = data.groupedRows(variant).map { LabeledGroups($0) }
             return try entries(variant.rawValue, data) { _ in groups }
         }
-        var found = Identical(entries: byVariant.flatMap { $0 })
+        let variant = data.inputVariants.last!
+        var found = Identical(variant: variant, entries: byVariant.flatMap { $0 })
         guard byVariant.last![0].count.rows > 0 else { return found }
         let labeled = data.splits.indices.filter(data.hasLabels)
-        let variant = data.inputVariants.last!
         let chance = try ChanceMatches(data, from: labeled, in: labeled, variant)
-        if chance.exceedsChance {
-            found.examples = try ConflictExamples.of(data, variant)
-        } else {
-            found.chance = chance
+        if !chance.exceedsChance {
+            guard let records = try conflictingRecords(variant, in: labeled, data) else {
+                found.chance = chance
+                return found
+            }
+            found = records
         }
+        found.examples = try ConflictExamples.of(data, found.variant)
         return found
+    }
+
+    /// Returns the conflicts among inputs that have the same identifier too, or nil if there are none.
+    private func conflictingRecords(_ variant: RowEquality, in splits: [Int], _ data: PartitionedData) throws
+        -> Identical?
+    {
+        let pairs = splits.flatMap { split in splits.filter { $0 >= split }.map { (split, $0) } }
+        let repeated = try pairs.mapTogether { try data.repeatedRecords(variant, in: $0.0, and: $0.1) }
+        guard let records = repeated.compactMap(\.self).first else { return nil }
+        let groups = data.groupedRows(records).map { LabeledGroups($0) }
+        let entries = try entries(records.rawValue, data) { _ in groups }
+        return entries[0].count.rows > 0 ? Identical(variant: records, entries: entries) : nil
     }
 
     private func nearConflicts(_ data: PartitionedData) throws -> [Entry] {

@@ -24,10 +24,12 @@ struct ExactOverlap: Check {
     /// The significance level at which rows that match within the tolerance count as copies.
     private static let significance = 0.01
 
-    /// How rows are compared: as written, after text normalisation, without the label, by the prompt alone, or with a
-    /// numeric tolerance. All but the last must have the raw values of `RowEquality`.
+    /// How rows are compared: as written, after text normalisation, without the label, by the prompt alone, with the
+    /// identifier, or with a numeric tolerance. All but the last must have the raw values of `RowEquality`.
     private enum Variant: String {
-        case raw, normalised, features, prompts, tolerance
+        case raw, normalised, features, prompts, records
+        case recordFeatures = "record_features"
+        case tolerance
     }
 
     private typealias Overlap = SplitOverlap<Variant>
@@ -72,10 +74,11 @@ struct ExactOverlap: Check {
         guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
         let (numeric, exact) = try together(
             { try NumericOverlap(data) }, { try data.variants.mapTogether { try assess($0, data) } })
+        let records = try assessRecords(among: exact.flatMap { $0 }, data)
         let inexact = zip(data.splitPairs, numeric?.matches ?? []).map { pair, matches in
             Assessment(overlap: Overlap(pair, .tolerance, matches.count), severity: severity(matches), numeric: matches)
         }
-        let overlaps = exact.flatMap { $0 } + inexact
+        let overlaps = exact.flatMap { $0 } + records + inexact
         let assessment = worst(overlaps, data)
         let worst = assessment.overlap
         let isComplete = overlaps.allSatisfy { $0.numeric?.isComplete ?? true }
@@ -93,6 +96,8 @@ struct ExactOverlap: Check {
             overlaps.filter { ($0.overlap.from, $0.overlap.other) == pair && $0.severity > .chance }.map(\.overlap.rows)
                 .max() ?? 0
         }
+        // Among the matches that chance explains, only the repeated records are known to be copies.
+        let listed = overlaps.filter { records.isEmpty || $0.severity > .chance }
         let table = table(data)
         let findings = overlaps.filter { $0.severity > .chance }.map {
             data.finding(verdict($0.severity), rows: $0.overlap.rows, from: $0.overlap.from, other: $0.overlap.other)
@@ -112,7 +117,7 @@ struct ExactOverlap: Check {
                 // the matches that chance explains.
                 isRepairable: !data.roles.textIsAnswer && assessment.chance?.exceedsChance != false
                     && inexact.allSatisfy { $0.severity <= .chance || $0.numeric?.inexact == 0 },
-                rows: try data.flaggedRows { flaggedRows(overlaps.map(\.overlap), nearRows, $0) },
+                rows: try data.flaggedRows { flaggedRows(listed.map(\.overlap), nearRows, $0) },
                 findings: findings))
     }
 
@@ -134,13 +139,18 @@ struct ExactOverlap: Check {
             }
         }
         let pairs = data.splitPairs
+        lazy var records = data.rowGroups(data.variants.contains(.features) ? .recordFeatures : .records)
         return data.leakedRows(overlaps) { overlap in
             guard let variant = RowEquality(rawValue: overlap.variant.rawValue) else {
                 return nearRows[pairs.firstIndex { $0 == (overlap.from, overlap.other) }!]
             }
             return GroupedRows(data.rowGroups(variant)).sharedEntries(from: overlap.from, other: overlap.other)
         } group: { overlap, row in
-            overlap.variant == .tolerance ? nil : FlaggedRow.Group(linked.find(raw.groupOfRow[overlap.from][row]))
+            switch overlap.variant {
+            case .tolerance: nil
+            case .records, .recordFeatures: FlaggedRow.Group(records.groupOfRow[overlap.from][row], scope: 1)
+            default: FlaggedRow.Group(linked.find(raw.groupOfRow[overlap.from][row]))
+            }
         }
     }
 
@@ -158,25 +168,38 @@ struct ExactOverlap: Check {
             let sameIdentifier = id.map { data.countRows(withSame: $0, variant) }
             let sameLabel = shared.areLabelsKnown ? nil : data.countRows(withSame: data.labelColumn!, variant)
             let (chance, stock) = try together(
-                { try ChanceMatches(data, from: [pair.from], in: [pair.other], variant) },
-                { try data.sharedStockPhrases(variant)[index] })
+                {
+                    variant.comparesIdentifier
+                        ? nil : try ChanceMatches(data, from: [pair.from], in: [pair.other], variant)
+                },
+                { variant.comparesIdentifier ? 0 : try data.sharedStockPhrases(variant)[index] })
             let conflicting = shared.labels.labeled - (try sameLabel?.get()[index] ?? shared.labels.same)
             let overlap = Overlap(pair, reported, shared.count, conflicting: conflicting)
             let isSmall = Double(overlap.rows - stock) <= data[Self.maxShare] * Double(data.splits[pair.from].rowCount)
             // A picture with another label is still that picture.
-            let ignoresLabel = variant == .features && data.schema.shape != .picture
-            // Rare matches that also have the same identifier are one record, whatever chance could explain.
-            let areSameRecords =
-                try !chance.exceedsChance && 20 * chance.expected < Double(data.splits[pair.from].rowCount)
-                && sameIdentifier?.get()[index] ?? 0 > 0 && !data.identifierForms(id!).get().allSatisfy(\.areRowNumbers)
+            let ignoresLabel = variant.withoutIdentifier == .features && data.schema.shape != .picture
             let severity: Severity =
-                !chance.exceedsChance && !areSameRecords
+                chance?.exceedsChance == false
                 ? .chance
                 : ignoresLabel ? .features : stock == overlap.rows ? .stockPhrases : isSmall ? .fewRows : .rows
             return Assessment(
                 overlap: overlap, severity: severity, numeric: nil, chance: chance, first: shared.first.sorted,
                 sameIdentifier: try sameIdentifier?.get()[index])
         }
+    }
+
+    /// Assesses the rows that are equal in the identifier too, for the splits whose matches chance explains.
+    private func assessRecords(among assessments: [Assessment], _ data: PartitionedData) throws -> [Assessment] {
+        let excused = assessments.filter { $0.severity == .chance && $0.overlap.variant != .normalised }.map(\.overlap)
+        return try excused.mapTogether { overlap -> [Assessment] in
+            let variant = RowEquality(rawValue: overlap.variant.rawValue)!
+            guard let records = try data.repeatedRecords(variant, in: overlap.from, and: overlap.other) else {
+                return []
+            }
+            return try assess(records, data).filter {
+                ($0.overlap.from, $0.overlap.other) == (overlap.from, overlap.other)
+            }
+        }.flatMap { $0 }
     }
 
     /// Rates only the inexact matches, since other variants cover the exact ones. They indicate leakage if there are
@@ -224,9 +247,9 @@ struct ExactOverlap: Check {
         let verb = worst.rows == 1 ? "is" : "are"
         let qualifier =
             switch worst.variant {
-            case .raw, .prompts: ""
+            case .raw, .prompts, .records: ""
             case .normalised: " once normalised"
-            case .features: ", ignoring the label"
+            case .features, .recordFeatures: ", ignoring the label"
             case .tolerance: " within the tolerance of numbers"
             }
         let conflicts =
@@ -246,6 +269,9 @@ struct ExactOverlap: Check {
     /// Describes whether the duplicates share identifiers. Rows are compared without them, since copies often get new
     /// ones.
     private func identifiers(_ assessment: Assessment, _ data: PartitionedData) -> String {
+        if [.records, .recordFeatures].contains(assessment.overlap.variant) {
+            return ", with the same '\(data.roles.recordIdentifier!)'"
+        }
         guard let id = data.roles.id?.column, let count = assessment.sameIdentifier else { return "" }
         switch count {
         case 0: return ", each with another '\(id)'"

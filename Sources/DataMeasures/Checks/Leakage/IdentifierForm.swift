@@ -48,6 +48,6 @@ struct IdentifierForm: Mergeable {
 extension PartitionedData {
     /// By split.
     func identifierForms(_ column: String) -> Deferred<[IdentifierForm]> {
-        parts.reduce("identifier_forms") { $0.splits.map { IdentifierForm($0.table[column]!) } }
+        parts.reduce("identifier_forms.\(column)") { $0.splits.map { IdentifierForm($0.table[column]!) } }
     }
 }

@@ -86,7 +86,10 @@ struct DatasetAssembly {
         guard exports.contains(where: { !$0.content.isEmpty }) else { return }
         let specified = roles.specifiedColumns + roles.listedColumns
         let content = exports.prefix(tables.splits.count).first { !$0.content.isEmpty }?.content ?? []
-        if roles.text == nil, roles.input.isEmpty { roles.input = content.subtracting(specified).sorted() }
+        if roles.text == nil, roles.input.isEmpty {
+            roles.input = content.subtracting(specified).sorted()
+            roles.isInputFromExport = true
+        }
         roles.rowsAreAnswers = exports.prefix(tables.splits.count).contains(where: \.rowsAreAnswers)
         tables.apply(.addExportColumns(exports, names: Set(specified + roles.input)))
         if let whole = try tables.parts.whole { replace(whole) }

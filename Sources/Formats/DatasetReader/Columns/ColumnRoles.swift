@@ -38,6 +38,10 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     public var id: Role?
     /// Columns that identify rows besides `id`.
     public var otherIDs: [Role] = []
+    /// The columns that were taken for identifiers only because their values are opaque codes.
+    package var codeColumns: Set<String> = []
+    /// Whether `input` holds the fields of a labeling tool's items, which the user has not named.
+    package var isInputFromExport = false
     public var groups: [Role]
     /// When each row was created.
     public var time: Role?
@@ -83,6 +87,15 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     package var specifiedColumns: [String] {
         ([label, text, id, time, audio, split].compactMap { $0 } + groups + protected).filter { $0.choice == .given }
             .map(\.column)
+    }
+
+    /// Whether the user named the columns that a model is given.
+    package var isInputDeclared: Bool { !input.isEmpty && !isInputFromExport }
+
+    /// The identifier that a copy of a row is most likely to keep. Row numbers are often assigned anew, but codes are not.
+    package var recordIdentifier: String? {
+        let identifiers = ([id].compactMap(\.self) + otherIDs).map(\.column)
+        return identifiers.first(where: codeColumns.contains) ?? identifiers.first
     }
 
     /// The names in `input`, `target` and `ignored`, both whole and split at commas.

@@ -20,20 +20,26 @@ enum IdentifierColumns {
         case later
     }
 
-    /// Whether a column's values look like IDs in every split, regardless of its name.
-    static func identifies(_ name: String, in tables: PartitionedTables) throws -> Bool {
+    enum Kind {
+        case rowNumbers
+        /// Opaque codes, which can also be a model's input, as short DNA sequences are.
+        case codes
+    }
+
+    /// Returns the kind of IDs that a column's values look like in every split, regardless of the column's name.
+    static func kind(of name: String, in tables: PartitionedTables) throws -> Kind? {
         let position = position(of: name, in: tables.splits[0].table)
         if position == .index, tables.splits[0].table.notes.contains(.rowNames) {
-            return try isNearlyUnique(name, in: tables)
+            return try isNearlyUnique(name, in: tables) ? .rowNumbers : nil
         }
         guard position == .index || tables.rowCount >= minRows,
             tables.types(of: name).allSatisfy({ $0 == .int64 || $0 == .utf8 })
-        else { return false }
+        else { return nil }
         let numbers = wholeNumbers(name, in: tables)
         let codes = tables.summary("codes", of: name, Codes.init)
-        guard try tables.firstValues(name).get().allSatisfy({ $0.distinct * 100 >= $0.rows * 99 }) else { return false }
-        return try areRowNumbers(name, numbers.get(), position, in: tables)
-            || codes.get().haveCommonForm && isNearlyUnique(name, in: tables)
+        guard try tables.firstValues(name).get().allSatisfy({ $0.distinct * 100 >= $0.rows * 99 }) else { return nil }
+        if try areRowNumbers(name, numbers.get(), position, in: tables) { return .rowNumbers }
+        return try codes.get().haveCommonForm && isNearlyUnique(name, in: tables) ? .codes : nil
     }
 
     /// Whether at least 90% of all values are distinct within their split. A few stray rows that form a split of their

@@ -99,11 +99,13 @@ final class RoleDetection {
     private func detectIdentifiers() throws {
         guard !roles.disabled.contains(.id) else { return }
         let features = unassigned.filter { !RoleNames.labels.contains(ColumnName.snakeCased($0)) }
-        let idColumns = try features.filter { !RoleNames.texts.contains(ColumnName.snakeCased($0)) }
-            .mapTogether { try IdentifierColumns.identifies($0, in: tables) ? $0 : nil }.compactMap { $0 }
+        let candidates = features.filter { !RoleNames.texts.contains(ColumnName.snakeCased($0)) }
+        let kinds = try candidates.mapTogether { try IdentifierColumns.kind(of: $0, in: tables) }
+        let idColumns = zip(candidates, kinds).filter { $1 != nil }.map(\.0)
         // Keep at least one feature column, since rows are compared without their IDs.
         guard !roles.input.isEmpty || features.contains(where: { !idColumns.contains($0) }) else { return }
         unassigned.removeAll(where: idColumns.contains)
+        roles.codeColumns = Set(zip(candidates, kinds).filter { $1 == .codes }.map(\.0))
         if roles.id == nil, let first = idColumns.first { roles.id = ColumnRoles.Role(first, .byValues) }
         roles.otherIDs = idColumns.filter { $0 != roles.id?.column }.map { ColumnRoles.Role($0, .byValues) }
     }
@@ -200,7 +202,9 @@ final class RoleDetection {
         // Rows of one picture may differ in other columns, such as a box around an object.
         guard !roles.input.isEmpty || roles.schema.hasParts && roles.schema.shape != .picture else { return }
         let used = Set(sources + roles.input + roles.target + label + [roles.audio?.column].compactMap { $0 })
-        roles.schema.metadata.formUnion(names.filter { !used.contains($0) && !roles.isProbability($0) })
+        let unused = Set(names.filter { !used.contains($0) && !roles.isProbability($0) })
+        if !roles.isInputDeclared { roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata) }
+        roles.schema.metadata.formUnion(unused)
     }
 
     // MARK: - Other roles
