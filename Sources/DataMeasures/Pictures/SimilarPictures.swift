@@ -78,8 +78,15 @@ struct SimilarPictures {
                     split: use.split, row: use.row, reason: reason, group: FlaggedRow.Group(pair.group, scope: scope),
                     isSurplus: isSurplus, score: similarity(pair))
             }
-            return (twins.insert(pair.group).inserted ? [row(pair.twin, like: pair.copy, isSurplus: false)] : [])
-                + [row(pair.copy, like: pair.twin, isSurplus: true)]
+            var copy = row(pair.copy, like: pair.twin, isSurplus: true)
+            if pair.copy.split == pair.twin.split {
+                // A duplicate is redundant only if it resembles the kept picture directly.
+                copy.isSurplus = copy.score != nil
+                copy.keptRow = copy.isSurplus ? Int32(pair.twin.row) : nil
+            }
+            return (twins.insert(pair.group).inserted ? [row(pair.twin, like: pair.copy, isSurplus: false)] : []) + [
+                copy
+            ]
         }
     }
 

@@ -35,6 +35,8 @@ struct FlaggedRow {
     /// Whether this is one of the rows to drop in order to resolve the finding.
     var isSurplus = true
     var score: Double?
+    /// For a surplus near duplicate, the row of the same split that resembles it directly and is not surplus.
+    var keptRow: Int32?
 }
 
 extension [FlaggedRow] {

@@ -1,3 +1,4 @@
+internal import AudioAnalysis
 internal import DatasetReader
 internal import TableIO
 
@@ -48,11 +49,12 @@ struct AudioDuplicates: InMemoryCheck {
         let identical = Set(duplicates(groups, split, .pcm).joined())
         let pcm = FlaggedRow.Reason("pcm")
         let fingerprint = FlaggedRow.Reason("fingerprint")
-        return duplicates(groups, split, .fingerprint).joined().map { row in
+        let rows = duplicates(groups, split, .fingerprint).joined().map { row in
             FlaggedRow(
                 split: split, row: row, reason: identical.contains(row) ? pcm : fingerprint,
                 group: .init(groups.similar[split][row], scope: split))
-        }.keepingFirstOfEachGroup()
+        }
+        return Representatives(classOfRow: groups.exact[split], near: groups.pairs.map { ($0.a, $0.b) }).marking(rows)
     }
 
     /// Returns the rows of each group of duplicates, largest group first.

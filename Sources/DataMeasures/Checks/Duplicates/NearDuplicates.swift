@@ -105,20 +105,17 @@ struct NearDuplicates: Check {
         let isContained = graph.containedClasses(in: split)
         let near = FlaggedRow.Reason("near")
         let contained = FlaggedRow.Reason("contained")
-        var seen: Set<FlaggedRow.Group> = []
         var rows: [FlaggedRow] = []
         for (row, textClass) in similar.classOfRow[split].enumerated() where textClass >= 0 {
-            let group = clusters.duplicateCluster(textClass).map { FlaggedRow.Group($0, scope: split) }
-            // The first row of a cluster stays even if it is contained, because the longer text may be surplus.
-            let isSurplus = group.map { !seen.insert($0).inserted } ?? true
-            if let group {
-                rows.append(FlaggedRow(split: split, row: row, reason: near, group: group, isSurplus: isSurplus))
+            if let cluster = clusters.duplicateCluster(textClass) {
+                rows.append(FlaggedRow(split: split, row: row, reason: near, group: .init(cluster, scope: split)))
             }
-            if isContained[Int(textClass)] {
-                rows.append(FlaggedRow(split: split, row: row, reason: contained, isSurplus: isSurplus))
-            }
+            if isContained[Int(textClass)] { rows.append(FlaggedRow(split: split, row: row, reason: contained)) }
         }
-        return rows
+        return Representatives(
+            classOfRow: similar.classOfRow[split], near: similar.near.map { ($0.a, $0.b) },
+            contained: similar.contained.map { ($0.a, $0.b) }
+        ).marking(rows)
     }
 
     private func counts(_ similar: SimilarClasses, _ data: PartitionedData) throws -> [ClusterCounts] {

@@ -42,11 +42,19 @@ struct SemanticDuplicates: InMemoryCheck {
                     data.rewordings.example($0, of: worst.split, in: worst.split)
                 },
                 figures: [table.figure("Paraphrases by split", found)],
-                rows: {
-                    found.flatMap { $0.flagged($0.rows, in: $0.split, like: nil, scope: $0.split) }
-                        .keepingFirstOfEachGroup()
-                },
+                rows: { found.flatMap { flaggedRows($0, data) } },
                 findings: findings))
+    }
+
+    private func flaggedRows(_ found: RewordedRows, _ data: MeasuredData) -> [FlaggedRow] {
+        // The first row with a text names the class of all rows with that text.
+        var classOfRow = [Int32](repeating: -1, count: data.splits[found.split].rowCount)
+        for rows in found.pairs.flatMap({ [$0.rows, $0.twins] }) {
+            for row in rows { classOfRow[row] = Int32(rows[0]) }
+        }
+        let pairs = found.pairs.map { (Int32($0.rows[0]), Int32($0.twins[0])) }
+        return Representatives(classOfRow: classOfRow, near: pairs, prefersHubs: true)
+            .marking(found.flagged(found.rows, in: found.split, like: nil, scope: found.split))
     }
 
     /// Each pair links a text to its nearest neighbour, so each makes one text redundant.
