@@ -147,13 +147,12 @@ public enum Measures {
             return (check, .measured(measurement))
         }
         var results = results(of: chosen.flatMap { check in outcomes.filter { $0.check.id == check.id } })
-        // Only a leak can cost a split so many rows that cleaning refuses, and only a trial tells.
-        let needsTrial =
-            results.contains(where: \.isRepairable)
-            && results.contains { $0.verdict > .pass && $0.id.hasPrefix("leakage.") }
         // On much data, the trial would take longer than a few checks.
         let affordsTrial = settings.checks == nil || data.rowCount <= 10_000
-        if settings.triesRepair, needsTrial, affordsTrial { withdrawImpossibleRepairs(in: &results, data) }
+        if settings.triesRepair, affordsTrial {
+            let accepted = results.accepting(settings.acceptances, in: data, copiedRows: copiedRows)
+            RepairTrial.correct(&results, accepted: accepted, on: data)
+        }
         // These throw only in distributed jobs.
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
         let reading = try! ReadingReport(data)
@@ -161,16 +160,6 @@ public enum Measures {
         return Report(
             of: data, results, copiedRows: copiedRows, reading: reading, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
-    }
-
-    private static func withdrawImpossibleRepairs(in results: inout [CheckResult], _ data: PartitionedData) {
-        let similar = results.indices.filter {
-            results[$0].isRepairable && results[$0].traits.contains(.repairedByJoining)
-        }
-        if !similar.isEmpty, CleanPlan.isPossible(for: data, joiningSimilar: true) { return }
-        for index in CleanPlan.isPossible(for: data, joiningSimilar: false) ? similar : Array(results.indices) {
-            results[index].isRepairable = false
-        }
     }
 
     /// The order in which checks run, which is not that of the report.
@@ -243,7 +232,8 @@ extension Report {
             seconds: seconds, reading: reading, remarks: notes.filter { !repeated.contains($0) })
         self.copiedRows = copiedRows
         acceptances = data.settings.acceptances
-        unlabeledSplits = data.unlabeledSplits
+        heldOutSplits = data.heldOutSplits
+        labelColumn = data.labelColumn
         declared = data.settings.declared
         self.snapshot = snapshot
         thresholds = data.settings.thresholds

@@ -140,7 +140,7 @@ extension NamedCheck {
                 values: measurement.values,
                 examples: measurement.examples,
                 figures: measurement.figures, previews: measurement.previews,
-                isRepairable: measurement.isRepairable && measurement.verdict > .pass,
+                repair: measurement.isRepairable && measurement.verdict > .pass ? .solves : .leaves,
                 findings: measurement.findings.completed(for: measurement.verdict), clauses: measurement.clauses,
                 isMinor: measurement.isMinor,
                 statement: measurement.statement)

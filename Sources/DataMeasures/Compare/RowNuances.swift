@@ -19,12 +19,15 @@ extension MeasuredData {
         let prompts = instructions.isEmpty ? nil : rowKeys(by: instructions, normalised: true)
         return splits.enumerated().map { index, split in
             var hashes = prompts?[index].map(\.low) ?? Array(repeating: 0, count: split.rowCount)
-            for name in textColumns {
-                split.table[name]!.asText().withCells { cells in
-                    for row in hashes.indices { Self.addIndentation(of: cells[row], to: &hashes[row]) }
-                }
-            }
+            for name in textColumns { Self.addIndentation(of: split.table[name]!, to: &hashes) }
             return hashes
+        }
+    }
+
+    /// Folds the indentation of each cell into its row's hash. A cell without indentation changes nothing.
+    static func addIndentation(of column: Column, to hashes: inout [UInt64]) {
+        column.asText().withCells { cells in
+            for row in hashes.indices { addIndentation(of: cells[row], to: &hashes[row]) }
         }
     }
 

@@ -78,7 +78,7 @@ extension CheckResult {
         guard result.verdict > .pass else {
             result.summary = "accepted: " + summary
             result.advice = nil
-            result.isRepairable = false
+            result.repair = .leaves
             return result
         }
         let open = findings.filter(\.isOpen)

@@ -26,6 +26,11 @@ extension MeasurementContext {
     /// The first split whose name starts with "train", or else the first split.
     var trainingSplit: Int { outline.splits.firstIndex { $0.name.lowercased().hasPrefix("train") } ?? 0 }
 
+    /// The names of all splits but training.
+    var heldOutSplits: [String] {
+        outline.splits.indices.filter { $0 != trainingSplit }.map { outline.splits[$0].name }
+    }
+
     /// All ordered pairs of different splits.
     var splitPairs: [(from: Int, other: Int)] {
         outline.splits.indices.flatMap { from in outline.splits.indices.filter { $0 != from }.map { (from, $0) } }

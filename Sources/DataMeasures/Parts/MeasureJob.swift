@@ -77,14 +77,13 @@ package struct MeasureJob: Codable {
             let data = PartitionedData(dataset, settings: settings)
             try data.startEarly { try ReadingReport(data) }
             if let cleaning {
-                try data.locatingRecordings().writeChanges(cleaning, listingAllRows: layout.isOneTable)
+                try data.locatingRecordings().writeChanges(
+                    cleaning, keeping: AcceptedFindings(in: data), listingAllRows: layout.isOneTable)
                 let reading = try ReadingReport(data)
                 return { Report(of: data, [], reading: reading, snapshot: nil, seconds: $0) }
             }
             let (outcomes, snapshot) = try together {
-                try Measures.checks(for: data).mapTogether { check in
-                    (check: check, outcome: try job.remember("finding.\(check.id)") { try check.outcome(on: data) })
-                }
+                try Measures.outcomes(of: Measures.checks(for: data), inJob: data)
             } _: {
                 takesSnapshot ? try DataSnapshot(data) : nil
             }
@@ -111,5 +110,16 @@ package struct MeasureJob: Codable {
         settings.takesSnapshot = takesSnapshot
         settings.runsInMemoryChecks = false
         return settings
+    }
+}
+
+extension Measures {
+    /// Runs checks side by side in a distributed job. Later rounds take a finished check's outcome from the plan.
+    static func outcomes(of checks: [any Check], inJob data: PartitionedData) throws -> [(
+        check: any Check, outcome: CheckOutcome
+    )] {
+        try checks.mapTogether { check in
+            (check: check, outcome: try data.parts.job.remember("finding.\(check.id)") { try check.outcome(on: data) })
+        }
     }
 }

@@ -49,9 +49,4 @@ extension Report {
         guard let repairCommand, !effects.isEmpty else { return nil }
         return ("This command writes cleaned files, which " + effects.joined(separator: ", and "), repairCommand)
     }
-
-    /// The checks whose findings the repair command is to remove, and that have a trait.
-    package func repairedChecks(with trait: CheckTrait) -> [String] {
-        checks.filter { $0.isRepairable && $0.traits.contains(trait) }.map(\.id)
-    }
 }

@@ -137,8 +137,10 @@ extension Report {
         }.prefix(1).map {
             "\(Wording.count(Int($0.finding.size.value), "row")) of \($0.finding.splits[0]) share at least a passage or a part."
         }
-        let remaining = copies.filter { !$0.member.check.isRepairable }
-        if problem.repair == .reduces, remaining.isEmpty {
+        let remaining = copies.filter { effectOfRepair(on: $0.member.finding, of: $0.member.check) == .leaves }
+        if problem.repair == .reduces, group.members.contains(where: { $0.check.repair == .reduces }) {
+            problem.details.append("Cleaning keeps the rows that differ as stored, such as in another column.")
+        } else if problem.repair == .reduces, remaining.isEmpty {
             problem.details.append("After cleaning, rows that share only a passage or a part may remain.")
         } else if problem.repair == .reduces {
             problem.details.append(
@@ -148,15 +150,14 @@ extension Report {
     }
 
     private func repair(of group: FindingGroup, _ copies: [(member: ProblemMember, rows: Int)]) -> Problem.Repair {
-        // A repair would lose the data that was not read.
-        guard self[check: ReadingCheck.files.id]?.verdict != .fail else { return .leaves }
         let rows = copies.reduce(0) { $0 + $1.rows }
         // Shared passages go with the copies, unless more rows have them. Shared parts are counted apart from copies.
         let further = group.members.filter {
             $0.check.likeness == nil && (!$0.check.traits.contains(.comparesTexts) || Int($0.finding.size.value) > rows)
         }
-        let needed = (copies.isEmpty ? group.members : copies.map(\.member) + further).map(\.check)
-        return needed.allSatisfy(\.isRepairable) ? .solves : needed.contains(where: \.isRepairable) ? .reduces : .leaves
+        let needed = copies.isEmpty ? group.members : copies.map(\.member) + further
+        let effects = Set(needed.map { effectOfRepair(on: $0.finding, of: $0.check) })
+        return effects.count == 1 ? effects.first! : .reduces
     }
 
     /// What a check that passed has found in a few rows.

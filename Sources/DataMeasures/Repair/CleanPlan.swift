@@ -4,17 +4,17 @@ internal import SemanticSimilarity
 
 /// A plan for removing duplicate rows and leakage between splits.
 ///
-/// - Rows that are equal after normalisation, ignoring the identifier and split columns, are kept once. The training
-///   copy is preferred, because an evaluation row seen in training measures nothing. Otherwise the first split wins.
-///   Rows that differ at all, such as one text with two labels, are kept. So is a duplicate that has a column which the
-///   kept row's split lacks, and so are rows that are equal by chance. Within a split, so are rows that differ in a
-///   system prompt or in indentation.
+/// - Rows that are equal as stored, in all columns but the identifier and the split, are kept once. If the input was
+///   declared, only the declared columns are compared. Case and spaces are ignored only in columns of sentences. The
+///   training copy is preferred, because an evaluation row seen in training measures nothing. Otherwise the first split
+///   wins. Rows that are equal by chance are kept.
 /// - Related rows end up in one split: rows with the same input, near-duplicate texts, and rows of one group. They move
 ///   to the split that has most of them, or to training on a tie. For transcripts the input is the recording, so equal
 ///   text does not make rows related.
 /// - A row without a label is dropped instead of moving into training. So is one that holds an item of the reference.
 ///   A labeled row is dropped instead of moving into a split without labels.
 /// - Rows that the checks or rules in `CleanOptions.dropped` flag are dropped first.
+/// - Duplicates and leaks that the settings accept stay, unless `CleanOptions.dropped` names their check.
 /// - Splits listed in `keeping` are unchanged. Their duplicates and related rows are dropped from the other splits.
 /// - With a column of times, no row moves. Training loses the rows that are later than the start of another split, and
 ///   a single split is divided by time.
@@ -49,6 +49,8 @@ public struct CleanPlan: Sendable {
     public let changes: [Change]
     /// Why similar rows may still leak, or flagged rows are left.
     package private(set) var warnings: [String] = []
+    /// Sentences for the summary: which duplicates were not exactly equal, and which problems were accepted.
+    package private(set) var notes: [String] = []
 
     /// - Parameter keeping: The names of splits to leave unchanged, such as a benchmark's test set.
     /// - Throws: If rows cannot be compared, the input is a tar archive, `keeping` is invalid, or a split would lose
@@ -65,33 +67,36 @@ public struct CleanPlan: Sendable {
         try self.init(input, settings: settings, options: options, joiningSimilar: false)
     }
 
-    /// - Parameter joiningSimilar: Whether rewordings and altered copies of pictures are related too, at any size.
-    package init(_ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool)
-        throws(DatasetError)
-    {
+    /// - Parameters:
+    ///   - joiningSimilar: Whether rewordings and altered copies of pictures are related too, at any size.
+    ///   - accepted: The findings whose rows stay. By default, those that `settings` accepts in `input`.
+    package init(
+        _ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool,
+        accepted: AcceptedFindings? = nil
+    ) throws(DatasetError) {
+        let accepted = accepted ?? AcceptedFindings(in: input, settings: settings)
         var settings = settings
         if joiningSimilar { settings.isThorough = true }
         let partitioned = PartitionedData(PartitionedDataset(input.locatingRecordings()), settings: settings)
         do {
             let data = try partitioned.parts.whole!
-            var rules = try CleanRules(partitioned, options: options)
+            var rules = try CleanRules(partitioned, options: options, accepted: accepted)
             if !options.dropped.isEmpty {
                 let kept = data.splits.indices.filter { rules.isPreserved[$0] }.map { data.splits[$0].name }
                 rules.flagged = try FlaggedDrops(options.dropped, from: input, keeping: kept, settings: settings)
             }
             self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
+            let deduplicated = data.splits.indices.filter { !rules.isPreserved[$0] && !rules.keepsDuplicates[$0] }
+            // Equal transcripts are no duplicates, and neither are the matches that only an identifier tells apart.
+            if !data.roles.textIsAnswer, !data.roles.rowsAreAnswers, !rules.chance.needsIdentifier,
+                let warning = UnequalDuplicates(in: deduplicated, of: data, rules.copyRule).warning
+            {
+                warnings.append(warning)
+            }
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError
         }
-    }
-
-    /// Whether cleaning the existing splits would succeed, if those without labels are kept.
-    static func isPossible(for data: PartitionedData, joiningSimilar: Bool) -> Bool {
-        let options = CleanOptions(keptSplits: data.unlabeledSplits, divides: false)
-        guard let whole = try? data.parts.whole else { return false }
-        return (try? outcomes(whole, CleanRules(data, options: options), joiningSimilar ? Resemblances(whole) : nil))
-            != nil
     }
 
     /// Plans again until the cleaned splits have no rewordings in each other.
@@ -106,25 +111,33 @@ public struct CleanPlan: Sendable {
         return plan
     }
 
-    private static func outcomes(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws
+    /// - Throws: If a split would lose too many rows.
+    static func outcomes(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws
         -> Cleaning.Outcomes
     {
-        // A job computes each summary once, so every plan needs a job of its own.
-        let data = PartitionedData(Job().parts { _ in whole }, of: whole.outline, settings: whole.settings)
-        let cleaning = Cleaning(data: data, rules: rules, resemblances: similar)
-        let outcomes = try cleaning.run()
-        try cleaning.limitLoss(outcomes)
-        return try outcomes.whole!
+        var rules = rules
+        while true {
+            // A job computes each summary once, so every plan needs a job of its own.
+            let data = PartitionedData(Job().parts { _ in whole }, of: whole.outline, settings: whole.settings)
+            let cleaning = Cleaning(data: data, rules: rules, resemblances: similar)
+            let outcomes = try cleaning.run()
+            let decided = try outcomes.whole!
+            if rules.flagged?.reconcile(with: decided) == true { continue }
+            try cleaning.limitLoss(outcomes)
+            return decided
+        }
     }
 
     private init(_ whole: MeasuredData, _ rules: CleanRules, _ similar: Resemblances?) throws {
         var rows = [[(split: Int, row: Int)]](repeating: [], count: rules.outputs.count)
         var changes: [Change] = []
+        var foldedCount = 0
         try Self.outcomes(whole, rules, similar).forEachRow { source, outcome in
             let split = source.address.table
             let row = source.address.ordinal
             if let to = outcome.to { rows[to].append((split, row)) }
             guard let cause = outcome.cause else { return }
+            if case .foldedDuplicate = cause { foldedCount += 1 }
             changes.append(
                 Change(
                     split: split, row: row, to: outcome.to, reason: cause.reason, explanation: cause.explanation,
@@ -139,5 +152,11 @@ public struct CleanPlan: Sendable {
                 "\(Wording.count(count, "flagged row")) of \(whole.splits[split].name) stayed, because that split is kept"
         }
         warnings = (similar?.warnings ?? []) + (rules.flagged?.warnings ?? []) + staying
+        if foldedCount > 0 {
+            notes.append(
+                "\(Wording.count(foldedCount)) of the dropped rows \(foldedCount == 1 ? "differs" : "differ") from a kept "
+                    + "row only in the case or spaces of sentences")
+        }
+        if let summary = rules.accepted.summary { notes.append(summary) }
     }
 }

@@ -7,15 +7,15 @@ internal import TextSimilarity
 
 /// What `Cleaning` compares and preserves in a dataset. It is settled before the first stage, and every task knows it.
 struct CleanRules {
-    /// The columns that define a duplicate: the input, the target and the label of examples with parts. Otherwise all
-    /// that every split has, except identifiers, metadata and the split. Nil if chance explains the equal rows.
-    let comparedColumns: [String]?
+    let copyRule: CopyRule
+    let chance: ChanceCopies
+    let accepted: AcceptedFindings
+    /// Whether each split keeps its duplicates, because chance explains them or the user has accepted them.
+    let keepsDuplicates: [Bool]
     /// The input is not among them if chance explains the equal inputs.
     let relations: [RowRelation]
     /// Whether rows with similar texts are related.
     let comparesTexts: Bool
-    /// Whether equal rows may differ in a system prompt or in indentation.
-    let hasNuances: Bool
     /// The items to drop from training; nil if there is no reference.
     let benchmark: BenchmarkItems?
     /// Whether the input is a single split that is divided.
@@ -32,11 +32,15 @@ struct CleanRules {
     let maxLoss: Double
     /// These rows are neither duplicates nor relatives of any other.
     var flagged: FlaggedDrops?
-    /// Whether the first split has all columns of the second.
-    private let coversColumns: [[Bool]]
+    /// The names of the input splits.
+    private let splitNames: [String]
+    /// Whether two splits keep the copies that they share, because the user has accepted them.
+    private let keepsCopies: [[Bool]]
+    /// Whether each split keeps the items of the reference, because the user has accepted them.
+    private let keepsReferenceItems: [Bool]
 
     /// - Throws: If rows cannot be compared, the input is a tar archive, or a kept split does not exist.
-    init(_ data: PartitionedData, options: CleanOptions) throws {
+    init(_ data: PartitionedData, options: CleanOptions, accepted: AcceptedFindings) throws {
         let splits = data.outline.splits
         if let archive = splits.flatMap(\.files).first(where: { DataFile.Format(path: $0.path) == .webDataset }) {
             throw DatasetError(
@@ -44,38 +48,46 @@ struct CleanRules {
                 "a clean copy of a tar archive would lack its recordings; unpack it and list them in a manifest first")
         }
         try Self.requireAllData(data)
-        let compared = try Self.comparedColumns(data)
+        let droppedChecks = try FlaggedDrops.resolve(options.dropped, data.settings).checks
+        let dropsDuplicates = droppedChecks.contains(ExactDuplicates().id)
+        let accepted = accepted.revoking(droppedChecks)
         let preserved = try Self.indices(of: options.keptSplits, in: splits.map(\.name))
         isPreserved = splits.indices.map(preserved.contains)
         isUnlabeled = splits.map { data.unlabeledSplits.contains($0.name) }
         let divides = splits.count == 1 && options.divides
         outputs = divides ? Stratification.splits.map(\.name) : splits.map(\.name)
-        let columns = splits.map { Set($0.columnNames) }
-        coversColumns = columns.map { own in columns.map { own.isSuperset(of: $0) } }
         training = data.trainingSplit
         maxLoss = options.maxLoss
-        let input = data.variants.contains(.prompts) ? .prompts : data.inputVariants.last
-        let whole = data.variants.contains(.normalised) ? .normalised : data.variants.first
-        try data.startEarly(data.hasNuances)
-        try data.startEarly { try Periods(data, divides: divides) }
-        let ((isChance, benchmark), (strata, comparesTexts)) = try together(
-            {
-                try together(
-                    { try [whole, input].mapTogether { try $0.map(data.chanceExplainsAllMatches) ?? false } },
-                    { try Self.benchmark(data) })
-            },
+        try data.startEarly { try CopyRule.surveys(data).get() }
+        try data.startEarly { try Periods(data, divides: divides, accepted: accepted) }
+        let ((chance, benchmark), (strata, comparesTexts)) = try together(
+            { try together({ try ChanceCopies(data) }, { try Self.benchmark(data) }) },
             {
                 try together(
                     { try Strata(data, column: divides ? data.labelColumn : nil) },
                     { try !data.roles.textIsAnswer && data.reasonForNoProse() == nil })
             })
-        hasNuances = try data.hasNuances()
-        comparedColumns = isChance[0] ? nil : compared
-        periods = try Periods(data, divides: divides)
+        copyRule = try CopyRule(data, comparesIdentifier: chance.needsIdentifier, comparesOnlyText: dropsDuplicates)
+        let names = splits.map(\.name)
+        keepsDuplicates = zip(names, chance.explainsDuplicates).map { split, isChance in
+            !dropsDuplicates && (isChance || accepted.keepsDuplicates(in: split))
+        }
+        keepsCopies = names.map { split in
+            names.map { $0 != split && accepted.keepsOverlap(foundBy: ExactOverlap().id, between: [split, $0]) }
+        }
+        keepsReferenceItems = names.map { split in
+            data.outline.reference.map { accepted.accepts(ReferenceOverlap().id, between: [split, $0.name]) } ?? false
+        }
+        periods = try Periods(data, divides: divides, accepted: accepted)
         // A split by time is meant to share the groups that were only detected.
         let hasDetectedGroups = data.roles.groups.contains { $0.choice != .given }
         let isByTime = try periods != nil || hasDetectedGroups && data.splitDesigns().contains(where: \.kind.isByTime)
-        relations = RowRelation.all(data, inputEquality: isChance[1] ? nil : input).filter { $0.dropsRows || !isByTime }
+        let relatesInputs = data.inputEquality != nil && (chance.needsIdentifier || !chance.explainsInputs)
+        relations = RowRelation.all(data, input: relatesInputs ? .storedInput(copyRule) : nil)
+            .filter { $0.dropsRows || !isByTime }
+        splitNames = names
+        self.accepted = accepted
+        self.chance = chance
         self.divides = divides
         self.benchmark = benchmark
         self.strata = strata
@@ -111,6 +123,7 @@ struct CleanRules {
     func contamination(in part: MeasuredData) -> [[Bool]] {
         part.splits.indices.map { split in
             var rows = [Bool](repeating: false, count: part.splits[split].rowCount)
+            guard !keepsReferenceItems[split] else { return rows }
             for match in benchmark?.matches(in: split, of: part) ?? [] where match.isWhole { rows[match.row] = true }
             return rows
         }
@@ -137,7 +150,29 @@ struct CleanRules {
         return (rank(row.table), row) < (rank(other.table), other)
     }
 
-    func hasAllColumns(_ split: Int, of other: Int) -> Bool { coversColumns[split][other] }
+    /// Whether the user has accepted the copies that two splits share.
+    func keepsCopies(between split: Int, and other: Int) -> Bool { keepsCopies[split][other] }
+
+    /// Whether any two splits keep the copies that they share.
+    var keepsAnyCopies: Bool { keepsCopies.joined().contains(true) }
+
+    /// For each split, the scopes in which a relation connects its rows. Only rows in the same scope are related.
+    ///
+    /// There is one scope for all splits, unless some of them may stay related. Then each other pair has its own.
+    ///
+    /// - Parameters:
+    ///   - check: The check that reports rows of two splits with this relation.
+    ///   - isolated: The splits whose rows have the relation to those of other splits only by chance.
+    func scopes(foundBy check: String, column: String? = nil, isolated: [Int] = []) -> [[Int]] {
+        let splits = splitNames.indices
+        let pairs = splits.flatMap { split in splits.filter { $0 > split }.map { [split, $0] } }
+        let separated = pairs.filter { pair in
+            !pair.contains(where: isolated.contains)
+                && !accepted.keepsOverlap(foundBy: check, column: column, between: Set(pair.map { splitNames[$0] }))
+        }
+        guard separated.count < pairs.count else { return splits.map { _ in [0] } }
+        return splits.map { split in separated.indices.filter { separated[$0].contains(split) } }
+    }
 
     private static func indices(of names: [String], in splits: [String]) throws(DatasetError) -> Set<Int> {
         var indices: Set<Int> = []
@@ -155,40 +190,6 @@ struct CleanRules {
                 "no split is left to take rows from; leave one out, or add the other splits")
         }
         return indices
-    }
-
-    private static func comparedColumns(_ data: some MeasurementContext) throws(DatasetError) -> [String] {
-        // `__key__` is the sample name in WebDataset.
-        let withheld = data.roles.unlabeledSplits.isEmpty ? nil : data.roles.label
-        let excluded = data.schema.metadata.union(["__key__"])
-            .union(([data.roles.id, data.roles.split, withheld] + data.roles.otherIDs).compactMap { $0?.column })
-        let first = data.outline.splits[0]
-        // Several people's answers to one item are no duplicates.
-        if data.roles.rowsAreAnswers { return first.columnNames.filter { data.hasColumn($0) } }
-        let names =
-            data.schema.hasParts || first.derived.contains { data.roles.input.contains($0.name) }
-            ? data.outline.comparedColumns : first.columnNames.filter { data.hasColumn($0) && !excluded.contains($0) }
-        let source = first.path ?? first.name
-        guard !names.isEmpty, data.outline.comparisonNote == nil else {
-            throw DatasetError("not_comparable", source, "cannot be cleaned: \(data.reasonForNoComparison)")
-        }
-        guard !data.roles.textIsAnswer || data.roles.audio != nil else {
-            throw DatasetError(
-                "not_comparable", source,
-                "cannot be cleaned: texts are transcripts and the recordings are not among the columns, so equal rows "
-                    + "may be different recordings; add a column with their paths or audio")
-        }
-        return names
-    }
-}
-
-extension PartitionedData {
-    /// Whether the checks excuse every match, within and across splits, as one that chance explains.
-    fileprivate func chanceExplainsAllMatches(_ variant: RowEquality) throws -> Bool {
-        guard try chanceShare(variant) > 0 else { return false }
-        return try (splits.indices.map { (from: $0, other: $0) } + splitPairs).mapTogether {
-            try !ChanceMatches(self, from: [$0.from], in: [$0.other], variant).exceedsChance
-        }.allSatisfy(\.self)
     }
 }
 

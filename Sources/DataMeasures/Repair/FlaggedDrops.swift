@@ -5,9 +5,13 @@ internal import TableScans
 /// The rows that cleaning drops on request, because a check or a rule flags them.
 struct FlaggedDrops {
     private var reasons: [RowAddress: String] = [:]
+    /// For the rows that are flagged only as near duplicates, the row that must stay in place of each.
+    private var keptRows: [RowAddress: RowAddress] = [:]
     private(set) var warnings: [String] = []
 
     /// Runs the checks. Their surplus rows are dropped, whether or not they are enough for an alarm.
+    ///
+    /// Exact duplicates are left to `CopyRule`, because their check also finds rows that differ as stored.
     ///
     /// - Parameters:
     ///   - names: Checks, families and the names of rules.
@@ -22,7 +26,7 @@ struct FlaggedDrops {
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
-            guard !EditedCopies.foundOnlySome(check) else { return }
+            guard check.id != ExactDuplicates().id, !EditedCopies.foundOnlySome(check) else { return }
             for row in rows() {
                 let leaksIntoKept = row.reason.otherSplit.map(kept.contains) ?? false
                 guard row.isSurplus || leaksIntoKept || check.traits.contains(.flagsDoubts) else { continue }
@@ -30,8 +34,13 @@ struct FlaggedDrops {
                     continue
                 }
                 let detail = row.reason.column.map { "'\($0)'" } ?? row.reason.kind
-                reasons[RowAddress(table: row.split, ordinal: row.row), default: ""].append(
-                    flag: "\(check.id) (\(detail))")
+                let address = RowAddress(table: row.split, ordinal: row.row)
+                if let kept = row.keptRow {
+                    if reasons[address] == nil { keptRows[address] = RowAddress(table: row.split, ordinal: Int(kept)) }
+                } else {
+                    keptRows[address] = nil
+                }
+                reasons[address, default: ""].append(flag: "\(check.id) (\(detail))")
             }
         }
         let report = Measures.run(input, settings: settings, progress: { _, _, _ in }, listRows: collect)
@@ -57,6 +66,29 @@ struct FlaggedDrops {
 
     /// Why a row is dropped, if it is.
     subscript(row: RowAddress) -> String? { reasons.isEmpty ? nil : reasons[row] }
+
+    /// The row that stays in place of a near duplicate.
+    func keptRow(for row: RowAddress) -> RowAddress? { keptRows[row] }
+
+    /// Checks the near duplicates against a plan, which may have dropped the rows that they resemble.
+    ///
+    /// A near duplicate then names the copy that is kept of that row. If there is none, the near duplicate stays.
+    ///
+    /// - Returns: Whether anything has changed, so that the plan must be made again.
+    mutating func reconcile(with outcomes: Cleaning.Outcomes) -> Bool {
+        let needed = Set(keptRows.values)
+        guard !needed.isEmpty else { return false }
+        var dropped: [RowAddress: Cleaning.Outcome] = [:]
+        outcomes.forEachRow { row, outcome in
+            if outcome.to == nil, needed.contains(row.address) { dropped[row.address] = outcome }
+        }
+        for (row, kept) in keptRows {
+            guard let outcome = dropped[kept] else { continue }
+            keptRows[row] = outcome.cause?.reason == .duplicate ? outcome.kept : nil
+            if keptRows[row] == nil { reasons[row] = nil }
+        }
+        return !dropped.isEmpty
+    }
 
     func count(in split: Int) -> Int { reasons.keys.count { $0.table == split } }
 

@@ -5,8 +5,8 @@ internal import TableIO
 
 extension PartitionedData {
     /// Cleans the data, and writes the rows that are dropped or moved to the channel `changes`, as CSV.
-    func writeChanges(_ options: CleanOptions, listingAllRows: Bool) throws {
-        let rules = try CleanRules(self, options: options)
+    func writeChanges(_ options: CleanOptions, keeping accepted: AcceptedFindings, listingAllRows: Bool) throws {
+        let rules = try CleanRules(self, options: options, accepted: accepted)
         let cleaning = Cleaning(data: self, rules: rules)
         let outcomes = try cleaning.run()
         let names = splits.map(\.name)

@@ -10,7 +10,7 @@ struct Periods {
     private let ends: [Double]
 
     /// Nil unless the user named a column of times.
-    init?(_ data: PartitionedData, divides: Bool) throws {
+    init?(_ data: PartitionedData, divides: Bool, accepted: AcceptedFindings) throws {
         guard let column = data.roles.time?.column, data.hasColumn(column), divides || data.splits.count > 1 else {
             return nil
         }
@@ -20,7 +20,10 @@ struct Periods {
         guard let format = summaries[data.trainingSplit].format else { return nil }
         (self.column, self.format) = (column, format)
         guard divides else {
-            let starts = summaries.indices.filter { $0 != data.trainingSplit }.compactMap { summaries[$0].start }
+            let training = data.splits[data.trainingSplit].name
+            let starts = zip(data.splits, summaries).filter { split, _ in
+                split.name != training && !accepted.accepts(TimeLeakage().id, between: [training, split.name])
+            }.compactMap(\.1.start)
             ends = [starts.filter { $0.format == format }.map(\.time).min() ?? .greatestFiniteMagnitude]
             return
         }

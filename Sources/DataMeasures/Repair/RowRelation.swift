@@ -5,29 +5,45 @@ internal import TextSimilarity
 
 /// Something other than similar text that forces rows into the same split if they have it in common.
 enum RowRelation {
+    /// The input as the checks compare it.
     case input(RowEquality)
+    /// The input as cleaning compares it.
+    case storedInput(CopyRule)
     case recording(column: String)
     case group(ColumnRoles.Role)
     /// The column of a part that ties rows together, such as a passage.
     case part(column: String)
 
-    static func all(_ data: some MeasurementContext, inputEquality: RowEquality?) -> [RowRelation] {
+    static func all(_ data: some MeasurementContext, input: RowRelation?) -> [RowRelation] {
         let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(RowRelation.group)
         if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
             return [.recording(column: audio)] + groups
         }
         let parts = data.schema.parts.filter(\.tiesRows).map { RowRelation.part(column: $0.column) }
-        return [inputEquality].compactMap { $0.map(RowRelation.input) } + parts + groups
+        return [input].compactMap(\.self) + parts + groups
     }
 
     /// Whether the relatives of preserved rows are dropped. A group column that was only detected drops none.
     var dropsRows: Bool { if case .group(let role) = self { role.choice == .given } else { true } }
+
+    /// For each split, the scopes in which this relation connects its rows.
+    func scopes(_ rules: CleanRules) -> [[Int]] {
+        switch self {
+        case .input, .storedInput:
+            let isolated = rules.chance.explainsOverlap.indices.filter { rules.chance.explainsOverlap[$0] }
+            return rules.scopes(foundBy: ExactOverlap().id, isolated: rules.chance.needsIdentifier ? isolated : [])
+        case .recording: return rules.scopes(foundBy: AudioOverlap().id)
+        case .group(let role): return rules.scopes(foundBy: GroupLeakage().id, column: role.column)
+        case .part: return rules.scopes(foundBy: PartOverlap().id)
+        }
+    }
 
     /// Numbers the values of the whole dataset, by split and row. A row without a value has -1.
     func codes(in whole: MeasuredData) -> [[Int32]] {
         let codes =
             switch self {
             case .input(let variant): whole.rowGroups(variant).groupOfRow
+            case .storedInput(let rule): RowGroups(keys: [rule.inputKeys(in: whole)]).groupOfRow
             case .recording(let column): whole.rowGroups(by: [column], normalised: false).groupOfRow
             case .group(let role): whole.valueCodes(role.column).codes
             case .part(let column): whole.rowGroups(by: [column], normalised: true).groupOfRow
@@ -41,6 +57,7 @@ enum RowRelation {
         let keys =
             switch self {
             case .input(let variant): part.rowKeys(variant)
+            case .storedInput(let rule): rule.inputKeys(in: part)
             case .recording(let column): part.rowKeys(by: [column], normalised: false)
             case .group(let role): part.rowKeys(by: [role.column], normalised: false)
             case .part(let column): part.rowKeys(by: [column], normalised: true)
@@ -52,7 +69,7 @@ enum RowRelation {
     /// Whether each row is tied to nothing, by split. Nil if every row has a value.
     private func missingValues(in data: MeasuredData) -> [[Bool]]? {
         switch self {
-        case .input, .recording: nil
+        case .input, .storedInput, .recording: nil
         case .group(let role): data.columns(named: role.column).map { (0..<$0.count).map($0.isNull) }
         case .part(let column):
             data.columns(named: column).map { $0.asText() }.map { text in
@@ -65,7 +82,7 @@ enum RowRelation {
 extension MeasuredData {
     /// The codes of every relation, and those of the clusters of similar texts.
     func relationCodes(inputEquality: RowEquality?) -> [[[Int32]]] {
-        let codes = RowRelation.all(self, inputEquality: inputEquality).map { $0.codes(in: self) }
+        let codes = RowRelation.all(self, input: inputEquality.map(RowRelation.input)).map { $0.codes(in: self) }
         guard !roles.textIsAnswer, let similar = similarRows else { return codes }
         var classes = UnionFind(count: similar.classCount)
         for pair in similar.near + similar.contained { classes.union(pair.a, pair.b) }

@@ -34,8 +34,8 @@ public struct Report: Equatable, Sendable {
     /// The command that writes the dataset without its duplicates and leaks, if there is one.
     package var repairCommand: String?
 
-    /// The splits that a repair must not change, because predictions for them are handed in row by row.
-    package var unlabeledSplits: [String] = []
+    var heldOutSplits: [String] = []
+    var labelColumn: String?
     /// What the settings file declared, if one was used.
     var declared: Declarations?
     var acceptances: [Acceptance] = []
@@ -108,8 +108,8 @@ public struct CheckResult: Equatable, Sendable {
     public internal(set) var error: String?
     /// The pictures of the first examples.
     var previews: [PairPreview] = []
-    /// Whether the cleaned dataset would pass this check.
-    var isRepairable = false
+    /// What cleaning would do about the findings that involve the training split.
+    var repair = Problem.Repair.leaves
     var findings: [Finding] = []
     var clauses: [Clause] = []
     var isMinor = false

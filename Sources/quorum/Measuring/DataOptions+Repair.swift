@@ -3,14 +3,15 @@ import DatasetReader
 
 extension DataOptions {
     /// The command that writes a clean copy of these files; nil for a frozen version, which does not change.
-    func repairCommand(for report: Report, vectorColumn: String?) -> String? {
+    func repairCommand(_ repair: RepairOptions, settings: String?, vectorColumn: String?) -> String? {
         guard !frozen.isSpecified else { return nil }
         let named = splits.files.flatMap { split, paths in
             ["train", "validation", "test"].contains(split)
                 ? ["--" + split] + paths : paths.flatMap { ["--named-split", "\(split)=\($0)"] }
         }
         let single: [(String, String?)] = [
-            ("config", splits.configuration), ("split", columns.split), ("label", columns.label),
+            ("settings", settings), ("config", splits.configuration), ("split", columns.split),
+            ("label", columns.label),
             ("text", columns.text), ("vectors", vectorColumn),
             ("id", columns.id), ("time", columns.time), ("audio", columns.audio), ("audio-root", audioRoot),
             ("encoding", files.encoding),
@@ -18,18 +19,17 @@ extension DataOptions {
         ]
         let repeated = [
             ("input", columns.input), ("target", columns.target), ("ignore", columns.ignore), ("group", columns.group),
-            ("reference", columns.reference), ("keep", report.unlabeledSplits),
-            ("drop", report.repairedChecks(with: .repairedByDropping)),
+            ("reference", columns.reference), ("keep", repair.keptSplits), ("drop", repair.droppedChecks),
         ]
         let options = single.map { ($0, [$1].compactMap { $0 }) } + repeated
         let flags = [
             files.header.map { $0 ? "--header" : "--no-header" }, exactLabels ? "--exact-labels" : nil,
-            report.inputs.count == 1 ? "--no-split" : nil,
-            report.repairedChecks(with: .repairedByJoining).isEmpty ? nil : "--join-similar",
+            repair.keptSplits.isEmpty ? "--no-split" : nil,
+            repair.joinsSimilar ? "--join-similar" : nil,
         ]
         let words =
             [file].compactMap { $0 } + named + options.flatMap { name, values in values.flatMap { ["--" + name, $0] } }
             + flags.compactMap { $0 }
-        return (["quorum", "measure"] + words + ["--write-clean", "clean"]).map(ShellWord.quoted).joined(separator: " ")
+        return (["quorum", "clean"] + words + ["--out", "clean"]).map(ShellWord.quoted).joined(separator: " ")
     }
 }

@@ -89,9 +89,9 @@ struct MeasureCommand: AsyncParsableCommand {
     @OptionGroup(title: "Cleaning")
     var cleaning: CleaningOptions
 
-    /// For programs that call this one, and whose users would repair the data in another way.
-    @Option(help: .private)
-    var repairCommand: String?
+    /// For the Python package: the call that cleans the data, to which the report adds the arguments of its repair.
+    @Option(name: .customLong("repair-command"), help: .private)
+    var repairCall: String?
 
     /// For the server, which stores this summary of `--rows` with a version's report.
     @Option(help: .private)
@@ -188,7 +188,9 @@ struct MeasureCommand: AsyncParsableCommand {
             try recordings?.checkComplete()
             if !shouldClean {
                 report.repairCommand =
-                    repairCommand ?? data.repairCommand(for: report, vectorColumn: embedding.column)
+                    repairCall.map(report.repairOptions.completing(pythonCall:))
+                    ?? data.repairCommand(
+                        report.repairOptions, settings: described.settings, vectorColumn: embedding.column)
             }
             try output.write(&report, gate: gate)
             try rowFolder?.publish()
@@ -216,7 +218,7 @@ struct MeasureCommand: AsyncParsableCommand {
         return { status.print("Found so far, by \($0.id): \($0.summary)") }
     }
 
-    /// - Returns: A one-line summary of what was written.
+    /// - Returns: A summary of what was written.
     private func clean(_ input: MeasureInput, _ settings: MeasureSettings, _ options: CleanOptions) throws -> String {
         let plan = try CleanPlan(input, settings: settings, options: options, joiningSimilar: cleaning.joinSimilar)
         let notes = try writeClean.map { try plan.write(input, to: $0, inInputFormat: cleanFormat == .input) } ?? []
@@ -228,7 +230,7 @@ struct MeasureCommand: AsyncParsableCommand {
         let rows = zip(plan.splits, plan.rows).map { "\($0) \($1.count)" }.joined(separator: ", ")
         let paths = [writeClean, cleanPlan].compactMap { $0 }.joined(separator: " and ")
         return "Wrote \(paths): \(rows); \(dropped) rows dropped, \(plan.changes.count - dropped) moved"
-            + (writeClean == nil ? "" : " (changes.csv)")
+            + (writeClean == nil ? "" : " (changes.csv)") + plan.notes.map { "\n\($0)." }.joined()
     }
 
     /// Validates the output options.

@@ -43,8 +43,7 @@ def test_a_system_prompt_or_indentation_tells_rows_apart_only_within_a_split(tmp
     train = [example(number, variant) for number in range(12) for variant in (0, 1)]
     test = [example(0, 2), *(example(number, 0) for number in range(20, 26))]
     clean(tmp_path, {"train.jsonl": json_lines(*train, train[3]), "test.jsonl": json_lines(*test)})
-    assert changes(tmp_path, "split", "row", "kept_split", "kept_row") == [
-        ("train", "24", "train", "3"), ("test", "0", "train", "0")]
+    assert changes(tmp_path, "split", "row", "to", "kept_row") == [("train", "24", "", "3"), ("test", "0", "train", "")]
     checks = ["--checks", "duplicates.exact,leakage.exact_overlap"]
     duplicates, overlap = measure(tmp_path / "data", *checks)["checks"]
     assert duplicates["summary"].startswith("1 of 25 rows") and overlap["verdict"] == "fail"

@@ -44,7 +44,7 @@ def read(path):
 def test_a_printed_repair_passes_its_check(generate, inject, check, options, tmp_path):
     _, *roles = arguments = inject(generate(Random(1)), Random(2)).write(tmp_path / "data")
     command = repair(run(*arguments, *options, "--checks", check, expect=(1,)).stdout)
-    subprocess.run([quorum_binary(), *command, "--checks", "none"], cwd=tmp_path, capture_output=True, check=True)
+    subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
     assert by_id(measure(tmp_path / "clean", *roles, *options, "--checks", check))[check]["verdict"] == "pass"
 
 
@@ -89,3 +89,43 @@ def test_labeled_rows_never_move_into_a_split_without_labels(tmp_path):
     assert read(tmp_path / "clean/test.csv") == test
     assert len(read(tmp_path / "clean/train.csv")) == len(train) - 1
     assert "--keep test" in run(*arguments, "--checks", "leakage.near_overlap").stdout
+
+
+def with_near_copies(test_label):
+    """Test has edited copies of four training rows, and names one class as `test_label` does."""
+    data = texts(Random(1))
+    renamed = data.train[0]["label"]
+    copies = [row | {"text": row["text"] + " again"} for row in data.train if row["label"] == renamed][:4]
+    test = [row | {"label": test_label(renamed)} if row["label"] == renamed else row for row in data.test + copies]
+    return replace(data, test=test)
+
+
+def test_the_printed_repair_leaves_held_out_rows_where_they_are(tmp_path):
+    data = with_near_copies(lambda label: label)
+    command = repair(run(*data.write(tmp_path / "data")).stdout)
+    assert command[0] == "clean"
+    subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
+    assert (tmp_path / "clean/test.csv").read_text() == (tmp_path / "data/test.csv").read_text()
+    assert len(read(tmp_path / "clean/train.csv")) == len(data.train) - 4
+
+
+def test_no_repair_is_offered_while_a_failure_about_labels_stands(tmp_path):
+    arguments = with_near_copies(lambda _: "renamed").write(tmp_path / "data")
+    assert repair(run(*arguments, expect=(1,)).stdout) is None
+    assert {problem["repair"] for problem in measure(*arguments)["problems"]} == {"leaves"}
+
+
+def test_the_repair_promises_nothing_about_a_held_out_split(tmp_path):
+    data = texts(Random(1))
+    arguments = replace(data, train=data.train + data.train[:80], test=data.test + data.test[:30]).write(tmp_path)
+    problems = measure(*arguments, "--checks", "duplicates.exact")["problems"]
+    assert {problem["splits"][0]: problem["repair"] for problem in problems} == {"train": "solves", "test": "leaves"}
+
+
+def test_the_printed_repair_keeps_what_the_settings_accept(tmp_path):
+    data = with_near_copies(lambda label: label)
+    arguments = replace(data, train=data.train + data.train[-80:]).write(tmp_path / "data")
+    (tmp_path / "quorum.yaml").write_text("accept:\n  - {problem: duplicates.rows, reason: Repeats are weights.}\n")
+    command = repair(run(*arguments, "--settings", tmp_path / "quorum.yaml").stdout)
+    subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
+    assert len(read(tmp_path / "clean/changes.csv")) == 4

@@ -180,7 +180,8 @@ def test_a_settings_file_names_the_uploaded_files_and_their_rules(site):
     verdicts = {each["id"]: each["verdict"] for each in report["checks"]}
     assert [(split["split"], split["path"]) for split in report["inputs"]] == [("train", "a.csv"), ("test", "b.csv")]
     assert (verdicts["rules.range"], verdicts["leakage.exact_overlap"]) == ("fail", "pass")
-    assert state["outcome"]["cleaned"]["rows"]["test"] == len(TEST) - 3
+    # One row breaks the rule. The two accepted copies stay.
+    assert state["outcome"]["cleaned"]["rows"]["test"] == len(TEST) - 1
 
 
 @pytest.mark.parametrize("key", ["test", "reference", "lexicon", "compare"])

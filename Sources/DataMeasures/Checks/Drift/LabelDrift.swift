@@ -11,7 +11,7 @@ struct LabelDrift: Check {
     let title = "Label drift"
     let problemTitle = "Label shares that differ between splits"
     let needs: [MissingInput] = [.label]
-    let traits: Set<CheckTrait> = [.countsLabels]
+    let traits: Set<CheckTrait> = [.countsLabels, .judgesLabels]
     let advice = "Split the data again, or judge a model on each label separately."
 
     static let warnPSI = Threshold(

@@ -14,7 +14,7 @@ struct NovelValues: Check {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
     let needs: [MissingInput] = [.splits]
-    let traits: Set<CheckTrait> = []
+    let traits: Set<CheckTrait> = [.judgesLabels]
     let advice =
         "Split again so that training has every label, or drop the rows with unseen values. Use a stratified split "
         + "if the label distributions differ."

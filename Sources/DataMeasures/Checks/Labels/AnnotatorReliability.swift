@@ -10,7 +10,7 @@ struct AnnotatorReliability: InMemoryCheck {
     let title = "Annotator reliability"
     let problemTitle = "Annotators who seem to guess"
     let needs: [MissingInput] = [.votes]
-    let traits: Set<CheckTrait> = [.readsVotes]
+    let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]
     let advice = "Review these annotators' answers, and exclude them if they are spam."
 
     /// The number of answers to shared tasks that an annotator needs before being assessed.

@@ -9,7 +9,7 @@ struct BaselineModel: Check {
     let title = "Baseline model"
     let problemTitle = "Labels that do not fit the inputs"
     let needs: [MissingInput] = [.label]
-    let traits: Set<CheckTrait> = [.readsLabels, .flagsDoubts]
+    let traits: Set<CheckTrait> = [.readsLabels, .flagsDoubts, .judgesLabels]
     let advice = "Read some examples with their labels, and compare how the splits name their classes."
 
     static let failZ = Threshold(

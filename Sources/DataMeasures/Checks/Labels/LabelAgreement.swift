@@ -12,7 +12,7 @@ struct LabelAgreement: InMemoryCheck {
     let title = "Inter-annotator agreement"
     let problemTitle = "Annotators who disagree"
     let needs: [MissingInput] = [.votes]
-    let traits: Set<CheckTrait> = [.readsVotes]
+    let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]
     let advice =
         "Add rules for the contested cases to the guidelines, and talk to whoever often differs. The figure rises "
         + "only as people answer more tasks alike."

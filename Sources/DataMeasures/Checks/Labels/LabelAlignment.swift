@@ -8,7 +8,7 @@ internal import TableIO
 struct LabelAlignment: Check {
     let id = "labels.alignment"
     let title = "Targets shifted against their inputs"
-    let traits: Set<CheckTrait> = [.readsLabels]
+    let traits: Set<CheckTrait> = [.readsLabels, .judgesLabels]
     let advice = "Find the lost or extra line where the stretch begins, and move the answers back."
 
     static let failZ = Threshold(

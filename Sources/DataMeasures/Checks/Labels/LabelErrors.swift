@@ -18,7 +18,7 @@ struct LabelErrors: Check {
     let id = "labels.errors"
     let title = "Likely wrong labels"
     let needs: [MissingInput] = [.label]
-    let traits: Set<CheckTrait> = [.readsLabels, .doubtsLabels, .flagsDoubts, .fitsModel]
+    let traits: Set<CheckTrait> = [.readsLabels, .doubtsLabels, .flagsDoubts, .fitsModel, .judgesLabels]
     let advice = "Review these rows in the order listed and correct the wrong labels, starting with test splits."
 
     static let warnShare = Threshold(

@@ -52,28 +52,36 @@ extension Cleaning {
     private var textTag: Int { rules.relations.count }
     private var resemblanceTag: Int { textTag + 1 }
 
+    private var textScopes: [[Int]] { rules.scopes(foundBy: NearOverlap().id) }
+
     private func traits(of part: KeyedPart, texts: KeyedPart) -> PartTraits {
         var found = PartTraits()
         if !isLocal {
             found.links.reserveCapacity(part.rowCount * (rules.relations.count + (rules.comparesTexts ? 1 : 0)))
         }
-        func add(_ trait: RowKey, split: Int, row: Int, dropsRows: Bool = true) {
+        func add(_ trait: RowKey, scopes: [[Int]], split: Int, row: Int, dropsRows: Bool = true) {
             if rules.flagged != nil, rules.flag(of: part.data.address(split, row: row)) != nil { return }
-            found.links.append(Link(group: part.key(split, row)!, trait: trait))
-            if dropsRows, rules.isPreserved[split] {
-                found.preserved.add(part.data.address(split, row: row), for: trait)
+            for scope in scopes[split] {
+                found.links.append(Link(group: part.key(split, row)!, trait: trait.scoped(scope)))
+                if dropsRows, rules.isPreserved[split] {
+                    found.preserved.add(part.data.address(split, row: row), for: trait.scoped(scope))
+                }
             }
         }
         for (tag, relation) in rules.relations.enumerated() {
             let dropsRows = relation.dropsRows
+            let scopes = relation.scopes(rules)
             values(of: relation, in: part.data).forEachRow {
-                add($0.tagged(tag), split: $1, row: $2, dropsRows: dropsRows)
+                add($0.tagged(tag), scopes: scopes, split: $1, row: $2, dropsRows: dropsRows)
             }
         }
-        texts.forEachRow { add($0.tagged(textTag), split: $1, row: $2) }
+        let textScopes = textScopes
+        texts.forEachRow { add($0.tagged(textTag), scopes: textScopes, split: $1, row: $2) }
+        let similarCheck = part.data.outline.pictureParts.isEmpty ? SemanticOverlap().id : PictureOverlap().id
+        let similarScopes = rules.scopes(foundBy: similarCheck)
         for (number, rows) in (resemblances?.sets ?? []).enumerated() {
             for (split, row) in rows {
-                add(RowKey(group: Int32(number)).tagged(resemblanceTag), split: split, row: row)
+                add(RowKey(group: Int32(number)).tagged(resemblanceTag), scopes: similarScopes, split: split, row: row)
             }
         }
         return found
@@ -95,7 +103,12 @@ extension Cleaning {
     }
 
     private func similarTexts(_ classes: SimilarClasses) -> SimilarTexts {
-        var pairs = classes.pairs.map { $0.map { GraphEdge($0.a.tagged(textTag), $0.b.tagged(textTag)) } }
+        let scopes = Set(textScopes.joined()).sorted()
+        var pairs = classes.pairs.map { pairs in
+            scopes.flatMap { scope in
+                pairs.map { GraphEdge($0.a.tagged(textTag).scoped(scope), $0.b.tagged(textTag).scoped(scope)) }
+            }
+        }
         // One machine finds the pairs in its part, and the later stages work on buckets.
         if isLocal { pairs = pairs.shuffled("clean.pairs") { (pair: GraphEdge) in pair.a.low } }
         return SimilarTexts(pairs: pairs, lacksPairs: classes.hasOversizedBuckets)
@@ -104,4 +117,9 @@ extension Cleaning {
     private static func distinct(_ links: [Link]) -> [Link] {
         KeyTable(links.lazy.map { ($0.group.adding($0.trait.high).adding($0.trait.low), $0) }).values
     }
+}
+
+extension RowKey {
+    /// The key of a trait within one of `CleanRules.scopes`.
+    fileprivate func scoped(_ scope: Int) -> RowKey { scope == 0 ? self : tagged(scope) }
 }

@@ -3,7 +3,7 @@ internal import MapReduce
 extension Cleaning {
     /// What the earlier stages have found out about a group.
     fileprivate struct Verdict: BitwiseCopyable {
-        let kept: RowAddress
+        let kept: Copy
         /// A related row of a preserved split.
         let relative: RowAddress?
         /// The output split of the group's component.
@@ -24,8 +24,8 @@ extension Cleaning {
     struct Outcomes {
         fileprivate let rows: [Row]
         fileprivate let verdicts: KeyTable<Verdict>
-        /// The first row for each `copyKey`. Empty if no rows differ in their nuances.
-        fileprivate let firstCopies: KeyTable<RowAddress>
+        /// The preferred row for each `copyKey` and `copyKeyInSplit`. Empty if each group's kept row stands for all.
+        fileprivate let firstCopies: KeyTable<Copy>
         fileprivate let rules: CleanRules
 
         /// Visits the rows in order.
@@ -35,22 +35,43 @@ extension Cleaning {
 
         private func outcome(of row: Row, _ group: Verdict) -> Outcome {
             let from = row.address.table
-            let to = Int(group.split)
-            let kept = rules.hasNuances && group.kept.table == from ? firstCopies[row.copyKey]! : group.kept
             if rules.isPreserved[from] { return Outcome(to: from) }
-            if let flag = rules.flag(of: row.address) { return Outcome(cause: .flagged(flag)) }
-            if rules.isPreserved[kept.table] { return Outcome(cause: .duplicate, kept: kept) }
-            if let relative = group.relative { return Outcome(cause: .related, kept: relative) }
-            if row.address != kept, rules.hasAllColumns(kept.table, of: from) {
-                return Outcome(cause: .duplicate, kept: kept)
+            if let flag = rules.flag(of: row.address) {
+                return Outcome(cause: .flagged(flag), kept: rules.flagged?.keptRow(for: row.address))
             }
-            if row.isContaminated, rules.divides || to == rules.training { return Outcome(cause: .contaminated) }
-            if row.isUnlabeled, to == rules.training, from != to { return Outcome(cause: .unlabeled) }
-            if !rules.divides, rules.isUnlabeled[to], !rules.isUnlabeled[from] { return Outcome(cause: .labeled) }
+            let kept = row.detail == 0 ? group.kept : firstCopies[row.copyKey]!
+            if rules.keepsCopies(between: from, and: kept.address.table) {
+                return drop(row, for: firstCopies[row.copyKeyInSplit]!) ?? Outcome(to: from)
+            }
+            if rules.isPreserved[kept.address.table], let outcome = drop(row, for: kept) { return outcome }
+            if let relative = group.relative { return Outcome(cause: .related, kept: relative) }
+            // A preserved split gains no rows either.
+            let to = !rules.divides && rules.isPreserved[Int(group.split)] ? from : Int(group.split)
+            // A row is a duplicate only if its copy is not dropped for another cause.
+            if removal(of: row, from: kept.address.table, to: to) == nil, let outcome = drop(row, for: kept) {
+                return outcome
+            }
+            if let cause = removal(of: row, from: from, to: to) { return Outcome(cause: cause) }
+            return Outcome(to: to, cause: rules.divides || from == to ? nil : .together)
+        }
+
+        /// Drops a row as a duplicate of `kept`. Returns nil if that is the row itself, or its split keeps duplicates.
+        private func drop(_ row: Row, for kept: Copy) -> Outcome? {
+            let split = row.address.table
+            guard kept.address != row.address, kept.address.table != split || !rules.keepsDuplicates[split] else {
+                return nil
+            }
+            return Outcome(cause: kept.spelling == row.spelling ? .duplicate : .foldedDuplicate, kept: kept.address)
+        }
+
+        /// Why a row with these cells cannot go from one split to another, or stay if the two are the same.
+        private func removal(of row: Row, from: Int, to: Int) -> CleanCause? {
+            if row.isContaminated, rules.divides || to == rules.training { return .contaminated }
+            if row.isUnlabeled, to == rules.training, from != to { return .unlabeled }
+            if !rules.divides, rules.isUnlabeled[to], !rules.isUnlabeled[from] { return .labeled }
             // With times, a row is dropped instead of moved, and so is a training row from after training's period.
             let isInPeriod = rules.divides ? to == row.period : to == from && (to != rules.training || row.period == 0)
-            if rules.periods != nil, !isInPeriod { return Outcome(cause: .outOfPeriod) }
-            return Outcome(to: to, cause: rules.divides || from == to ? nil : .together)
+            return rules.periods == nil || isInPeriod ? nil : .outOfPeriod
         }
     }
 
@@ -69,15 +90,21 @@ extension Cleaning {
             .map { Outcomes(rows: $0, verdicts: $1, firstCopies: $2, rules: rules) }
     }
 
-    private func firstCopies(among rows: Partitioned<[Row]>) -> Partitioned<KeyTable<RowAddress>> {
-        guard rules.hasNuances else { return rows.map { _ in KeyTable() } }
-        func keepFirst(_ first: inout RowAddress, _ other: RowAddress) { first = min(first, other) }
-        let firsts = rows.map { rows -> KeyTable<RowAddress> in
-            var firsts = KeyTable<RowAddress>(capacity: rows.count)
-            for row in rows { firsts.add(row.address, for: row.copyKey, merge: keepFirst) }
+    private func firstCopies(among rows: Partitioned<[Row]>) -> Partitioned<KeyTable<Copy>> {
+        let keepsCopies = rules.keepsAnyCopies
+        guard keepsCopies || !rules.copyRule.partialColumns.isEmpty else { return rows.map { _ in KeyTable() } }
+        func keys(of row: Row) -> [RowKey] { keepsCopies ? [row.copyKey, row.copyKeyInSplit] : [row.copyKey] }
+        func keepPreferred(_ kept: inout Copy, _ other: Copy) {
+            if rules.prefers(other.address, to: kept.address) { kept = other }
+        }
+        let firsts = rows.map { rows -> KeyTable<Copy> in
+            var firsts = KeyTable<Copy>(capacity: rows.count)
+            for row in rows {
+                for key in keys(of: row) { firsts.add(row.copy, for: key, merge: keepPreferred) }
+            }
             return firsts
         }
-        return firsts.shuffledByKey("clean.copies", merge: keepFirst)
-            .lookUp("clean.first_copies", keys: rows.map { $0.map(\.copyKey) })
+        return firsts.shuffledByKey("clean.copies", merge: keepPreferred)
+            .lookUp("clean.first_copies", keys: rows.map { $0.flatMap(keys) })
     }
 }

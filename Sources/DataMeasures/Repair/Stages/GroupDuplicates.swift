@@ -3,9 +3,16 @@ internal import DatasetReader
 internal import MapReduce
 
 extension Cleaning {
+    /// One of several equal rows.
+    struct Copy: BitwiseCopyable {
+        let address: RowAddress
+        /// See `CopyRule.spellings(in:)`.
+        let spelling: UInt64
+    }
+
     /// A set of equal rows.
     struct Group: BitwiseCopyable {
-        var kept: RowAddress
+        var kept: Copy
         /// The stratum of the kept row.
         var stratum: Int
         /// The output split that the kept row is in, or that its time belongs to.
@@ -22,12 +29,14 @@ extension Cleaning {
     private func groups(in part: KeyedPart) -> KeyTable<Group> {
         let hashes = rules.divides ? CanonicalOrder.hashes([part.data.splits[0].table])[0] : nil
         let strata = rules.strata.codes(part.data)
+        let spellings = rules.copyRule.spellings(in: part.data)
         var groups = KeyTable<Group>(capacity: part.rowCount)
         for (index, split) in part.data.splits.enumerated() {
             let periods = rules.divides ? rules.periods?.periods(in: split) : nil
             for row in 0..<split.rowCount {
                 let group = Group(
-                    kept: RowAddress(table: index, ordinal: split.ordinal(row)), stratum: Int(strata?[row] ?? 0),
+                    kept: Copy(address: part.data.address(index, row: row), spelling: spellings[index][row]),
+                    stratum: Int(strata?[row] ?? 0),
                     home: periods?[row] ?? index, tieBreaker: ByteHash.hash(word: hashes?[row] ?? 0, seed: 0))
                 groups.add(group, for: part.key(index, row)!) { merge(&$0, $1) }
             }
@@ -36,7 +45,7 @@ extension Cleaning {
     }
 
     private func merge(_ group: inout Group, _ other: Group) {
-        if rules.prefers(other.kept, to: group.kept) {
+        if rules.prefers(other.kept.address, to: group.kept.address) {
             (group.kept, group.stratum, group.home) = (other.kept, other.stratum, other.home)
         }
         group.tieBreaker &+= other.tieBreaker

@@ -2,22 +2,18 @@ internal import DatasetReader
 internal import MapReduce
 
 extension Cleaning {
-    /// Gives every row the key of its group. One machine compares the rows' content, and parts compare hashes.
+    /// Gives every row the key of its group. A row that is no copy of any other has a key of its own.
     func keyRows() -> Partitioned<KeyedPart> {
         data.parts.map { part in
-            guard let columns = rules.comparedColumns else {
-                return KeyedPart(part) { RowKey(uniqueTo: part.address($0, row: $1)) }
-            }
-            if isLocal {
-                let keyed = KeyedPart(whole: part, groups: part.rowGroups(by: columns, normalised: true).groupOfRow)
-                guard rules.flagged != nil else { return keyed }
-                return KeyedPart(part) { split, row in
-                    let address = part.address(split, row: row)
-                    return rules.flag(of: address) == nil ? keyed.key(split, row) : RowKey(uniqueTo: address)
+            let keys = rules.copyRule.keys(in: part)
+            let isIsolated = rules.chance.explainsOverlap.map { $0 || part.splits.count == 1 }
+            return KeyedPart(part) { split, row in
+                let address = part.address(split, row: row)
+                if rules.flag(of: address) != nil || isIsolated[split] && rules.keepsDuplicates[split] {
+                    return RowKey(uniqueTo: address)
                 }
+                return isIsolated[split] ? keys[split][row].tagged(split) : keys[split][row]
             }
-            let keys = part.rowKeys(by: columns, normalised: true)
-            return KeyedPart(part) { keys[$0][$1] }
         }
     }
 }

@@ -10,7 +10,8 @@ extension Cleaning {
             var counts = (0..<(dividesByTime ? rules.outputs.count : data.splits.count)).map { _ in SplitCount() }
             outcomes.forEachRow { row, outcome in
                 let from = dividesByTime ? Int(row.period) : row.address.table
-                if outcome.kept?.table != row.address.table { counts[from].distinct += 1 }
+                let isRepeat = outcome.cause?.reason == .duplicate && outcome.kept?.table == row.address.table
+                if !isRepeat { counts[from].distinct += 1 }
                 if let to = outcome.to { counts[rules.divides ? from : to].left += 1 }
             }
             return counts

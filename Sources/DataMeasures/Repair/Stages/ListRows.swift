@@ -14,10 +14,17 @@ extension Cleaning {
         let isUnlabeled: Bool
         /// 0 for the period of training.
         let period: Int8
-        let nuance: UInt64
+        /// See `CopyRule.details(in:)` and `CopyRule.spellings(in:)`.
+        let detail: UInt64
+        let spelling: UInt64
 
-        /// What the row shares with the rows of its own split that equal it in every respect.
-        var copyKey: RowKey { group.adding(nuance).tagged(address.table) }
+        var copy: Copy { Copy(address: address, spelling: spelling) }
+
+        /// What the row shares with the rows that equal it in all of its columns.
+        var copyKey: RowKey { group.adding(detail) }
+
+        /// The same for the rows of its own split.
+        var copyKeyInSplit: RowKey { copyKey.tagged(address.table) }
     }
 
     /// Lists the rows of each part in order, in one bucket. They wait there, so that the data is not read again.
@@ -32,7 +39,8 @@ extension Cleaning {
         let isUnlabeled = rules.missingLabels(in: part.data)
         var isContaminated = rules.contamination(in: part.data)
         for (split, row) in resemblances?.rewordingsOfReference ?? [] { isContaminated[split][row] = true }
-        let nuances = rules.hasNuances ? part.data.nuances() : nil
+        let details = rules.copyRule.details(in: part.data)
+        let spellings = rules.copyRule.spellings(in: part.data)
         var rows: [Row] = []
         rows.reserveCapacity(part.rowCount)
         for (index, split) in part.data.splits.enumerated() {
@@ -43,7 +51,7 @@ extension Cleaning {
                         group: part.key(index, row)!, address: RowAddress(table: index, ordinal: split.ordinal(row)),
                         part: Int32(number), inputRow: Int32(split.inputRow(row)),
                         isContaminated: isContaminated[index][row], isUnlabeled: isUnlabeled[index][row],
-                        period: Int8(periods?[row] ?? 0), nuance: nuances?[index][row] ?? 0))
+                        period: Int8(periods?[row] ?? 0), detail: details[index][row], spelling: spellings[index][row]))
             }
         }
         return rows

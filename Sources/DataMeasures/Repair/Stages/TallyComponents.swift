@@ -11,7 +11,7 @@ extension Cleaning {
 
         init(_ group: Group, component: RowKey, category: Int) {
             (self.component, self.category) = (component, category)
-            (tieBreaker, firstOrdinal) = (group.tieBreaker, group.kept.ordinal)
+            (tieBreaker, firstOrdinal) = (group.tieBreaker, group.kept.address.ordinal)
         }
 
         fileprivate var key: RowKey { component.tagged(category) }
