@@ -167,7 +167,8 @@ def measure(
         command.add_flags(exact_labels=exact_labels, thorough=thorough, progress=True)
 
         html, markdown, rows = (command.folder / name for name in ("report.html", "report.md", "rows"))
-        command.add_options(json="-", html=html, markdown=markdown, rows=rows, repair_command=_repair_call(inputs))
+        command.add_options(json="-", html=html, markdown=markdown, rows=rows)
+        command.add_options(repair_command=_repair_call(inputs, settings))
         baseline = command.folder / "baseline.json"
         command.add_options(write_baseline=baseline)
         document = command.run(progress)
@@ -179,5 +180,13 @@ def _has_fields(array: object) -> bool:
     return bool(getattr(getattr(array, "dtype", None), "names", None))
 
 
-def _repair_call(inputs: Inputs) -> str:
-    return "quorum_data.clean(train, test)" if len(inputs.sources) > 1 else "quorum_data.clean(data, divide=False)"
+def _repair_call(inputs: Inputs, settings: Settings | None) -> str:
+    """Return the call that cleans the data. The program adds the arguments that its repair needs, such as `keep`."""
+    names = list(inputs.sources)
+    if names == ["train", "test"]:
+        arguments = "train, test"
+    elif names == ["train", "validation", "test"]:
+        arguments = "train, test, validation=validation"
+    else:
+        arguments = "splits" if len(names) > 1 else "data, divide=False"
+    return f"quorum_data.clean({arguments}{'' if settings is None else ', settings=settings'})"
