@@ -79,7 +79,8 @@ package struct DataCheckSteps {
             if copy.isConverted { result.converted.append("corrected/" + copy.name) }
         }
         let data = try UploadedDataset(
-            request.settings, cleaningInto: output + "/clean", measureSettings: measureSettings)
+            request.settings, accepting: request.accepted, cleaningInto: output + "/clean",
+            measureSettings: measureSettings)
         (result.cleaned, result.notCleaned) = try data.clean(
             with: changes, rowsIn: folder + "/results/rows", listedAs: "corrected/clean")
         return result

@@ -28,10 +28,13 @@ extension UploadedDataset {
             corrected[$0.cell.file]?.contains($0.cell.row) != true
         }
         let changes = corrections + respelled
+        // People accepted the problems of the uploaded files, which changed labels can make larger.
+        let accepted = AcceptedFindings(in: input, settings: settings)
         do {
             let (plan, isConverted) = try applying(changes) { input in
                 let plan = try CleanPlan(
-                    input, settings: settings, options: options, joiningSimilar: chosen.joinSimilar == true)
+                    input, settings: settings, options: options, joiningSimilar: chosen.joinSimilar == true,
+                    accepted: accepted)
                 _ = try plan.write(input, to: cleanFolder, inInputFormat: true, withCard: false)
                 return plan
             }

@@ -193,13 +193,16 @@ struct DataCheckService: Sendable {
                 throw DomainError.conflict("The likely wrong labels have no project yet; create it first.")
             }
             let project = try await store.projects.project(linked)
+            let accepted = check.accepted ?? []
             check.state = .correcting
             check.failure = nil
             check.corrected = nil
             start(
                 "correct", on: check, of: owner, writing: folders.path(of: check) + "/results/corrected",
                 request: {
-                    DataCheck.Correction(settings: settings, labels: try await settledLabels(in: project, for: owner))
+                    DataCheck.Correction(
+                        settings: settings, labels: try await settledLabels(in: project, for: owner), accepted: accepted
+                    )
                 }
             ) { $0.corrected = $1 }
         }

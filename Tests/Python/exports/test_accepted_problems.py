@@ -94,3 +94,12 @@ def test_cleaned_files_are_checked_with_the_same_decisions(site):
     site.lead.call("POST", f"{check.root}/accepted-problems", COPIES | {"problem": "labels.conflicts"})
     assert "labels.conflicts" not in remaining()
     assert "no check 'nothing'" in check.run(drop=["nothing"])["failure"]
+
+
+def test_cleaning_on_the_page_keeps_accepted_duplicates(site):
+    rows = [[str(number), sentence(number % 40), "yes" if number % 2 else "no", ""] for number in range(60)]
+    check = DataCheck(site.lead, {"all.csv": as_csv(rows)})
+    assert check.run()["outcome"]["cleaned"]["dropped"] == 20
+    site.lead.call("POST", f"{check.root}/accepted-problems", COPIES | {"problem": "duplicates.rows"})
+    assert check.run()["outcome"]["cleaned"]["dropped"] == 0
+    assert check.run(drop=["duplicates.exact"])["outcome"]["cleaned"]["dropped"] == 20

@@ -47,7 +47,9 @@ export function showVerdict(heading, report, files = "uploaded") {
   const [first] = problemsOf(report);
   const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
   const tally = report.checks.some(hasAccepted) ? "accepted" : first ? "minor" : fitness;
-  const sequel = first && first.severity !== "minor" ? headingOf(first, report) : t(`report.tally.${tally}`);
+  // The uploaded files can have had further problems, which cleaning has removed.
+  const summary = files === "cleaned" && tally === "accepted" ? "check.cleaned.accepted" : `report.tally.${tally}`;
+  const sequel = first && first.severity !== "minor" ? headingOf(first, report) : t(summary);
   const answer = t(files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`);
   renderIfChanged(heading, [answer, sequel, files], () => [
     verdict(/** @type {any} */ (look), answer),

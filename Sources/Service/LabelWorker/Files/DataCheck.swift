@@ -90,9 +90,11 @@ package struct DataCheck: Codable, Sendable {
         package let settings: Settings
         /// The settled labels by item ID.
         package let labels: [String: String]
+        package let accepted: [AcceptedProblem]
 
-        package init(settings: Settings, labels: [String: String]) {
+        package init(settings: Settings, labels: [String: String], accepted: [AcceptedProblem]) {
             self.settings = settings
+            self.accepted = accepted
             self.labels = labels
         }
     }
