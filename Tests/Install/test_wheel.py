@@ -1,6 +1,5 @@
 """The wheel's size, platform, libraries and licences."""
 
-import ctypes
 import json
 import re
 import subprocess
@@ -64,12 +63,6 @@ def test_ffmpeg_is_under_the_lgpl(native):
     assert len(libraries) == 4
     for library in libraries:
         assert b"license: LGPL version 2.1 or later" in library.read_bytes()
-
-
-def test_sqlite_is_free_of_the_wal_reset_bug(native, tmp_path):
-    # Under its own name, the loader would return the library that Python has loaded.
-    (tmp_path / "bundled.so").write_bytes((native / "lib/libsqlite3.so.0").read_bytes())
-    assert ctypes.CDLL(tmp_path / "bundled.so").sqlite3_libversion_number() >= 3_051_003
 
 
 def test_everything_has_a_licence(wheel, native, products):

@@ -1,8 +1,6 @@
 """The newest packages in the distribution's archive, which the wheel bundles instead of those that are installed."""
 
-import contextlib
 import email
-import functools
 import re
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,7 +9,6 @@ from . import debian
 from .tools import BuildError, run
 
 SYSTEM_SOURCES = Path("/etc/apt")
-DEBIAN_KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 
 
 @dataclass(frozen=True)
@@ -76,32 +73,6 @@ class Archive:
         if copy is None:
             raise BuildError(f"{package.name} {package.version} has no {library.name}; run sudo apt-get upgrade")
         return copy, package
-
-    def source_version(self, name: str, minimum: str) -> str:
-        """Returns the newest version of a source package. If the system's is too old, Debian testing's is taken."""
-        if not (versions := self._source_versions(name, minimum)):
-            self._add_sources_of_testing()
-            versions = self._source_versions(name, minimum)
-        if not versions:
-            raise BuildError(
-                f"the wheel needs the source of {name} {minimum} or newer, which is in Debian testing; check that "
-                "apt's mirror has that suite, and run sudo apt-get install debian-archive-keyring"
-            )
-        return functools.reduce(lambda newest, other: other if debian.is_at_least(other, newest) else newest, versions)
-
-    def _source_versions(self, name: str, minimum: str) -> list[str]:
-        records = self._apt("apt-cache", "showsrc", "--only-source", name)
-        return [each for each in re.findall(r"(?m)^Version: (\S+)", records) if debian.is_at_least(each, minimum)]
-
-    def _add_sources_of_testing(self) -> None:
-        """Only source packages are added, from the same mirror, so all other libraries stay the system's."""
-        mirrors = self._apt("apt-get", "indextargets", "--format", "$(REPO_URI)", "Label: Debian").split()
-        for mirror in mirrors[:1]:
-            entry = f"deb-src [signed-by={DEBIAN_KEYRING}] {mirror} testing main\n"
-            (self._folder / "sources/quorum-testing.list").write_text(entry)
-        # As above, another repository may fail.
-        with contextlib.suppress(BuildError):
-            self._apt("apt-get", "update")
 
     def download_source(self, name: str, version: str, folder: Path) -> Path:
         """Returns the source package's .dsc file."""

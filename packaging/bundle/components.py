@@ -107,9 +107,6 @@ def _libraries(inputs: Inputs, libraries: dict[str, Library]) -> Iterator[Compon
     version = (inputs.ffmpeg / "version").read_text().strip()
     texts = {path.name: path for path in (inputs.ffmpeg / "licenses").iterdir()}
     yield _packaged(Package("ffmpeg", version, "ffmpeg", version), files_in(inputs.ffmpeg), texts)
-    version = (inputs.sqlite / "version").read_text().strip()
-    sqlite = Package("libsqlite3-0", version, "sqlite3", version)
-    yield _packaged(sqlite, files_in(inputs.sqlite), {"copyright": inputs.sqlite / "copyright"}, release="testing")
     yield _arrow(inputs, files_in(inputs.arrow))
     yield _pdfium(inputs, files_in(inputs.pdfium))
 
@@ -122,11 +119,10 @@ def _libraries(inputs: Inputs, libraries: dict[str, Library]) -> Iterator[Compon
         yield _packaged(package, files, texts)
 
 
-def _packaged(package: Package, files: list[str], texts: dict[str, Path], release: str | None = None) -> Component:
+def _packaged(package: Package, files: list[str], texts: dict[str, Path]) -> Component:
     system = platform.freedesktop_os_release()
-    release = release or system.get("VERSION_ID", "sid")
     # Scanners find a Debian advisory by `distro` and by the source package in `upstream`.
-    qualifiers = f"distro={system['ID']}-{release}&upstream={package.source}"
+    qualifiers = f"distro={system['ID']}-{system.get('VERSION_ID', 'sid')}&upstream={package.source}"
     purl = f"pkg:deb/{system['ID']}/{package.name}@{quote(package.version)}?{qualifiers}"
     return Component(
         package.name, package.version, spdx.of_source_package(package.source), purl, files, texts,

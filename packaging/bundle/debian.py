@@ -1,6 +1,5 @@
 """Queries the system's package database."""
 
-import subprocess
 from contextlib import suppress
 from pathlib import Path
 
@@ -24,10 +23,6 @@ def owner(file: Path) -> str:
 
 def installed_version(package: str) -> str:
     return run("dpkg-query", "--show", "--showformat", "${Version}", package)
-
-
-def is_at_least(version: str, minimum: str) -> bool:
-    return subprocess.run(["dpkg", "--compare-versions", version, "ge", minimum], check=False).returncode == 0
 
 
 def copyright_file(package: str) -> Path:

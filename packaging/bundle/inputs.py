@@ -11,8 +11,6 @@ from .archive import Archive
 from .tools import REPOSITORY, BuildError, run
 
 CACHE = REPOSITORY / ".build/package"
-# The first release without the WAL-reset bug.
-MIN_SQLITE = "3.51.3"
 
 
 @dataclass(frozen=True)
@@ -21,7 +19,6 @@ class Inputs:
 
     products: Path
     ffmpeg: Path
-    sqlite: Path
     arrow: Path
     arrow_version: str
     lexbor: Path
@@ -43,13 +40,11 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
     with tempfile.TemporaryDirectory() as folder:
         source = archive.download_source("ffmpeg", archive.newest("libavcodec-dev").source_version, Path(folder, "src"))
         run("packaging/build-ffmpeg.sh", source, ffmpeg, capture=False)
-    sqlite = build_sqlite(archive)
     if not products:
         run("scripts/build.sh", "release", environment=environment, capture=False)
     return Inputs(
         products=Path(products or REPOSITORY / ".build/release").resolve(),
         ffmpeg=ffmpeg,
-        sqlite=sqlite,
         arrow=Path(run("pkg-config", "--variable=prefix", "parquet", environment=environment)),
         arrow_version=run("pkg-config", "--modversion", "parquet", environment=environment),
         lexbor=Path(run("pkg-config", "--variable=prefix", "lexbor", environment=environment)),
@@ -58,15 +53,6 @@ def prepare(products: str | None, archive: Archive) -> Inputs:
         speech_model=speech_model,
         whisper_vocabulary=CACHE / "whisper",
     )
-
-
-def build_sqlite(archive: Archive) -> Path:
-    """Returns the folder with a library that is newer than the system's."""
-    version = archive.source_version("sqlite3", minimum=MIN_SQLITE)
-    with tempfile.TemporaryDirectory() as folder:
-        source = archive.download_source("sqlite3", version, Path(folder, "src"))
-        run("packaging/build-sqlite.sh", source, CACHE / "sqlite", capture=False)
-    return CACHE / "sqlite"
 
 
 def swift_packages(products: Path) -> list[dict[str, Any]]:

@@ -74,9 +74,8 @@ def _third_party_libraries(inputs: Inputs, archive: Archive, own_files: list[Pat
     libraries |= _dependencies(inputs, [*own_files, *libraries.values()])
 
     newest = {}
-    own_builds = (inputs.ffmpeg, inputs.sqlite, inputs.arrow, inputs.pdfium)
     for name, path in libraries.items():
-        is_packaged = not any(path.is_relative_to(folder) for folder in own_builds)
+        is_packaged = not any(path.is_relative_to(folder) for folder in (inputs.ffmpeg, inputs.arrow, inputs.pdfium))
         newest[name] = Library(*archive.newest_copy(path)) if is_packaged else Library(path, None)
     if added := _dependencies(inputs, [library.origin for library in newest.values()]).keys() - newest.keys():
         raise BuildError(f"updated libraries also need {', '.join(sorted(added))}; run sudo apt-get upgrade")
@@ -86,8 +85,7 @@ def _third_party_libraries(inputs: Inputs, archive: Archive, own_files: list[Pat
 def _dependencies(inputs: Inputs, files: list[Path]) -> dict[str, Path]:
     """Returns the libraries that these files load, directly or not, and that a manylinux system may lack."""
     libraries = {}
-    search_path = ":".join(f"{folder}/lib" for folder in (inputs.ffmpeg, inputs.sqlite, inputs.arrow))
-    listing = run("ldd", *files, environment={"LD_LIBRARY_PATH": search_path})
+    listing = run("ldd", *files, environment={"LD_LIBRARY_PATH": f"{inputs.ffmpeg}/lib:{inputs.arrow}/lib"})
     for name, location in re.findall(r"(\S+) => (.+?)(?: \(0x\w+\))?$", listing, re.MULTILINE):
         if name.startswith("libswift"):
             raise BuildError("the program needs the shared Swift runtime; build it with scripts/build.sh release")
