@@ -13,10 +13,13 @@ final class RuleDatabase {
     private static let unknownColumn = "no such column: "
 
     private var database: OpaquePointer?
+    private let functions = RuleFunctions()
+    /// The columns whose texts follow the values of all columns in each table.
+    private var textColumns: [Int] = []
     private(set) var statement: OpaquePointer?
     private(set) var tables: [UnsafeMutablePointer<CellTable>] = []
 
-    init() {
+    private init() {
         sqlite3_open_v2(":memory:", &database, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nil)
         // Otherwise a mistyped name in double quotes would be a text, and the rule would pass.
         _disableDoubleQuotedStringLiterals(database)
@@ -26,6 +29,30 @@ final class RuleDatabase {
                 action == SQLITE_FUNCTION && RuleDatabase.forbiddenFunctions.contains(String(cString: name!))
                     ? SQLITE_DENY : SQLITE_OK
             }, nil)
+        RuleFunctions.addNewerBuiltIns(to: database)
+    }
+
+    /// Prepares a query over tables that have the same columns.
+    ///
+    /// - Parameters:
+    ///   - translator: Has translated the expressions of the query.
+    ///   - query: Makes the statement from a query for the rows of all tables.
+    convenience init(
+        tables count: Int, of columns: [String], translator: RuleTranslator, query: (_ rows: String) -> String
+    ) throws(RuleError) {
+        self.init()
+        functions.add(to: database)
+        textColumns = translator.textColumns
+        // SQLite gives null for an option that it does not know, and the rule would pass.
+        if let unknown = translator.dateOptions.first(where: { isNull($0.trial) }) {
+            throw RuleError(
+                problem: "SQLite \(String(cString: sqlite3_libversion())) has no date format or modifier "
+                    + "'\(unknown.text)'; write one such as '%Y-%m-%d', '-2 days' or 'start of month'")
+        }
+        let rows = (0..<count).map { _ in addTable(width: columns.count + textColumns.count) }
+        if let problem = prepare(query(rows.joined(separator: " UNION ALL "))) {
+            throw RuleError(problem: "\(problem); divide it into several rules")
+        }
     }
 
     deinit {
@@ -55,18 +82,25 @@ final class RuleDatabase {
     }
 
     /// - Returns: A query for the rows of the new table.
-    func addTable(_ columns: [String]) -> String {
+    private func addTable(width: Int) -> String {
         let name = "cells\(tables.count)"
-        tables.append(CellTable.create(name, width: columns.count, in: database))
+        tables.append(CellTable.create(name, width: width, in: database))
         // The plus sign removes the column's affinity, so that a cell is compared as a literal would be.
-        return "SELECT " + columns.enumerated().map { "+c\($0) AS \(Self.quoted($1))" }.joined(separator: ", ")
-            + " FROM \(name)"
+        return "SELECT " + (0..<width).map { "+c\($0) AS c\($0)" }.joined(separator: ", ") + " FROM \(name)"
     }
 
     /// Fills each table for the duration of `body`.
     func showing<Result>(_ contents: [Columns], _ body: () -> Result) -> Result {
-        let columns = Array(contents.joined())
-        let buffers = columns.flatMap { [$0.cells.written ?? UTF8Column(), Self.storedText(of: $0.cells.column)] }
+        let columns = contents.flatMap { table in
+            table.map { (cells: $0.cells, areReals: $0.areReals, isText: false) }
+                + textColumns.map { (cells: table[$0].cells, areReals: false, isText: true) }
+        }
+        let buffers = columns.flatMap { column in
+            [
+                column.isText ? column.cells.texts : column.cells.written ?? UTF8Column(),
+                Self.storedText(of: column.cells.column),
+            ]
+        }
         let longest = buffers.reduce(0) { sum, text in
             sum + ((0..<text.count).lazy.map { text.range($0).count }.max() ?? 0)
         }
@@ -74,15 +108,29 @@ final class RuleDatabase {
         return UTF8Column.withCells(buffers) { texts in
             let sources = columns.enumerated().map { index, column in
                 CellTable.Source(
-                    cells: column.cells.typed, areReals: column.areReals, texts: texts[2 * index],
+                    cells: column.cells.typed, areReals: column.areReals, isText: column.isText,
+                    texts: texts[2 * index],
                     normalised: texts[2 * index + (buffers[2 * index + 1].count > 0 ? 1 : 0)])
             }
-            let width = contents[0].count
+            let width = contents[0].count + textColumns.count
             for (index, table) in tables.enumerated() {
                 table.pointee.show(Array(sources[index * width..<(index + 1) * width]))
             }
             return body()
         }
+    }
+
+    /// Lets the statement run again after an error.
+    func reset() {
+        sqlite3_reset(statement)
+        functions.reset()
+    }
+
+    private func isNull(_ expression: String) -> Bool {
+        var trial: OpaquePointer?
+        defer { sqlite3_finalize(trial) }
+        sqlite3_prepare_v2(database, "SELECT \(expression)", -1, &trial, nil)
+        return sqlite3_step(trial) == SQLITE_ROW && sqlite3_column_type(trial, 0) == SQLITE_NULL
     }
 
     private static func storedText(of column: Column) -> UTF8Column {
@@ -93,7 +141,7 @@ final class RuleDatabase {
     }
 
     /// Returns SQLite's message if the statement is invalid.
-    func prepare(_ sql: String) -> String? {
+    private func prepare(_ sql: String) -> String? {
         sqlite3_prepare_v2(database, sql, -1, &statement, nil) == SQLITE_OK
             ? nil : String(cString: sqlite3_errmsg(database))
     }

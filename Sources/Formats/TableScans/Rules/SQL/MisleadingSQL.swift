@@ -14,6 +14,8 @@ enum MisleadingSQL {
     private static let orderings: Set = ["<", "<=", ">", ">="]
     private static let equalities: Set = ["=", "==", "!=", "<>"]
     private static let boundaries: Set = ["AND", "OR", "CASE", "WHEN", "THEN", "ELSE", "END", ","]
+    /// Three numbers and two separators.
+    private static let tokensPerDate = 5
 
     /// What is wrong with a valid expression and what to write instead, or nil.
     static func problem(in sql: String) -> Message? {
@@ -67,7 +69,7 @@ enum MisleadingSQL {
         let date = token.dropFirst().dropLast().prefix { $0 != " " && $0 != "T" }
         let isOrdered = orderings.contains(before) || orderings.contains(after) || ["BETWEEN", "AND"].contains(before)
         if isText, isOrdered, isDate(date), date.wholeMatch(of: #/\d{4}-\d\d-\d\d/#) == nil {
-            return "dates are compared as ISO 8601 text, and \(token) is not; write it as '2026-01-31'"
+            return "\(token) is not a date in ISO 8601; write it as '2026-01-31'"
         }
         return nil
     }
@@ -80,13 +82,16 @@ enum MisleadingSQL {
         text.wholeMatch(of: #/(?:1[89]|2[01])\d\d[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:1[89]|2[01])\d\d/#) != nil
     }
 
-    /// The tokens without comments. What looks like a date is one token.
-    static func tokens(of sql: String) -> [Substring] {
-        let token =
-            #/
-            --[^\n]* | /\*(?s:.*?)\*/ | '(?:[^']|'')*' | "(?:[^"]|"")*" | `[^`]*` | \[[^\]]*\]
-            | \d+[-/]\d+[-/]\d+ | [\w.]+ | ->> | -> | << | >> | <> | [<>=!]= | \|\| | \S
-            /#
-        return sql.matches(of: token).map(\.output).filter { !$0.hasPrefix("--") && !$0.hasPrefix("/*") }
+    /// Returns the tokens, in which what looks like a date is one token.
+    private static func tokens(of sql: String) -> [Substring] {
+        var rest = SQLTokens.of(sql)[...]
+        var tokens: [Substring] = []
+        while let first = rest.first {
+            let date = sql[first.startIndex..<rest.prefix(tokensPerDate).last!.endIndex]
+            let startsDate = SQLTokens.isNumber(first) && isDate(date)
+            tokens.append(startsDate ? date : first)
+            rest = rest.dropFirst(startsDate ? tokensPerDate : 1)
+        }
+        return tokens
     }
 }

@@ -3,7 +3,7 @@ internal import QuorumCore
 
 /// An SQLite expression over the cells of one row. A row violates it if it is false, but not if it is null.
 struct RowExpression {
-    private let database = RuleDatabase()
+    private let database: RuleDatabase
 
     /// Validates an expression, and returns the columns that it names.
     ///
@@ -19,8 +19,10 @@ struct RowExpression {
     }
 
     init(_ sql: String, columns: [String]) throws(RuleError) {
-        if let problem = database.prepare("SELECT 1 FROM (\(database.addTable(columns))) WHERE NOT (\(sql)\n)") {
-            throw Self.invalid(problem)
+        var translator = RuleTranslator(columns: columns)
+        let condition = try translator.translate(sql)
+        database = try RuleDatabase(tables: 1, of: columns, translator: translator) {
+            "SELECT 1 FROM (\($0)) WHERE NOT (\(condition))"
         }
     }
 
@@ -32,7 +34,7 @@ struct RowExpression {
                 found.rows.append(table.pointee.row)
                 guard result != SQLITE_ROW else { continue }
                 // An error, such as malformed JSON, counts against the row and ends the statement.
-                sqlite3_reset(statement)
+                database.reset()
                 table.pointee.advance()
             }
             return table.pointee.exceedsLimit ? .abandoned : found

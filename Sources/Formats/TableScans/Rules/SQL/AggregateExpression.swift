@@ -11,7 +11,7 @@ package struct AggregateExpression {
         package let figures: [(call: String, value: String?)]
     }
 
-    /// Why the condition would say nothing about the data. In SQLite, any text is larger than any number.
+    /// Why the condition would say nothing about the data.
     package enum Obstacle: Error {
         case mixedColumn(String)
         case otherType(call: String, literal: String)
@@ -27,7 +27,7 @@ package struct AggregateExpression {
 
     package init(_ sql: String) {
         self.sql = sql
-        tokens = MisleadingSQL.tokens(of: sql)
+        tokens = SQLTokens.of(sql)
         var index = 0
         while index < tokens.count {
             // With several arguments, min and max are about one row.
@@ -65,6 +65,7 @@ package struct AggregateExpression {
             throw Self.invalid("it compares nothing")
         }
         if let problem = MisleadingSQL.problem(in: sql) { throw RuleError(problem: problem) }
+        _ = try database(tables: 1, of: columns)
         return columns
     }
 
@@ -75,41 +76,41 @@ package struct AggregateExpression {
             let counts = KindCounts(column.cells)
             if counts[.text] > 0, counts[.integer, .real, .date, .timestamp] > 0 { return .failure(.mixedColumn(name)) }
         }
-        let database = RuleDatabase()
-        let rows = tables.map { _ in database.addTable(columns) }.joined(separator: " UNION ALL ")
-        let texts = calls.map { String(sql[$0]) }
-        let query = "SELECT (\(sql)\n) IS TRUE, \(texts.joined(separator: ", "))"
-        guard database.prepare(Self.dividingExactly(query) + " FROM (\(rows))") == nil else { return .failure(.error) }
+        guard let database = try? database(tables: tables.count, of: columns) else { return .failure(.error) }
         return database.showing(tables) { [statement = database.statement] in
             guard sqlite3_step(statement) == SQLITE_ROW, !database.tables.contains(where: { $0.pointee.exceedsLimit })
             else { return .failure(.error) }
             for (call, index) in zip(calls, Int32(1)...) {
                 let type = sqlite3_column_type(statement, index)
-                if type != SQLITE_NULL, let literal = literal(comparedWith: call),
+                if type != SQLITE_NULL, type != SQLITE_BLOB, let literal = literal(comparedWith: call),
                     (literal.first == "'") != (type == SQLITE_TEXT)
                 {
                     return .failure(.otherType(call: String(sql[call]), literal: String(literal)))
                 }
             }
-            let figures = zip(texts, Int32(1)...).map {
-                ($0, sqlite3_column_text(statement, $1).map { String(cString: $0) })
+            let figures = zip(calls, Int32(1)...).map {
+                (String(sql[$0]), sqlite3_column_text(statement, $1).map { String(cString: $0) })
             }
             return .success(Outcome(holds: sqlite3_column_int(statement, 0) == 1, figures: figures))
         }
     }
 
-    /// A share such as `sum(a > 0) / count(*)` would otherwise be rounded down to 0.
-    private static func dividingExactly(_ sql: String) -> String {
-        let slashes = MisleadingSQL.tokens(of: sql).filter { $0 == "/" }.map(\.startIndex)
-        return zip([sql.startIndex] + slashes, slashes + [sql.endIndex]).map { sql[$0..<$1] }.joined(
-            separator: " * 1.0 ")
+    /// Prepares a query for whether the condition holds, and for the value of each aggregate.
+    private func database(tables: Int, of columns: [String]) throws(RuleError) -> RuleDatabase {
+        // A share such as `sum(a > 0) / count(*)` would otherwise be rounded down to 0.
+        var translator = RuleTranslator(columns: columns, dividesExactly: true)
+        var results = ["(\(try translator.translate(sql))) IS TRUE"]
+        for call in calls { results.append(try translator.translate(String(sql[call]))) }
+        return try RuleDatabase(tables: tables, of: columns, translator: translator) {
+            "SELECT \(results.joined(separator: ", ")) FROM (\($0))"
+        }
     }
 
     /// Whether an aggregate other than `count` reads a column.
     private func isCalculated(_ column: String) -> Bool {
         calls.map { sql[$0].lowercased() }.contains { call in
             !call.hasPrefix("count")
-                && MisleadingSQL.tokens(of: call).contains {
+                && SQLTokens.of(call).contains {
                     $0.filter { !"\"`[]".contains($0) } == column.lowercased()
                 }
         }

@@ -9,6 +9,8 @@ struct CellTable {
         let cells: TypedCells
         /// Whether its integers are reals, so that `/` does not round.
         let areReals: Bool
+        /// Whether numbers, booleans and times are shown as their text too.
+        let isText: Bool
         let texts: CellBytes
         /// Binary cells, and times in ISO 8601, whatever their form in the file.
         let normalised: CellBytes
@@ -73,11 +75,13 @@ struct CellTable {
                 let row = first + offset
                 return switch row < cells.count ? cells.kinds[row] : .null {
                 case .null, .marker, .placeholder: .null
-                case .integer where source.areReals, .real: .real(cells.number(row))
+                case .binary: .blob
+                case _ where source.isText: .text
+                case .real: .real(cells.number(row).withoutSinglePrecisionError)
+                case .integer where source.areReals: .real(cells.number(row))
                 case .integer, .boolean: .integer(cells.integer(row))
                 case .text: .text
                 case .date, .timestamp: .time
-                case .binary: .blob
                 }
             }
         }
