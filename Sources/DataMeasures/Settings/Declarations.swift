@@ -7,6 +7,8 @@ package struct Declarations: Codable, Equatable, Sendable {
     let path: String
     let rules: [Rule]
     let acceptances: [Acceptance]
+    /// The version of the file's format, or nil if the file states none.
+    var version: Int?
 
     /// The report's notes about the file.
     func notes(_ checks: [CheckResult]) -> [String] {

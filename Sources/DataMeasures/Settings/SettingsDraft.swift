@@ -39,6 +39,7 @@ package struct SettingsDraft {
         let header = [
             "# The settings of a dataset, for `quorum measure --settings FILE`. Paths start at this file's folder.",
             "# Everything below was inferred from the data, so read it and correct it.",
+            "version: \(SettingsFile.version)  # of this file's format",
         ]
         let rows = ["# The data has \(Wording.count(data.rowCount, "row")).", "rows: {min: \(minRows)}"]
         return [header + source, roleLines, rows, columnLines, Self.examples + acceptedLayout, Self.baselineExample].map

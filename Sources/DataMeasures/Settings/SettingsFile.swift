@@ -12,6 +12,8 @@ package struct SettingsFile {
     /// Returns the files that a path in the settings stands for, or nil if it is out of reach.
     package typealias Locator = (_ path: String) -> [String]?
 
+    /// The version of the format, which `quorum init` writes. Raise it when a key changes its meaning.
+    static let version = 1
     private static let errorCode = "bad_settings"
     private static let optionsOnly: Set = [
         "json", "html", "markdown", "write_clean", "clean_plan", "write_baseline", "embed", "embed_endpoint", "vectors",
@@ -62,6 +64,7 @@ package struct SettingsFile {
         let mapping = try YAMLMapping(root)
         // A key without a value, such as `accept:` above commented entries, is as good as none.
         func field(_ key: String) -> YAMLField? { mapping[key].flatMap { $0.isNull ? nil : $0 } }
+        let version = try field("version").map(Self.version)
         try readFiles(field, locate)
         try readRoles(field)
         try readChecks(field)
@@ -75,7 +78,7 @@ package struct SettingsFile {
         reading.declaredColumns = reader.rules.declaredColumns
         // A file does not switch off its own rules.
         if let chosen = checks, !reader.rules.isEmpty { checks = chosen == "none" ? "rules" : chosen + ",rules" }
-        declarations = Declarations(path: root.file, rules: reader.rules, acceptances: acceptances)
+        declarations = Declarations(path: root.file, rules: reader.rules, acceptances: acceptances, version: version)
     }
 
     /// Adds the line to an error about a column that this file gives a role.
@@ -85,6 +88,14 @@ package struct SettingsFile {
         else { return error }
         let located = named.field.error("in \(error.path), \(error.reason)")
         return DatasetError(error.code, located.path, located.reason)
+    }
+
+    private static func version(_ field: YAMLField) throws -> Int {
+        let stated = try field.integer(in: 1...1_000_000)
+        guard stated <= version else {
+            throw field.error("this Quorum reads settings up to version \(version); upgrade Quorum to use this file")
+        }
+        return stated
     }
 
     private static func paths(_ field: YAMLField, _ locate: Locator, isOptional: Bool = false) throws -> [String] {

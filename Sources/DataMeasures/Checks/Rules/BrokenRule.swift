@@ -12,6 +12,8 @@ struct BrokenRule {
         let cells: [String: String]
         /// The columns in which the file stores that cell as a string.
         let strings: Set<String>
+        /// For each column whose cell breaks `type` only by how it is stored or written, a type that allows the cell.
+        let fittingTypes: [String: CellType]
     }
 
     private static let maxQuotedLength = 40
@@ -35,9 +37,12 @@ struct BrokenRule {
             let strings = names.filter { split.original($0)?.storedTypes.first == .string }
             return Example(
                 location: part.example(split: table, row: row), cells: Dictionary(uniqueKeysWithValues: cells),
-                strings: strings)
+                strings: strings,
+                fittingTypes: broken.reduce(into: [:]) { $0[$1.rule.columns[0]] = $1.fittingType(in: split) })
         }
-        return all.compactMap(\.untested) + broken.map { $0.symptom(examples) }
+        let remedies = broken.map { $0.remedyInSettings(examples) }
+        let advice = advice(for: zip(broken, remedies).filter { $1 == nil }.map(\.0.rule), of: check)
+        return all.compactMap(\.untested) + zip(broken, remedies).map { $0.symptom(examples, advice: $1 ?? advice) }
     }
 
     /// The splits that violate the rule.
@@ -67,7 +72,7 @@ struct BrokenRule {
         if case .length(.word, _) = rule.condition { "words" } else { rule.name }
     }
 
-    private func symptom(_ examples: [RowAddress: Example]) -> Symptom {
+    private func symptom(_ examples: [RowAddress: Example], advice: String) -> Symptom {
         func value(_ row: RowAddress) -> String {
             let cells = rule.columns.map { examples[row]!.cells[$0] ?? "" }
             return cells.count == 1
@@ -134,11 +139,46 @@ struct BrokenRule {
         }
     }
 
-    private var advice: String {
-        RuleCheck(rule) == .gaps
-            ? "Find out whether rows were lost, or nothing was recorded at these times."
-            : "Correct the rows at their source, or drop them when you clean (\(option: .drop, "rules")). If they are "
-                + "right, change the rule."
+    /// Returns one advice for all broken rules of a check, which names their lines.
+    private static func advice(for rules: [Rule], of check: RuleCheck) -> String {
+        guard check != .gaps else { return "Find out whether rows were lost, or nothing was recorded at these times." }
+        return "Correct the rows at their source, or drop them when you clean (\(option: .drop, "rules")). If they are "
+            + "right, change the \(rules.count == 1 ? "rule" : "rules") in \(lines(of: rules))."
+    }
+
+    /// Such as "line 7 of the settings" or "lines 7 and 9 of the settings".
+    private static func lines(of rules: [Rule]) -> String {
+        let numbers = Set(rules.map(\.line)).sorted().map(String.init)
+        return "\(numbers.count == 1 ? "line" : "lines") \(Wording.series(numbers)) of the settings"
+    }
+
+    /// Returns how to change the settings if the fault is more likely theirs than the rows', and otherwise nil.
+    ///
+    /// `quorum init` of 1.1.0 wrote such rules for data that satisfied them in that release. Its files state no version.
+    private func remedyInSettings(_ examples: [RowAddress: Example]) -> String? {
+        let origin = data.settings.declared?.version == nil ? " (quorum init wrote such rules in 1.1.0)" : ""
+        if let requirement = data.settings.rules.requirement(behind: rule), rule.columns[0] == data.labelColumn,
+            case let unlabeled = splits.filter({ !data.hasLabels($0) }), unlabeled == splits
+        {
+            return
+                "If the labels of \(Wording.series(unlabeled.map { data.splits[$0].name })) are withheld on purpose, "
+                + "remove 'required: true' from \(Self.lines(of: [requirement]))\(origin). Otherwise restore them."
+        }
+        let types = shown.map { examples[$0]!.fittingTypes[rule.columns[0]] }
+        guard !types.contains(nil), let type = types.contains(.category) ? .category : types[0] else { return nil }
+        return "The values of \(subject) fit the type, but the way they are stored or written does not. If that is "
+            + "intended, write 'type: \(type.rawValue)' in \(Self.lines(of: [rule]))\(origin). Otherwise correct them "
+            + "at their source."
+    }
+
+    /// Returns a type that allows a split's first cell, if the cell's plain text would satisfy this rule about its type.
+    private func fittingType(in split: Dataset.Split) -> CellType? {
+        guard case .type = rule.condition, let name = rule.columns.first,
+            let text = RuledColumns.column(name, in: split)?.text(0), let reading = [rule].reading(of: name)
+        else { return nil }
+        let plain = Cells(Column(name: name, storage: .utf8(UTF8Column([text]))), as: reading)
+        guard Violations(of: rule, in: [(plain, false)], isTyped: true).rows.isEmpty else { return nil }
+        return split.original(name)?.storedTypes.first == .nested && reading == .text ? .text : .category
     }
 
     /// A rule that could not be tested is broken, whatever its severity.

@@ -44,12 +44,7 @@ struct RuleScan {
 
     /// The splits in which a rule can be tested. One without labels withholds them, unless they are `required`.
     func splits(of rule: Rule) -> [Int] {
-        var demandsLabels = false
-        if case .missing = rule.condition {
-            demandsLabels = data.settings.rules.contains { other in
-                if case .required(true) = other.condition { other.columns == rule.columns } else { false }
-            }
-        }
+        let demandsLabels = data.settings.rules.requirement(behind: rule) != nil
         return data.splits.indices.filter { split in
             rule.columns.allSatisfy {
                 columns.has($0, in: split) && ($0 != data.labelColumn || data.hasLabels(split) || demandsLabels)

@@ -85,6 +85,12 @@ extension [Rule] {
         return columns
     }
 
+    /// Returns the `required: true` that makes a rule on missing cells apply to splits without labels too, if any.
+    package func requirement(behind rule: Rule) -> Rule? {
+        guard case .missing = rule.condition else { return nil }
+        return first { $0.condition == .required(strict: true) && $0.columns == rule.columns }
+    }
+
     /// How the rules say that a column's cells are to be read, if they do.
     package func reading(of column: String) -> Cells.Reading? {
         let conditions = filter { $0.columns.first == column }.map(\.condition)
