@@ -1,7 +1,6 @@
 """A pytest plugin that runs a release's tests, and excuses the assertions that differences.py has marked in them."""
 
 import contextlib
-import sys
 from pathlib import Path
 from typing import get_type_hints, is_typeddict
 
@@ -9,11 +8,12 @@ import differences
 import pytest
 
 ACCEPTED = differences.read()
+# The numbers of the entries that apply to this release.
+MARKED = [int(number) for number in Path(__file__).with_name("marked.txt").read_text().split()]
 # The old client has neither today's version nor its calls.
 FOR_TODAYS_CLIENT = {
     "test_the_client_installs_alone_with_the_version_of_the_program", "test_every_call_has_its_own_method",
 }
-ADDED_TO_REPORTS = ("report.problems", "report.notes", "[drift.writing]", "[integrity.minority]", "[integrity.blocks]")
 # The differences of the running test by their numbers, each with whether its assertion has failed.
 has_failed: dict[int, bool] = {}
 
@@ -23,15 +23,17 @@ def excused(number: int):
     try:
         yield
     except (AssertionError, pytest.fail.Exception):
-        if number not in has_failed:
+        if number in has_failed:
+            has_failed[number] = True
+        elif not ACCEPTED[number].helper:
             raise
-        has_failed[number] = True
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item):
     has_failed.clear()
-    for number, difference in enumerate(ACCEPTED):
+    for number in MARKED:
+        difference = ACCEPTED[number]
         if difference.file == item.path.name and difference.test in (item.name, item.originalname):
             has_failed[number] = False
     result = yield
@@ -73,29 +75,3 @@ def unknown_fields_are_ignored_by_the_old_client(request, monkeypatch):
         return conforms(value, annotation)
 
     monkeypatch.setattr(request.module, "conforms", known_fields_conform)
-
-
-@pytest.fixture(autouse=True)
-def added_parts_of_a_report_may_differ_in_a_distributed_job(monkeypatch):
-    """The release's checks must still give the same results in parts. The notes name the new ones as skipped."""
-    if not (module := sys.modules.get("support.mapreduce")):
-        return
-    compare = module.differences
-
-    def released_differences(*arguments):
-        return (line for line in compare(*arguments) if not any(part in line for part in ADDED_TO_REPORTS))
-
-    monkeypatch.setattr(module, "differences", released_differences)
-
-
-@pytest.fixture(autouse=True)
-def added_caption_files_are_not_counted(request, monkeypatch):
-    """A release may add files. These tests expect one subtitle file in an export, and still get the split's."""
-    if request.path.name not in ("test_cuts.py", "test_speech_fit.py"):
-        return
-    rglob = Path.rglob
-
-    def released_files(folder: Path, pattern: str):
-        return (path for path in rglob(folder, pattern) if path.parent != folder / "captions")
-
-    monkeypatch.setattr(Path, "rglob", released_files)

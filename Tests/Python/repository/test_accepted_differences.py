@@ -1,4 +1,4 @@
-"""An accepted difference from the last release excuses one assertion, and nothing else."""
+"""An accepted difference from a release excuses one assertion, and nothing else."""
 
 import os
 import re
@@ -26,40 +26,76 @@ def test_other():
         "old words")
 """
 ENTRY = "wording\ntest_released.py::test_refusal\nassert message == (\nThe message has changed.\n"
+SHARING = """
+def assert_same(found):
+    assert not found
+
+def test_added():
+    assert_same(["added"])
+
+def test_also_added():
+    assert_same(["added"])
+
+def test_lost():
+    assert_same(["added", "lost"])
+
+def test_equal():
+    assert_same([])
+"""
+SHARED_ENTRY = """added-field
+test_released.py::test_added through test_released.py::assert_same
+assert not found
+A field is added.
+instead: assert set(found) <= {"added"}
+"""
 
 
-def run(folder, entry: str) -> subprocess.CompletedProcess:
+def run(folder, entry: str, tests: str = RELEASED, release: str = "new") -> subprocess.CompletedProcess:
     for name in ("accepted_differences.py", "differences.py"):
         shutil.copy(FOLDER / name, folder)
-    (folder / "differences.txt").write_text(entry)
-    (folder / "test_released.py").write_text(RELEASED)
-    command = f"{sys.executable} differences.py . && {sys.executable} -m pytest -p accepted_differences -rA"
+    (folder / "differences.txt").write_text(f"release new\n\n{entry}\nrelease old\n")
+    (folder / "Tests").mkdir()
+    (folder / "Tests/test_released.py").write_text(tests)
+    command = f"{sys.executable} differences.py {release} . && {sys.executable} -m pytest -p accepted_differences -rA"
     environment = os.environ | {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     return subprocess.run(command, shell=True, cwd=folder, env=environment, capture_output=True, text=True, check=False)
 
 
-def test_only_the_named_assertion_may_fail_and_it_has_to(tmp_path):
-    output = run(tmp_path, ENTRY).stdout
-    assert re.findall(r"^PASSED \S+::(.*)", output, re.MULTILINE) == ["test_refusal[new words-409]"]
+def passed(output: str) -> list[str]:
+    return re.findall(r"^PASSED \S+::(.*)", output, re.MULTILINE)
+
+
+@pytest.mark.parametrize("release", ["new", "old"])
+def test_only_the_named_assertion_may_fail_and_it_has_to(tmp_path, release):
+    output = run(tmp_path, ENTRY, release=release).stdout
+    assert passed(output) == ["test_refusal[new words-409]"]
     assert "3 failed" in output and "assert 500 == 409" in output and "because they hold" in output
+
+
+@pytest.mark.parametrize("witness, passing", [
+    ("test_added", ["test_added", "test_also_added", "test_equal"]), ("test_equal", ["test_added", "test_also_added"]),
+])
+def test_a_shared_assertion_is_narrowed_and_has_to_fail_in_the_named_test(tmp_path, witness, passing):
+    assert passed(run(tmp_path, SHARED_ENTRY.replace("test_added", witness), SHARING).stdout) == passing
 
 
 @pytest.mark.parametrize("entry, problem", [
     (ENTRY.replace("wording", "released-change"), "expected one of"),
     (ENTRY.replace("assert message == (\n", ""), "expected one of"),
     (ENTRY.replace("assert message", "assert text"), "has 0 such assertions"),
-], ids=["an unknown kind", "no assertion", "another assertion"])
+    (SHARED_ENTRY.partition("instead")[0], "needs a line"),
+], ids=["an unknown kind", "no assertion", "another assertion", "nothing instead"])
 def test_a_vague_entry_is_refused(tmp_path, entry, problem):
     assert problem in run(tmp_path, entry).stderr
 
 
-def test_every_entry_names_an_assertion_of_the_release(tmp_path):
-    [release] = re.findall(r"^release (\w+)", (FOLDER / "differences.txt").read_text(), re.MULTILINE)
+@pytest.mark.parametrize("release", re.findall(r"(?m)^release (\w+)", (FOLDER / "differences.txt").read_text()))
+def test_every_entry_names_an_assertion_of_the_release(tmp_path, release):
     command = ["git", "archive", release, "Tests/Python", "clients/python/tests"]
     archive = subprocess.run(command, cwd=REPOSITORY, capture_output=True, check=False)
     if archive.returncode != 0:
         pytest.skip("this clone does not have the release")
     subprocess.run(["tar", "--extract"], input=archive.stdout, cwd=tmp_path, check=True)
     done = subprocess.run(
-        [sys.executable, FOLDER / "differences.py", tmp_path], capture_output=True, text=True, check=False)
+        [sys.executable, FOLDER / "differences.py", release, tmp_path], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
