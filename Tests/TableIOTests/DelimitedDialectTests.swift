@@ -166,4 +166,17 @@ struct DelimitedDialectTests {
     func quotes(name: String, text: String, cells: [String]) throws {
         #expect(try scratch.read(name, text).texts("text") == cells)
     }
+
+    @Test("A late first quote is found at any chunk boundary", arguments: [1, 2, 3, 7])
+    func lateQuote(chunkLength: Int) throws {
+        let plain = Array(
+            ("id\ttext\n" + String(repeating: "1\t\(String(repeating: "word ", count: 200))\n", count: 1100)).utf8)
+        let late = Array("2\tit is 5\" long\r\n3\t\"a\nb\"\r\n4\t\"c\"\r\n".utf8)
+        var parser = DelimitedParser(path: "x.tsv", options: TableOptions(format: .tsv))
+        let chunks = stride(from: 0, to: late.count, by: chunkLength).map { Array(late[$0...].prefix(chunkLength)) }
+        for chunk in [plain] + chunks {
+            try chunk.withUnsafeBufferPointer { (chunk) throws(TableError) in try parser.consume(chunk) }
+        }
+        #expect(try parser.finish().texts("text").dropFirst(1100) == ["it is 5\" long", "a\nb", "c"])
+    }
 }

@@ -9,6 +9,8 @@ package struct DelimitedDialect: Equatable, Sendable {
         case lenient
         /// Quotes have no special meaning.
         case literal
+        /// No cell has started with a quote so far, so every other case gives the same cells.
+        case undecided
     }
 
     package enum LongSeparator: String, CaseIterable, Sendable {
@@ -29,6 +31,9 @@ package struct DelimitedDialect: Equatable, Sendable {
     package var quoting = Quoting.doubled
     /// Whether to skip spaces after a separator.
     package var isPadded = false
+
+    /// RFC 4180 with any separator.
+    package static func standard(separator: UInt8) -> DelimitedDialect { DelimitedDialect(separator: separator) }
 
     /// Whether to skip spaces at the start of a line.
     package var isIndented: Bool { separator == .space || separator == MultibyteSeparator.dialect.separator }

@@ -2,7 +2,8 @@ internal import QuorumCore
 
 /// A streaming parser for CSV, TSV and similar formats.
 ///
-/// It detects the dialect and the header from the first 1 MiB and applies them to the whole file.
+/// It detects the dialect and the header from the first 1 MiB and applies them to the whole file. The quoting is
+/// detected at the first quoted cell, which may come later.
 struct DelimitedParser {
     /// The initial sample size. It grows if the rows are very long.
     private static let sampleLength = 1 << 20
@@ -16,6 +17,7 @@ struct DelimitedParser {
     private var sampleLength = Self.sampleLength
     /// Nil until the layout is detected. Until then, input collects in `sample`.
     private var tokenizer: DelimitedTokenizer?
+    private var quotingDecision = QuotingDecision()
     /// Set if the separator is longer than one byte.
     private var multibyteSeparator: MultibyteSeparator?
     private var notes: [TableNote] = []
@@ -49,8 +51,7 @@ struct DelimitedParser {
 
     private mutating func read(_ chunk: UnsafeBufferPointer<UInt8>) throws(TableError) {
         guard let text = multibyteSeparator?.rewrite(chunk) else {
-            try tokenizer?.consume(chunk)
-            return
+            return try quotingDecision.pass(chunk, to: &tokenizer!)
         }
         try text.withUnsafeBufferPointer { (text) throws(TableError) in try tokenizer?.consume(text) }
     }
@@ -61,6 +62,7 @@ struct DelimitedParser {
         try multibyteSeparator?.finish().withUnsafeBufferPointer { (text) throws(TableError) in
             try tokenizer?.consume(text)
         }
+        if tokenizer != nil { try quotingDecision.finish(&tokenizer!) }
         notes += try tokenizer?.finish() ?? []
         var table = takeRows(held: 0, skipped: preamble + (tokenizer?.table.skipped ?? []))
         let preambleLength = preamble.last?.lines.last ?? 0
@@ -133,7 +135,7 @@ struct DelimitedParser {
         preamble.add(SkippedLines(.blank, line..<dataStart.line))
         var tokenizer = DelimitedTokenizer(
             path: path, dialect, layout, line: dataStart.line, offset: dataStart.offset, options: options)
-        try tokenizer.consume(UnsafeBufferPointer(rebasing: sample.bytes[dataStart.offset...]))
+        try quotingDecision.pass(UnsafeBufferPointer(rebasing: sample.bytes[dataStart.offset...]), to: &tokenizer)
         if expectedLength > sample.bytes.count {
             tokenizer.reserve(1.05 * Double(expectedLength) / Double(sample.bytes.count - dataStart.offset + 1))
         }

@@ -98,38 +98,58 @@ struct DelimitedSample {
 
     // MARK: - Quotes
 
-    /// Chooses the quoting that yields well-formed rows.
+    /// Adds the quote and the quoting to a dialect. The quoting is undecided if too little of the sample follows the
+    /// first quoted cell, or if there is no such cell.
     private func quoted(_ dialect: DelimitedDialect) -> DelimitedDialect {
-        func with(_ quoting: DelimitedDialect.Quoting, _ quote: UInt8 = .quote) -> DelimitedDialect {
-            var other = dialect
-            other.quoting = quoting
-            other.quote = quote
-            return other
+        var dialect = dialect
+        let doubled = scan(dialect, .doubled)
+        if let first = doubled.firstQuotedCell {
+            dialect.quoting =
+                isComplete || first < bytes.count / 2 ? quoting(in: dialect, doubled: doubled) : .undecided
+            return dialect
         }
+        var weka = dialect
+        weka.quote = .apostrophe
+        let apostrophes = scan(weka, .doubled)
+        let areQuotes = apostrophes.quotesAsCSV && !apostrophes.isBroken && apostrophes.quotedLineBreaks == 0
+        dialect.quoting = .undecided
+        return areQuotes && apostrophes.quotedCells > 0 ? weka : dialect
+    }
+
+    /// Chooses the quoting that yields well-formed rows. The sample must have a quoted cell.
+    func quoting(in dialect: DelimitedDialect) -> DelimitedDialect.Quoting {
+        quoting(in: dialect, doubled: scan(dialect, .doubled))
+    }
+
+    private func quoting(in dialect: DelimitedDialect, doubled: DialectStatistics) -> DelimitedDialect.Quoting {
         // In tab- and pipe-separated files, quotes are usually literal.
         let prefersLiteral = dialect.separator == .tab || dialect.separator == .pipe
-        let doubled = scan(with(.doubled))
-        guard doubled.quotedCells > 0 else {
-            let apostrophes = scan(with(.doubled, .apostrophe))
-            let areQuotes = apostrophes.quotesAsCSV && !apostrophes.isBroken && apostrophes.quotedLineBreaks == 0
-            return areQuotes && apostrophes.quotedCells > 0
-                ? with(.doubled, .apostrophe) : with(prefersLiteral ? .literal : .doubled)
+        if !doubled.isBroken {
+            if !prefersLiteral || doubled.doublesEveryInnerQuote(in: self) { return .doubled }
+            if doubled.quotedLineBreaks == 0 {
+                return doubled.quotesAsCSV || doubled.quotesByContent(in: self) ? .doubled : .literal
+            }
+        } else if doubled.hasEscapedQuotes {
+            let escaped = scan(dialect, .escaped)
+            if !escaped.isBroken, escaped.regularity >= doubled.regularity { return .escaped }
         }
-        if !doubled.isBroken, doubled.quotedLineBreaks == 0 || !prefersLiteral {
-            return with(prefersLiteral && !doubled.quotesAsCSV ? .literal : .doubled)
-        }
-        if doubled.isBroken, doubled.hasEscapedQuotes {
-            let escaped = scan(with(.escaped))
-            if !escaped.isBroken, escaped.regularity >= doubled.regularity { return with(.escaped) }
-        }
-        let literal = scan(with(.literal))
+        let literal = scan(dialect, .literal)
         // If the rows are regular with literal quotes, the writer did not quote at all.
-        let neverQuotes = literal.unclosedCells == literal.quotedCells && doubled.isBroken
+        let neverQuotes = literal.unclosedCells + literal.cutOffCells == literal.quotedCells && doubled.isBroken
+        let isOnlyIrregularElsewhere =
+            literal.isRegularAtUnclosedCells && (doubled.isBroken || literal.irregularRows <= doubled.irregularRows)
         let hasRegularRows =
             literal.regularity == .full || literal.regularity > doubled.regularity
             || dialect.separator == DelimitedDialect.noSeparator && neverQuotes
-        if literal.unclosedCells > 0, !literal.quotesHeader, hasRegularRows { return with(.literal) }
-        return with(prefersLiteral ? .lenient : .doubled)
+            || prefersLiteral && isOnlyIrregularElsewhere
+        if literal.unclosedCells > 0, !literal.quotesHeader, hasRegularRows { return .literal }
+        return prefersLiteral ? .lenient : .doubled
+    }
+
+    private func scan(_ dialect: DelimitedDialect, _ quoting: DelimitedDialect.Quoting) -> DialectStatistics {
+        var dialect = dialect
+        dialect.quoting = quoting
+        return scan(dialect)
     }
 
     private func scan(_ dialect: DelimitedDialect) -> DialectStatistics { DialectStatistics(self, dialect) }

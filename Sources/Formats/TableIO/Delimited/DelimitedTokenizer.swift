@@ -1,3 +1,4 @@
+internal import CByteScans
 internal import QuorumCore
 
 /// The state machine that splits delimited text into cells once the dialect and columns are known. It leaves
@@ -16,8 +17,8 @@ struct DelimitedTokenizer {
     }
 
     private(set) var table: RowBuilder
-    let dialect: DelimitedDialect
-    private let scanner: CellScanner
+    private(set) var dialect: DelimitedDialect
+    private var scanner: CellScanner
     private var simpleRows: SimpleRows?
     private var state = State.cellStart
     private var skipsLineFeed = false
@@ -47,6 +48,16 @@ struct DelimitedTokenizer {
         if !layout.names.contains(where: options.tracksOffsets(of:)) { simpleRows = SimpleRows(dialect, layout) }
         self.line = line
         rowLine = line
+    }
+
+    /// Whether the next byte is the first of a cell.
+    var isAtCellStart: Bool { state == .cellStart }
+
+    /// Applies `quoting` from the next cell on.
+    mutating func use(_ quoting: DelimitedDialect.Quoting) {
+        dialect.quoting = quoting
+        scanner = CellScanner(dialect)
+        simpleRows?.syntax = RowSyntax(dialect)
     }
 
     mutating func reserve(_ factor: Double) { table.reserve(factor) }

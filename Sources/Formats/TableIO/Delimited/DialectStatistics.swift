@@ -16,13 +16,19 @@ struct DialectStatistics {
     private(set) var rows: [Int] = []
     /// Cells that start with a quote.
     private(set) var quotedCells = 0
-    /// Cells that start with a quote but do not end with one. Only counted with literal quoting.
-    private(set) var unclosedCells = 0
+    /// The offset of the first cell that starts with a quote.
+    private(set) var firstQuotedCell: Int?
+    /// Cells that start with a quote and reach the end of an incomplete sample.
+    private(set) var cutOffCells = 0
     /// Line breaks inside quotes.
     private(set) var quotedLineBreaks = 0
     private(set) var hasEscapedQuotes = false
     private(set) var quotesHeader = false
 
+    /// The row of each cell that starts with a quote but does not end with one. Only filled with literal quoting.
+    private var unclosedCellRows: [Int] = []
+    /// The bytes between each pair of quotes. Empty with literal quoting.
+    private var quotedRanges: [Range<Int>] = []
     /// Separators inside quotes.
     private var embeddedSeparators = 0
     private var doubledQuotes = 0
@@ -39,6 +45,11 @@ struct DialectStatistics {
     /// A quote still open after this many bytes counts as unclosed.
     private static let maxQuotedLength = 1 << 16
 
+    /// The characters for which some writers quote a cell needlessly: DuckDB quotes for `#`, and Excel for a comma.
+    private static let quotedCharacters = Array("#,".utf8)
+
+    var unclosedCells: Int { unclosedCellRows.count }
+
     /// Whether the quoting is malformed: text follows a closing quote, or a quote is never closed.
     var isBroken: Bool { brokenCells > 0 || isOpenAtEnd }
 
@@ -47,6 +58,32 @@ struct DialectStatistics {
         embeddedSeparators > 0 || quotedLineBreaks > 0 || doubledQuotes > 0 || quotesHeader
             || quotedCells * 2 > rows.count
     }
+
+    /// Whether some cells have quotes inside, and all of those quotes are doubled in quoted cells, as CSV writers do.
+    func doublesEveryInnerQuote(in sample: DelimitedSample) -> Bool {
+        guard doubledQuotes > 0, let last = quotedRanges.last else { return false }
+        return sample.bytes[...last.upperBound].count { $0 == .quote } <= 2 * (quotedRanges.count + doubledQuotes)
+    }
+
+    /// Whether a rule explains all quotes: each quoted cell is empty, or has a character that no unquoted cell has.
+    func quotesByContent(in sample: DelimitedSample) -> Bool {
+        guard let last = quotedRanges.last else { return false }
+        // The sample may end inside a quoted cell.
+        let text = quotedRanges.count < quotedCells ? sample.bytes[..<last.upperBound] : sample.bytes[...]
+        let causes = Self.quotedCharacters.filter { character in
+            text.count { $0 == character } == quotedRanges.reduce(0) { $0 + text[$1].count { $0 == character } }
+        }
+        return quotedRanges.allSatisfy { $0.isEmpty || text[$0].contains(where: causes.contains) }
+    }
+
+    /// Whether each row with an unclosed quote has the usual number of cells, and the row after it too.
+    var isRegularAtUnclosedCells: Bool {
+        guard let cells = mostCommon?.cells else { return false }
+        return unclosedCellRows.allSatisfy { rows.dropFirst($0).prefix(2).allSatisfy { $0 == cells } }
+    }
+
+    /// The number of rows that do not have the most common cell count.
+    var irregularRows: Int { rows.count - (mostCommon?.rows ?? 0) }
 
     /// Whether the separators look like punctuation in sentences. The same count of two or more in most lines suggests
     /// a table.
@@ -105,12 +142,14 @@ struct DialectStatistics {
             let startsWithQuote = bytes[position] == dialect.quote
             if startsWithQuote {
                 quotedCells += 1
+                if firstQuotedCell == nil { firstQuotedCell = start }
                 if rows.isEmpty { quotesHeader = true }
                 if parsesQuotes {
                     guard let end = endOfQuoted(bytes, start + 1, dialect) else {
                         isOpenAtEnd = sample.isComplete || bytes.count - start > Self.maxQuotedLength
                         break
                     }
+                    quotedRanges.append(start + 1..<end - 1)
                     position = end
                 }
             }
@@ -120,8 +159,10 @@ struct DialectStatistics {
             }
             if startsWithQuote {
                 if parsesQuotes, position > rest { brokenCells += 1 }
-                if !parsesQuotes, position == start + 1 || bytes[position - 1] != dialect.quote {
-                    unclosedCells += 1
+                if position == bytes.count, !sample.isComplete {
+                    cutOffCells += 1
+                } else if !parsesQuotes, position == start + 1 || bytes[position - 1] != dialect.quote {
+                    unclosedCellRows.append(rows.count)
                     if rows.isEmpty { quotesHeader = false }
                 }
             }
@@ -171,7 +212,7 @@ struct DialectStatistics {
                 hasEscapedQuotes = true
                 if dialect.quoting == .escaped { position += 1 }
             case .backslash where dialect.quoting == .escaped: position += 1
-            case .lineFeed: quotedLineBreaks += 1
+            case .lineFeed, .carriageReturn: quotedLineBreaks += 1
             case dialect.separator: embeddedSeparators += 1
             default: break
             }
@@ -182,6 +223,6 @@ struct DialectStatistics {
 }
 
 extension UInt8 {
-    var endsLine: Bool { self == .lineFeed || self == .carriageReturn }
+    package var endsLine: Bool { self == .lineFeed || self == .carriageReturn }
     var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 }

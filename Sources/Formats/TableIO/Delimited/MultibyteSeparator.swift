@@ -93,7 +93,3 @@ struct MultibyteSeparator {
         return rest
     }
 }
-
-extension UInt8 {
-    fileprivate static let unitSeparator: UInt8 = 0x1F
-}

@@ -9,7 +9,7 @@ struct SimpleRows {
     private static let maxRows = 248
     private static let maxBytes = 1 << 18
 
-    private let syntax: RowSyntax
+    var syntax: RowSyntax
     private let width: Int
     private let header: [[UInt8]]
     private var cells: [CellSpan]
@@ -23,9 +23,7 @@ struct SimpleRows {
         guard layout.names.count > 1, !dialect.isPadded, dialect.separator < 0x80, !dialect.separator.endsLine else {
             return nil
         }
-        syntax = RowSyntax(
-            separator: dialect.separator, quote: dialect.quote, escape: CellScanner(dialect).escape,
-            has_quoting: dialect.quoting != .literal)
+        syntax = RowSyntax(dialect)
         width = layout.names.count
         header = layout.headerCells
         rowEnds = Array(repeating: 0, count: max(16, min(Self.maxRows, Self.maxCells / width)))
@@ -54,5 +52,13 @@ struct SimpleRows {
         (1..<width).allSatisfy {
             self[row, $0].count == header[$0].count && text[self[row, $0]].elementsEqual(header[$0])
         }
+    }
+}
+
+extension RowSyntax {
+    init(_ dialect: DelimitedDialect) {
+        self.init(
+            separator: dialect.separator, quote: dialect.quote, escape: CellScanner(dialect).escape,
+            has_quoting: dialect.quoting != .literal)
     }
 }
