@@ -55,6 +55,7 @@ struct CleanRules {
         isPreserved = splits.indices.map(preserved.contains)
         isUnlabeled = splits.map { data.unlabeledSplits.contains($0.name) }
         let divides = splits.count == 1 && options.divides
+        if divides { try Self.requireWholeRows(data) }
         outputs = divides ? Stratification.splits.map(\.name) : splits.map(\.name)
         training = data.trainingSplit
         maxLoss = options.maxLoss

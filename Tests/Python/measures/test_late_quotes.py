@@ -3,6 +3,7 @@
 import csv
 import gzip
 import io
+import json
 import subprocess
 from random import Random
 
@@ -11,6 +12,7 @@ import pytest
 
 from support.api_imports import send
 from support.mapreduce import Job
+from support.measure import measure, run
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
 
@@ -139,3 +141,28 @@ def test_late_backslash_escapes_are_recognised(tmp_path):
     rows = plain_rows(Random(5), SAMPLE + 50_000)
     rows[-2][1] = r'"say \"hi\", please"'
     assert cells(tmp_path, unquoted(rows, ","), "data.csv")[-2][1] == 'say "hi", please'
+
+
+@pytest.mark.parametrize("column", [1, 2])
+def test_a_file_with_torn_rows_is_divided_only_if_that_is_accepted(tmp_path, column):
+    rows = plain_rows(Random(6), 20_000)
+    rows[20][column] += "\nsent from the office"
+    path = tmp_path / "data.tsv"
+    path.write_bytes(unquoted(rows))
+    refused = clean(path, tmp_path / "out")
+    assert refused.returncode == 2 and b"could scatter the pieces of a row" in refused.stderr
+    assert not (tmp_path / "out").exists()
+    assert "reading.choices" in [check["id"] for check in measure(path, "--checks", "duplicates.exact")["checks"]]
+    assert clean(path, tmp_path / "whole", "--no-split").returncode == 0
+    settings = {"data": "data.tsv", "accept": [{"check": "reading.choices", "reason": "The rows are whole."}]}
+    (tmp_path / "quorum.yaml").write_text(json.dumps(settings))
+    run("--settings", tmp_path / "quorum.yaml", "--checks", "none", "--write-clean", tmp_path / "out")
+    assert (tmp_path / "out/train.csv").exists()
+
+
+def test_a_file_whose_rows_omit_their_last_cell_is_divided(tmp_path):
+    rows = plain_rows(Random(7), 20_000)
+    for row in rows[10::7]:
+        row.pop()
+    (tmp_path / "data.tsv").write_bytes(unquoted(rows))
+    assert clean(tmp_path / "data.tsv", tmp_path / "out").returncode == 0

@@ -13,6 +13,9 @@ enum ReadingCheck: String, CaseIterable, Check {
     /// Fewer images beside a table are figures.
     private static let minMediaFiles = 50
 
+    /// The kind of finding for a file that could as well be read in another way.
+    static let alternativesKind = "alternatives"
+
     static let ids = Set(allCases.map(\.id))
 
     var traits: Set<CheckTrait> { [] }
@@ -69,7 +72,7 @@ enum ReadingCheck: String, CaseIterable, Check {
 
     private func doubts(_ outline: DatasetOutline) -> [Symptom] {
         let account = outline.account
-        var doubts = account.doubts.map { (kind: "alternatives", text: $0) }
+        var doubts = account.doubts.map { (kind: Self.alternativesKind, text: $0) }
         let versions = account.unread.filter { $0.reason == .otherVersion }
         if !versions.isEmpty {
             let choice = "to measure them instead, name them with \(option: .train) and \(option: .test)"

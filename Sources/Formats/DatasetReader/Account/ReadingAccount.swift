@@ -28,6 +28,8 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     package internal(set) var doubts: [String] = []
     /// The parts of read files, such as sheets, that seem to hold further examples.
     package internal(set) var omissions: [Omission] = []
+    /// The files whose short rows may be the pieces of rows with unquoted line breaks.
+    package internal(set) var tornRows: [Omission] = []
     /// Whether each row is a file, so that the order and the names of the rows come from listing folders.
     package internal(set) var rowsAreFiles = false
 
@@ -45,7 +47,7 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     func adding(_ other: ReadingAccount) -> ReadingAccount {
         ReadingAccount(
             sources: sources + other.sources, unread: unread + other.unread, readBytes: readBytes + other.readBytes,
-            doubts: doubts + other.doubts, omissions: omissions + other.omissions,
+            doubts: doubts + other.doubts, omissions: omissions + other.omissions, tornRows: tornRows + other.tornRows,
             rowsAreFiles: rowsAreFiles || other.rowsAreFiles)
     }
 
@@ -74,6 +76,7 @@ extension ReadingAccount {
             omissions += notes.filter { $0.doubt == .omission }.map {
                 Omission(path: split.displayPath, message: $0.message)
             }
+            tornRows += notes.filter(\.suspectsTornRows).map { Omission(path: split.displayPath, message: $0.message) }
             doubts += notes.filter { $0.doubt == .alternative }.map { "\(split.displayPath): \($0.message)" }
         }
     }

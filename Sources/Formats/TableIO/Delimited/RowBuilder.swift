@@ -143,7 +143,7 @@ struct RowBuilder {
             if hasExtraCell { throw footnotes?.error ?? raggedRow(rows, cells: cell, line) }
             // Mechanical Turk's header ends in two columns for the requester to fill in.
             let isComplete = cell >= layout.namedCount - 2 && layout.names.suffix(2) == ["Approve", "Reject"]
-            if !isComplete { shortRows.add(row: rows, cells: cell, line: line) }
+            if !isComplete { shortRows.add(row: rows, cells: cell, of: layout.namedCount, line: line) }
         }
         if let footnotes { throw footnotes.error }
         for column in min(cell, columns.count)..<columns.count { columns[column].appendMissingCell() }
@@ -202,7 +202,9 @@ struct RowBuilder {
         var notes: [TableNote] = []
         if shortRows.count > 0 {
             notes.append(
-                .shortRows(shortRows.count, firstLine: shortRows.first.line, hasHeader: layout.hasHeader))
+                .shortRows(
+                    shortRows.count, firstLine: shortRows.first.line, hasHeader: layout.hasHeader,
+                    areTorn: shortRows.areTorn(in: rows, of: layout.namedCount)))
         }
         if longRows > 0 { notes.append(.longRows(longRows)) }
         let headers = skipped.filter { $0.reason == .repeatedHeader }.flatMap(\.lines)

@@ -59,14 +59,20 @@ extension TableNote {
         TableNote(.skippedLines, "the last row, on line \(line), was left out because it holds totals")
     }
 
-    static func shortRows(_ count: Int, firstLine: Int, hasHeader: Bool) -> TableNote {
+    static func shortRows(_ count: Int, firstLine: Int, hasHeader: Bool, areTorn: Bool) -> TableNote {
         let others: Message = hasHeader ? "the header" : "the others"
         let found: Message =
             count == 1
             ? "1 row has fewer cells than \(others), on line \(firstLine)"
             : "\(count) rows have fewer cells than \(others), the first on line \(firstLine)"
-        return TableNote(.missingCells, "\(found); the missing cells were read as empty")
+        let advice: Message = areTorn ? "; if line breaks have torn rows apart, quote the cells that hold them" : ""
+        return TableNote(
+            .missingCells, "\(found); the missing cells were read as empty\(advice)",
+            doubt: areTorn ? .alternative : nil)
     }
+
+    /// Whether the note is about short rows that may be the pieces of rows with unquoted line breaks.
+    package var suspectsTornRows: Bool { code == .missingCells && doubt == .alternative }
 
     static func longRows(_ count: Int) -> TableNote {
         TableNote(
