@@ -6,6 +6,8 @@ struct TextDecoder: ~Copyable {
     static let maxCharacterLength = 16
     /// The chunk size when tracking offsets.
     private static let trackedChunkLength = 1 << 16
+    /// ICU gives these names to IBM's tables, which lack the syllables that Windows adds.
+    private static let windowsForms = ["euc-kr": "windows-949", "cp949": "windows-949"]
 
     private let decoder: OpaquePointer
     /// The number of input bytes decoded with offset tracking.
@@ -13,7 +15,7 @@ struct TextDecoder: ~Copyable {
 
     /// Returns nil if the encoding is unknown.
     init?(_ encoding: String) {
-        guard let decoder = icu_decoder_open(encoding) else { return nil }
+        guard let decoder = icu_decoder_open(Self.windowsForms[encoding] ?? encoding) else { return nil }
         self.decoder = decoder
     }
 
