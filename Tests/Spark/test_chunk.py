@@ -53,6 +53,13 @@ def test_parquet_loads_as_audio_and_survives_a_retry(spark, talks, tmp_path):
     assert [(row["id"], (row["audio"]["bytes"], row["start"], row["end"])) for row in rows] == list(expected.items())
 
 
+def test_one_cache_serves_each_output_its_own_chunks(spark, talks, tmp_path):
+    for name in ("a.wav", "c.wav"):
+        result = chunk(talks / "day 2", tmp_path / name / "out", pattern=name, **SETTINGS)
+        loaded = datasets.load_dataset(result.out, split="train", cache_dir=tmp_path / "cache")
+        assert {source.rpartition("/")[2] for source in loaded["source"]} == {name}
+
+
 def test_webdataset_from_and_to_another_file_system(spark, talks, remote, tmp_path):
     # It is read in two pieces.
     long = tmp_path / "long.wav"

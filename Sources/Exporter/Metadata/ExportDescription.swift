@@ -1,3 +1,4 @@
+internal import Crypto
 internal import LabelStore
 internal import QuorumCore
 internal import Transcripts
@@ -36,6 +37,14 @@ struct ExportDescription {
         ]
         if let text = licensing.fileText { files.append((Licensing.fileName, Array(text.utf8))) }
         return files
+    }
+
+    /// A SHA-256 of the paths and contents of all files but the metadata. Per-example files count through their list.
+    var dataHash: String {
+        let lines =
+            shards.map { ChecksumList.line(path: $0.path, sha256: $0.sha256) }
+            + files.map { ChecksumList.line(path: $0.path, sha256: $0.sha256) }
+        return SHA256.hash(data: Array(lines.sorted().joined().utf8)).hexadecimal
     }
 
     var name: String { "\(project.name) \(version.name)" }

@@ -19,7 +19,10 @@ extension DatasetCard {
         let files = survey.nonEmptySplits.flatMap {
             ["- split: \($0.rawValue)", "  path: \(YAML.quoted(pattern($0)))"]
         }
-        return ["configs:", "- config_name: default", "  data_files:"] + YAML.indented(files + layout.loaderOptions)
+        // `datasets` caches a folder under its name and this configuration, without looking at the files.
+        let description = "description: sha256-\(export.dataHash)"
+        return ["configs:", "- config_name: default"]
+            + YAML.indented([description, "data_files:"] + files + layout.loaderOptions)
     }
 
     private func taskCategory(of kind: TaskKind) -> String {

@@ -1,5 +1,6 @@
 """Chunks as Parquet or WebDataset shards. Spark's own writers store them, so only committed tasks leave files."""
 
+import hashlib
 import json
 import tarfile
 from collections.abc import Iterable, Iterator
@@ -61,8 +62,11 @@ class Parquet:
         rows.write.options(**options).parquet((out / "data").url)
         # Spark cannot write the features into the files' footers, so `datasets` gets them from the dataset card.
         features = "".join(f"  - name: {name}\n    dtype: {kind}\n" for name, kind in RECORD_FIELDS.items())
+        # `datasets` caches a folder under its name and its card. Each file's name has the ID of its Spark job.
+        digest = hashlib.sha256(json.dumps((out / "data").sizes(), sort_keys=True).encode()).hexdigest()
         (out / "README.md").write_text(
-            "---\nconfigs:\n- config_name: default\n  data_files:\n  - split: train\n    path: data/*.parquet\n"
+            f"---\nconfigs:\n- config_name: default\n  description: sha256-{digest}\n"
+            "  data_files:\n  - split: train\n    path: data/*.parquet\n"
             f"dataset_info:\n  features:\n  - name: audio\n    dtype: audio\n{features}---\n\n"
             "Recordings, cut at their pauses by Quorum.\n"
         )
