@@ -1,5 +1,4 @@
 internal import DatasetReader
-internal import Foundation
 internal import QuorumCore
 internal import TableIO
 
@@ -43,21 +42,18 @@ enum CleanFormat: String {
 
     var isDelimited: Bool { self == .csv || self == .tsv }
 
-    /// - Parameter stem: The path without an extension.
-    /// - Returns: Notes on the columns whose types the format cannot hold.
-    func write(_ table: Table, to stem: String, csvSeparator: Unicode.Scalar) throws -> [String] {
-        let path = "\(stem).\(rawValue)"
+    var isJSON: Bool { self == .json || self == .jsonl }
+
+    /// The rows as a JSON array, as JSON Lines or as CoNLL.
+    ///
+    /// - Precondition: This is one of those formats.
+    func content(of table: Table) -> [UInt8] {
         switch self {
-        case .parquet: return try NestedParquetFile.write(table, to: path)
-        case .csv: try CSVFile.write(table, to: path, separator: csvSeparator)
-        case .tsv: try CSVFile.write(table, to: path, separator: "\t")
-        case .jsonl: try Data(Self.objects(table).flatMap { $0 + "\n".utf8 }).write(to: URL(filePath: path))
-        case .json:
-            let rows = Array(Self.objects(table).joined(separator: ",\n".utf8))
-            try Data(Array("[\n".utf8) + rows + Array("\n]\n".utf8)).write(to: URL(filePath: path))
-        case .conll: try Data(Self.sentences(table)).write(to: URL(filePath: path))
+        case .jsonl: Self.objects(table).flatMap { $0 + "\n".utf8 }
+        case .json: Array("[\n".utf8) + Array(Self.objects(table).joined(separator: ",\n".utf8)) + Array("\n]\n".utf8)
+        case .conll: Self.sentences(table)
+        case .csv, .tsv, .parquet: preconditionFailure("\(title) has a writer of its own")
         }
-        return []
     }
 
     /// Each row as a JSON object.

@@ -10,6 +10,8 @@ final class RecordCopy {
     private let relocated: [Dataset.Split]
     private let mediaColumn: String?
     private var texts: [String: SourceText] = [:]
+    /// The dialect of delimited files. It has the quoting of the files that have quoted cells.
+    private(set) var dialect: DelimitedDialect?
 
     /// Returns nil unless all files are written so much alike that one set of options reads them.
     init?(_ input: Dataset, relocated: [Dataset.Split]) throws(TableError) {
@@ -28,7 +30,14 @@ final class RecordCopy {
                 texts[file.path] = text
             }
         }
+        let dialects = input.splits.flatMap(\.files).compactMap { $0.records?.dialect }
+        let decided = dialects.filter { $0.quoting != .undecided }
+        guard Set(decided.map { $0.quoting == .lenient ? .doubled : $0.quoting }).count <= 1 else { return nil }
+        dialect = decided.first ?? dialects.first
     }
+
+    /// The number of bytes before the first record of a file with the header of split `home`.
+    func headerLength(home: Int) -> Int { texts[input.splits[home].files[0].path]!.opening.count }
 
     /// The content of a file with these rows, or nil if one of them does not fit below the header of split `home`.
     func content(of rows: [(split: Int, row: Int)], home: Int) -> [UInt8]? {
@@ -36,15 +45,12 @@ final class RecordCopy {
         let frame = texts[model.path]!
         let files = input.splits.flatMap(\.files)
         let fitting = Set(files.filter { Self.haveSameColumns($0.records, model.records) }.map(\.path))
-        let sameDialect = Set(files.filter { $0.records?.dialect == model.records?.dialect }.map(\.path))
         var content = frame.opening
         for (index, (number, row)) in rows.enumerated() {
             let split = input.splits[number]
             let path = split.file(row) ?? split.files[0].path
             var record = texts[path]!.record(split.fileRow(row))
-            guard fitting.contains(path), sameDialect.contains(path) || !record.contains(UInt8(ascii: "\"")) else {
-                return nil
-            }
+            guard fitting.contains(path) else { return nil }
             if let mediaColumn, let old = split.original(mediaColumn)?.text(row),
                 let new = relocated[number].table[mediaColumn]?.text(row), old != new
             {

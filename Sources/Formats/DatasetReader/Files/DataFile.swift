@@ -60,6 +60,9 @@ package struct DataFile: Sendable {
         return WebDatasetReader.Digest(update: { hash.update(data: $0) }, finish: { Data(hash.finalize()).hexadecimal })
     }
 
+    /// The SHA-256 of a file, in hexadecimal digits.
+    package static func sha256(of path: String) throws(DatasetError) -> String { try BackgroundFileHash.sha256(path) }
+
     /// Reads a file and computes its SHA-256, concurrently if threads allow. The digest is nil for pipes and other
     /// input that can be read only once.
     package static func read(_ path: String, options: ReadingOptions, threads: Int) throws(DatasetError) -> (
