@@ -1342,7 +1342,8 @@ CREATE TABLE training (
     megabytes INTEGER,
     result TEXT,
     result_without_quotes TEXT,
-    removed TEXT CHECK (removed IN ('deleted', 'erased'))
+    removed TEXT CHECK (removed IN ('deleted', 'erased')),
+    validation_clips INTEGER NOT NULL DEFAULT 0
 );
 
 -- Labels from people, by the model whose prediction the task had. Triggers keep it.
@@ -1408,7 +1409,7 @@ CREATE INDEX upload_expiry ON upload (expires_at);
 CREATE INDEX upload_project ON upload (project) WHERE source IS NULL;
 CREATE INDEX upload_source ON upload (source) WHERE source IS NOT NULL;
 
--- A frozen snapshot of a project's settled tasks.
+-- A frozen copy of a project's settled tasks. One that a training froze is a snapshot, and is not listed.
 CREATE TABLE version (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
@@ -1430,6 +1431,7 @@ CREATE TABLE version (
     divides_duplicates INTEGER NOT NULL DEFAULT 0,
     renewed_at INTEGER,
     is_abandoned INTEGER NOT NULL DEFAULT 0,
+    is_snapshot INTEGER NOT NULL DEFAULT 0 CHECK (is_snapshot IN (0, 1)),
     UNIQUE (project, name),
     UNIQUE (project, digest)
 );

@@ -30,7 +30,7 @@ struct TrainingController: Controller {
 
         Endpoint(
             .post, "projects/:project/trainings", name: "start_training",
-            summary: "Freeze a version, and start a job that trains and tests Whisper on it",
+            summary: "Freeze a snapshot of the labels, and start a job that trains and tests Whisper on it",
             access: .member(.curate, scopes: [.manage]),
             body: .json(TrainingDraft.self),
             response: .json(TrainingJSON.self, status: .accepted)

@@ -9,7 +9,7 @@ struct TrainingJSON: Codable, Sendable, NamedSchema {
 
     /// The ID of its job.
     let id: JobID
-    /// Its state and progress, and the version that it learns from.
+    /// Its state and progress, and the snapshot that it learns from.
     let job: JobJSON
     /// The model that it starts from.
     let baseModel: String
@@ -38,7 +38,8 @@ struct TrainingJSON: Codable, Sendable, NamedSchema {
         baseModel = training.settings.baseModel
         trainSeconds = training.train.seconds
         testSeconds = training.test.seconds
-        longClips = max(0, (version?.exampleCount ?? 0) - training.train.clips - training.test.clips)
+        let shortClips = training.train.clips + training.validationClips + training.test.clips
+        longClips = max(0, (version?.exampleCount ?? 0) - shortClips)
         estimatedSeconds = training.estimatedSeconds
         remainingSeconds = training.remainingSeconds(at: .now)
         model = training.model

@@ -17,7 +17,7 @@ struct TrainingPlanJSON: Codable, Sendable, NamedSchema {
     @Nullable var installCommand: String?
     /// The model to start from.
     let baseModel: String
-    /// The number of labeled clips of up to 30 seconds. About a fifth are held out for the test.
+    /// The number of labeled clips of up to 30 seconds. The project's test split, or else about a fifth, is held out.
     let clips: Int
     /// Their total length.
     let seconds: Double

@@ -7,10 +7,6 @@ import QuorumCore
 /// Plans and starts the training of a speech model.
 struct TrainingService: Sendable {
     private static let minClips = 5
-    private static let testShare = 0.2
-    /// Versions with the same seed and ratios inherit each other's splits. Those for training may divide a speaker, so
-    /// they do not have the default seed.
-    private static let seed: UInt64 = 8020
     private static let maxReasonLength = 500
 
     let settings: WorkerSettings
@@ -21,7 +17,7 @@ struct TrainingService: Sendable {
     func plan(for project: Project, from name: String?) async throws -> TrainingPlanJSON {
         let base = try await base(named: name, in: project.id)
         let speech = try await store.trainings.labeledSpeech(in: project.id)
-        let testClips = Int(Double(speech.clips) * Self.testShare)
+        let testClips = Int(Double(speech.clips) * TrainingSplits.defaultTestShare)
         let cost = try TrainingCost(
             TrainingDraft().settings(for: base), base: base, trainClips: speech.clips - testClips, testClips: testClips)
         var plan = TrainingPlanJSON(
@@ -39,7 +35,7 @@ struct TrainingService: Sendable {
         return plan
     }
 
-    /// Freezes a version and queues the job.
+    /// Freezes a snapshot and queues the job.
     func start(_ draft: TrainingDraft, in project: Project, by manager: User) async throws -> Training {
         let base = try await base(named: draft.baseModel, in: project.id)
         let options = try draft.settings(for: base)
@@ -51,15 +47,21 @@ struct TrainingService: Sendable {
         if let obstacle = plan.obstacle { throw Self.refusal(obstacle, in: plan) }
         try await store.trainings.requireIdle(project.id)
 
-        let version = try await store.versions.freeze(
-            project: project.id, ratios: SplitRatios(train: 1 - Self.testShare, validation: 0, test: Self.testShare),
-            seed: Self.seed, dividingGroups: true, by: manager.id, at: .now)
+        let version = try await store.versions.freezeSnapshot(of: project.id, by: manager.id, at: .now)
         let train = try await store.trainings.speech(in: .train, of: version.id)
         let test = try await store.trainings.speech(in: .test, of: version.id)
-        guard train.clips > 0, test.clips > 0 else { throw Self.refusal(.tooLittle, in: plan) }
+        let validation = try await store.trainings.speech(in: .validation, of: version.id)
+        guard train.clips > 0 else {
+            throw DomainError(
+                .conflict,
+                "All clips of up to 30 seconds are in validation or test, so there is nothing to learn from; "
+                    + "transcribe more, or freeze a version with a larger training split.")
+        }
+        guard test.clips > 0 else { throw Self.refusal(.tooLittle, in: plan) }
         let cost = TrainingCost(options, base: base, trainClips: train.clips, testClips: test.clips)
         let training = try await store.trainings.enqueue(
             options, on: version, export: export.storedJSON(), train: train, test: test,
+            validationClips: validation.clips,
             estimatedSeconds: Int(cost.seconds), by: manager.id, at: .now)
         onJobQueued()
         return training

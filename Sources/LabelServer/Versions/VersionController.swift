@@ -4,6 +4,11 @@ import LabelServices
 import LabelStore
 import QuorumCore
 
+/// What the list of versions leaves out unless it is asked for.
+private enum UnlistedVersions: String, CaseIterable, Sendable {
+    case snapshots
+}
+
 /// Dataset versions and background jobs.
 struct VersionController: Controller {
     let tag = APITag.versions
@@ -11,6 +16,7 @@ struct VersionController: Controller {
     let versions: VersionService
 
     private let limit = QueryParameter.limit(max: 1000, default: 200)
+    private let include = QueryParameter.choice("include", of: UnlistedVersions.self)
     private let before = QueryParameter.before
     private let state = QueryParameter.choice("state", of: JobState.self)
 
@@ -19,10 +25,13 @@ struct VersionController: Controller {
             .get, "projects/:project/versions", name: "list_versions",
             summary: "List a project's dataset versions",
             access: .member(.results, scopes: [.read]),
+            query: [include],
             response: .json([VersionJSON].self, under: "versions")
-        ) { _, context in
+        ) { request, context in
             let history = try await store.versions.versionHistory(of: context.project)
-            return history.versions.map { VersionJSON($0, in: history) }
+            return try history.versions(withSnapshots: request[include] == .snapshots).map {
+                VersionJSON($0, in: history)
+            }
         }
 
         Endpoint(

@@ -150,7 +150,7 @@ extension LabelStore {
         } catch {
             guard error.code == .notFound else { throw error }
             let history = try await versions.versionHistory(of: found.id)
-            let names = history.versions.flatMap { [$0.name] + history.tags(of: $0) }.joined(separator: ", ")
+            let names = history.versions().flatMap { [$0.name] + history.tags(of: $0) }.joined(separator: ", ")
             throw CommandFailure(
                 "not_found",
                 "version \"\(version)\" of \"\(found.name)\": there is no such version; "

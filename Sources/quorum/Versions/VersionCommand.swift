@@ -44,6 +44,7 @@ struct VersionOptions: ParsableArguments {
         if version.erasedCount > 0 { line += " (\(version.erasedCount) erased since)" }
         line += ", \(version.createdAt.iso8601), \(version.digest)"
         if let parent = history.parent(of: version) { line += ", parent \(parent.name)" }
+        if history.isSnapshot(version) { line += ", snapshot of a training" }
         if history.keepsSplits(version) { line += ", imported splits" }
         let tags = history.tags(of: version)
         return tags.isEmpty ? line : "\(line), tags: \(tags.joined(separator: " "))"
@@ -53,12 +54,16 @@ struct VersionOptions: ParsableArguments {
 struct VersionListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(commandName: "list", abstract: "List a project's versions.")
 
+    @Flag(help: "Also list the snapshots that trainings have learned from.")
+    var snapshots = false
+
     @OptionGroup var subject: VersionOptions
 
     func run() async throws {
         try await subject.options.withStore { store in
             let project = try await store.project(idOrName: subject.project)
-            try await subject.print(store.versions.all(of: project.id), of: store)
+            let history = try await store.versions.versionHistory(of: project.id)
+            try await subject.print(history.versions(withSnapshots: snapshots), of: store)
         }
     }
 }

@@ -5,6 +5,8 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in, more_actions
+from support.dictation import Dictation
+from support.erasure import deployment
 from support.speech_states import BASE, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
 
 OFFER = "Let Whisper write the first transcripts"
@@ -147,3 +149,18 @@ def test_whisper_is_offered_where_the_work_starts_and_a_spelling_is_replaced(sit
     expect(page.locator("#table")).to_contain_text("Sourdough is sour, though.")
     page.get_by_role("button", name="Undo").first.click()
     expect(page.locator("#table")).to_contain_text("Sour though is sour, though.")
+
+
+def test_snapshot_has_a_report_page_but_is_not_its_default(tmp_path, new_page):
+    with deployment(tmp_path, "sqlite", QUORUM_WORKERS="0") as service:
+        project = Dictation(service)
+        project.add(*([f"sentence {number}"] for number in range(5)))
+        snapshot = project.call("POST", "trainings", {})["job"]["version"]
+        page = new_page(service.visitor.base)
+        log_in(page, "lead", f"{project.root}/report?version={snapshot}")
+        expect(page.locator("#subject")).to_contain_text(f"Version {snapshot}, frozen on")
+        project.call("DELETE", f"jobs/{project.call('GET', 'trainings')['trainings'][0]['id']}")
+        assert project.freeze()["name"] == "v2"
+        assert project.call("POST", "trainings", {})["job"]["version"] == "v3"
+        page.goto(f"{project.root}/report")
+        expect(page.locator("#subject")).to_contain_text("Version v2, frozen on")

@@ -40,9 +40,9 @@ export class VersionReport {
     const [{ versions }, { jobs }] = await Promise.all([api.get(`${path}/versions`), api.get(`${path}/version-jobs`)]);
     const name = this.#query.get("version");
     const latest = versions.at(-1);
-    const version = name ? versions.find((/** @type {any} */ v) => [v.name, ...v.tags].includes(name)) : latest;
+    const version = name ? named(versions, name) ?? await this.#snapshot(name) : latest;
     if (!version) return this.#showMissing(name);
-    this.#showSubject(version, latest);
+    this.#showSubject(version, version.is_snapshot ? version : latest);
     // Whoever may label decides for themselves whether to see a version's answers.
     if (!name && may("label")) return this.#showInvitation(version);
 
@@ -53,6 +53,16 @@ export class VersionReport {
     if (job?.state !== "done" || !job.checks) return this.#showUnchecked(version, job);
     const base = this.#query.get("since") ?? version.parent;
     await this.#showReport(version, job, reports.find((each) => each.version === base && each.checks));
+  }
+
+  /**
+   * Finds the snapshot of a training, to whose report the training links if the gate has stopped it.
+   *
+   * @param {string} name
+   */
+  async #snapshot(name) {
+    const { api, path } = this.#page;
+    return named((await api.get(`${path}/versions?include=snapshots`)).versions, name);
   }
 
   /** @param {string | null} name */
@@ -195,12 +205,16 @@ export class VersionReport {
   }
 
   /**
-   * Freezes the project as it is now, with the choices of this version, and opens the new version's report.
+   * Freezes the project as it is now, with the choices of this version, and opens the new version's report. The
+   * choices of a snapshot are only for its training, so those of its parent apply.
    *
    * @param {any} version
    */
-  async #freezeAfter({ name, ratios, seed, filter, keep_splits }) {
+  async #freezeAfter(version) {
     const { api, path, project } = this.#page;
+    const { name, parent, is_snapshot: isSnapshot } = version;
+    const choices = isSnapshot ? parent && await api.get(`${path}/versions/${parent}`) : version;
+    const { ratios, seed = 0, filter, keep_splits } = choices ?? {};
     // A rounded seed would deal all groups anew.
     if (!Number.isSafeInteger(seed)) return showToast(t("report.large-seed"));
     const next = await api.post(`${path}/versions`, { ratios, seed, keep_splits, filter: filter ?? undefined });
@@ -228,4 +242,9 @@ export class VersionReport {
     const href = pageURL(this.#page.project, page, query);
     return element("a", { class: isPrimary ? "button primary" : "button", href }, text);
   }
+}
+
+/** @type {(versions: any[], name: string) => any} finds a version by its name or a tag */
+function named(versions, name) {
+  return versions.find((version) => [version.name, ...version.tags].includes(name));
 }

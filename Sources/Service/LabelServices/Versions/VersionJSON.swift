@@ -22,6 +22,8 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     let digest: String
     /// The name of the latest version with the same filter or none, at the time when this one was frozen.
     @Nullable var parent: String?
+    /// Whether a training froze it. A snapshot is listed only with `include=snapshots`, and affects no other version.
+    let isSnapshot: Bool
     /// Its other names, such as `release`.
     let tags: [String]
     /// The filter that selected the tasks, or null if the version has all. An erasure empties it.
@@ -49,6 +51,7 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
 
     package init(_ version: DatasetVersion, in history: VersionHistory, notes: [Message] = []) {
         self.notes = notes.isEmpty ? nil : notes
+        isSnapshot = history.isSnapshot(version)
         keepSplits = history.keepsSplits(version)
         id = version.id
         name = version.name

@@ -88,11 +88,11 @@ extension ErasureStore.Transaction {
         """
     }
 
-    /// SQL for the time at which a task of `source s` was first frozen in a version.
+    /// SQL for the time at which a task of `source s` was first frozen in a listed version.
     private static var firstVersion: String {
         """
         SELECT MIN(v.created_at) FROM chunk c JOIN task t ON t.chunk = c.id
-        JOIN version_example e ON e.task = t.id JOIN version v ON v.id = e.version AND v.unfinished = 0
+        JOIN version_example e ON e.task = t.id JOIN version v ON v.id = e.version AND \(ListedVersions.condition)
         WHERE c.source = s.id
         """
     }

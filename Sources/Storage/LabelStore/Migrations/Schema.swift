@@ -44,6 +44,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v88SpellingActions(db) },
         sql(v89DetectedLanguages),
         Migration { (db) throws(StoreError) in try v90CheapChecks(db) },
+        sql(v91TrainingSnapshots),
     ]
 
     /// A migration that only runs statements.

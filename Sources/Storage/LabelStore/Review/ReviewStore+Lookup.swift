@@ -55,7 +55,7 @@ extension ReviewStore {
         }
     }
 
-    /// The versions that contain each task, oldest first.
+    /// The listed versions that contain each task, oldest first.
     package func placements(of tasks: [TaskID]) async throws(StoreError) -> [TaskID: [VersionPlacement]] {
         try await read { (db) throws(StoreError) in
             var placements: [TaskID: [VersionPlacement]] = [:]
@@ -63,7 +63,7 @@ extension ReviewStore {
                 """
                 SELECT e.task, v.name, \(VersionExample.splitLookup)
                 FROM version_example e JOIN version v ON v.id = e.version
-                WHERE e.task IN \($0) AND v.unfinished = 0 ORDER BY v.id
+                WHERE e.task IN \($0) AND \(ListedVersions.condition) ORDER BY v.id
                 """
             }
             for row in rows {

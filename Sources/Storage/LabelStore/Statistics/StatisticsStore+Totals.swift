@@ -18,7 +18,7 @@ extension StatisticsStore {
             let (sources, versions, members, openFlags) = try db.one(
                 """
                 SELECT (SELECT COUNT(*) FROM source WHERE project = $1),
-                    (SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0),
+                    (SELECT COUNT(*) FROM version v WHERE v.project = $1 AND \(ListedVersions.condition)),
                     (SELECT COUNT(*) FROM membership WHERE project = $1),
                     (SELECT COUNT(*) FROM flag WHERE project = $1 AND resolved_at IS NULL)
                 """, project

@@ -32,6 +32,8 @@ package struct Training: Sendable {
     package let settings: Settings
     package let train: Speech
     package let test: Speech
+    /// The number of clips in the project's validation split, which are neither learned from nor tested on.
+    package let validationClips: Int
     package let estimatedSeconds: Int
     package let megabytes: Int?
     /// A `TrainingResult` as JSON.
@@ -60,7 +62,7 @@ extension Training: RowRecord {
     /// Columns of `training n` and `job j`.
     static let columns: ColumnList = """
         \(Job.columns), j.started_at, n.base_model, n.epochs, n.max_steps, n.learning_rate, n.train_clips, \
-        n.train_seconds, n.test_clips, n.test_seconds, n.estimated_seconds, n.megabytes, \
+        n.train_seconds, n.test_clips, n.test_seconds, n.validation_clips, n.estimated_seconds, n.megabytes, \
         COALESCE(n.result, n.result_without_quotes), n.removed
         """
     static let select = "SELECT \(columns) FROM training n JOIN job j ON j.id = n.job"
@@ -72,6 +74,7 @@ extension Training: RowRecord {
             baseModel: row.next(), epochs: row.next(), maxSteps: row.next(), learningRate: row.next())
         train = try row.next()
         test = try row.next()
+        validationClips = try row.next()
         estimatedSeconds = try row.next()
         megabytes = try row.next()
         result = try row.next()

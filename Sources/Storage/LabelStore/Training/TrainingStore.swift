@@ -39,7 +39,7 @@ package struct TrainingStore: Store {
     /// - Throws: `.conflict` if the project has an unfinished training.
     package func enqueue(
         _ settings: Training.Settings, on version: DatasetVersion, export: String, train: Training.Speech,
-        test: Training.Speech, estimatedSeconds: Int, by manager: UserID, at: Timestamp
+        test: Training.Speech, validationClips: Int, estimatedSeconds: Int, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> Training {
         try await write { (db) throws(StoreError) in
             try db.lockProject(version.project)
@@ -49,10 +49,10 @@ package struct TrainingStore: Store {
             try db.run(
                 """
                 INSERT INTO training (job, base_model, epochs, max_steps, learning_rate, train_clips, train_seconds,
-                                      test_clips, test_seconds, estimated_seconds)
-                VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+                                      test_clips, test_seconds, validation_clips, estimated_seconds)
+                VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
                 """, job, settings.baseModel, settings.epochs, settings.maxSteps, settings.learningRate, train.clips,
-                train.seconds, test.clips, test.seconds, estimatedSeconds)
+                train.seconds, test.clips, test.seconds, validationClips, estimatedSeconds)
             return try db.training(job, in: version.project)
         }
     }

@@ -70,6 +70,7 @@ struct FrozenContent {
             caveats.sampleGaps = tasks.evaluation.sampleGaps(in: splits)
         }
         if !tasks.evaluation.predicted.isEmpty { caveats.lostBounds = try db.lostBounds(in: project).keys.sorted() }
+        try db.distinguish(&digest, asSnapshot: request.isSnapshot, in: project.id)
         try db.distinguish(&digest, claiming: origin, caveats, in: project.id)
         summary = Summary(
             digest: digest.hexadecimal, parent: preview.parent, examples: tasks.count, testOrigin: origin,
@@ -113,6 +114,20 @@ extension NetstringDigest {
 }
 
 extension VersionStore.Transaction {
+    /// Keeps freezing from returning a snapshot for a listed version, or the reverse. The snapshots of Quorum 1.2.0 have
+    /// the digests of ordinary versions.
+    fileprivate func distinguish(_ digest: inout NetstringDigest, asSnapshot isSnapshot: Bool, in project: ProjectID)
+        throws(StoreError)
+    {
+        if isSnapshot {
+            digest.add("snapshot")
+        } else if let existing = try version(of: project, digest: digest.hexadecimal),
+            try !listedVersions(in: project).contains(existing.id)
+        {
+            digest.add("listed")
+        }
+    }
+
     /// Changes a digest if the version that has it says other things about the same rows. Freezing would otherwise
     /// return that version, with a promise that no longer holds.
     fileprivate func distinguish(
@@ -146,13 +161,16 @@ extension VersionStore.Transaction {
     ///
     /// A group keeps its split from the latest version that has it and has the same ratios, seed and choice about
     /// imported splits, however long ago that was.
-    /// The parent is the latest version with the same filter or none.
+    /// The parent is the latest version with the same filter or none. Both are listed versions, except that a snapshot
+    /// with splits of its own keeps those of earlier snapshots.
     func ancestry(
         of request: FreezeRequest, groups: Set<String>
     ) throws(StoreError) -> (parent: VersionID?, splits: [String: Split]) {
         var parent: VersionID?
         var splits: [String: Split] = [:]
         var unplaced = groups
+        let listed = try listedVersions(in: request.project)
+        let inheritsFromListed = request.training?.followsProject ?? true
         for row in try all(
             """
             SELECT \(DatasetVersion.columns), v.seed, v.task_filter, v.keeps_splits FROM version v
@@ -161,7 +179,9 @@ extension VersionStore.Transaction {
         {
             let (version, seed, filter, keepsSplits) = try row.decode(
                 DatasetVersion.self, String.self, String?.self, Bool.self)
-            if parent == nil, filter == nil || filter == request.filter?.json { parent = version.id }
+            let isListed = listed.contains(version.id)
+            if parent == nil, isListed, filter == nil || filter == request.filter?.json { parent = version.id }
+            guard isListed == inheritsFromListed else { continue }
             guard version.ratios == request.ratios, UInt64(seed) == request.seed, keepsSplits == request.keepsSplits
             else { continue }
             let placed = "SELECT group_name, split FROM version_group WHERE version = $1"

@@ -9,17 +9,17 @@ struct UnsplitExample {
 
 /// The splits of a new version's groups and examples.
 struct SplitPlan {
-    let groups: [String: Split]
+    private(set) var groups: [String: Split]
     /// The groups whose examples were imported with different splits, and keep them.
     private let divided: Set<String>
-    /// The examples that are in the test split whatever their group's is.
-    private var heldOut: Set<TaskID> = []
+    /// The examples that are in validation or test whatever their group's split is.
+    private var heldOut: [TaskID: Split] = [:]
 
     /// Trains on everything but the given tasks.
     init(groups: some Sequence<String>, testing tasks: Set<TaskID>) {
         self.groups = Dictionary(uniqueKeysWithValues: groups.map { ($0, .train) })
         divided = []
-        heldOut = tasks
+        heldOut = Dictionary(uniqueKeysWithValues: tasks.map { ($0, .test) })
     }
 
     /// A group with imported splits gets the earliest of them, and the ratios divide the other groups.
@@ -62,6 +62,12 @@ struct SplitPlan {
         divided = Set(imported.filter { $0.value.count > 1 && leaders[$0.key] == nil }.keys)
     }
 
+    /// Moves groups and single tasks to validation or test. Those that the plan lacks are ignored.
+    mutating func holdOut(groups heldOutGroups: [String: Split], tasks: [TaskID: Split]) {
+        for (name, split) in heldOutGroups where groups[name] != nil { groups[name] = split }
+        heldOut.merge(tasks) { _, split in split }
+    }
+
     /// Whether the test split is within a factor of two of its ratio.
     func isNear(_ ratios: SplitRatios, sizes: [String: Int]) -> Bool {
         let wanted = ratios.test * Double(sizes.values.reduce(0, +))
@@ -74,7 +80,7 @@ struct SplitPlan {
     }
 
     func split(of example: UnsplitExample) -> Split {
-        if heldOut.contains(example.task) { return .test }
+        if let split = heldOut[example.task] { return split }
         return (divided.contains(example.group) ? example.imported : nil) ?? groups[example.group] ?? .train
     }
 

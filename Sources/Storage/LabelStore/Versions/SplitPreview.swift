@@ -75,9 +75,7 @@ package struct SplitPreview: Sendable {
     func finalPlan(from db: VersionStore.Transaction) throws(StoreError) -> (splits: SplitPlan, dividesDuplicates: Bool)
     {
         let plain = plan()
-        if request.mayDivideGroups, !plain.isNear(request.ratios, sizes: tasks.groups) {
-            return (SplitPlan(groups: tasks.groups.keys, testing: tasks.tail(share: request.ratios.test)), false)
-        }
+        if let training = request.training { return (training.plan(for: tasks, from: plain), false) }
         guard let search = request.duplicateSearch, Set(plain.groups.values).count > 1 else { return (plain, false) }
         var preview = self
         try preview.readTexts(from: db)

@@ -2,8 +2,9 @@ package import QuorumCore
 
 /// A project's versions with their parents and tags.
 package struct VersionHistory: Sendable {
-    /// Oldest first.
-    package let versions: [DatasetVersion]
+    /// Oldest first, with the snapshots of trainings.
+    private let all: [DatasetVersion]
+    private let listed: Set<VersionID>
     private let versionsByID: [VersionID: DatasetVersion]
     private let tagsByVersion: [VersionID: [String]]
     private let seeds: [VersionID: String]
@@ -12,17 +13,27 @@ package struct VersionHistory: Sendable {
     private let caveats: [VersionID: VersionCaveats]
 
     init(
-        versions: [DatasetVersion], tags: [String: VersionID], seeds: [VersionID: String], filters: [VersionID: String],
+        versions: [DatasetVersion], listed: Set<VersionID>, tags: [String: VersionID], seeds: [VersionID: String],
+        filters: [VersionID: String],
         keepingSplits: Set<VersionID>, caveats: [VersionID: VersionCaveats]
     ) {
+        self.listed = listed
         self.caveats = caveats
         self.keepingSplits = keepingSplits
         self.seeds = seeds
         self.filters = filters
-        self.versions = versions
+        all = versions
         versionsByID = Dictionary(uniqueKeysWithValues: versions.map { ($0.id, $0) })
         tagsByVersion = Dictionary(grouping: tags, by: \.value).mapValues { $0.map(\.key).sorted() }
     }
+
+    /// Returns the listed versions, oldest first, and on request also the snapshots of trainings.
+    package func versions(withSnapshots: Bool = false) -> [DatasetVersion] {
+        all.filter { withSnapshots || !isSnapshot($0) }
+    }
+
+    /// Whether a training froze the version for itself.
+    package func isSnapshot(_ version: DatasetVersion) -> Bool { !listed.contains(version.id) }
 
     /// The latest version with the same filter or none, at the time when `version` was frozen.
     package func parent(of version: DatasetVersion) -> DatasetVersion? { version.parent.flatMap { versionsByID[$0] } }
@@ -43,8 +54,8 @@ package struct VersionHistory: Sendable {
 
     /// - Parameter name: A name such as `v1`, a tag, a digest, or a unique digest prefix of at least eight digits.
     package func version(named name: String) throws(StoreError) -> DatasetVersion {
-        if let version = versions.first(where: { $0.name == name || tags(of: $0).contains(name) }) { return version }
-        let matching = name.isDigestPrefix ? versions.filter { $0.digest.hasPrefix(name) } : []
+        if let version = all.first(where: { $0.name == name || tags(of: $0).contains(name) }) { return version }
+        let matching = name.isDigestPrefix ? all.filter { $0.digest.hasPrefix(name) } : []
         guard let version = matching.first else {
             throw StoreError(.notFound, "The project has no version \"\(name)\".")
         }

@@ -18,17 +18,21 @@ extension VersionStore {
     ///   - keepingSplits: Whether examples keep the splits that they were imported with (see `SplitPlan`).
     ///   - filter: Selects the tasks, if not all are wanted. The version records it.
     ///   - duplicateSearch: Finds the texts to keep in one split.
-    ///   - dividingGroups: Whether to divide groups if whole ones leave too little for training or testing.
     /// - Throws: `.conflict` if no task is settled.
     package func freeze(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false, keepingSplits: Bool = false,
         matching filter: VersionFilter? = nil, duplicateSearch: SplitPreview.DuplicateSearch? = nil,
-        dividingGroups: Bool = false, by admin: UserID, at: Timestamp
+        by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> DatasetVersion {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin,
-            at: at, duplicateSearch: duplicateSearch, mayDivideGroups: dividingGroups)
+            at: at, duplicateSearch: duplicateSearch)
+        return try await freeze(request)
+    }
+
+    func freeze(_ request: FreezeRequest) async throws(StoreError) -> DatasetVersion {
+        let (project, at) = (request.project, request.at)
         let start = ContinuousClock.now
         for _ in 0..<maxAttempts {
             try await OperationStore(database: database).finish(in: project, at: at)
@@ -115,7 +119,10 @@ struct FreezeRequest: Sendable {
     let admin: UserID
     let at: Timestamp
     var duplicateSearch: SplitPreview.DuplicateSearch?
-    var mayDivideGroups = false
+    /// Set for the snapshot of a training.
+    var training: TrainingSplits?
+
+    var isSnapshot: Bool { training != nil }
 }
 
 private enum CopiedVersion: Sendable {
@@ -164,16 +171,18 @@ extension VersionStore.Transaction {
         let finished = try run(
             """
             UPDATE version SET name = $2, digest = $3, parent = $4, examples = $5, task_filter = $6, created_at = $7,
-                keeps_splits = $8, contested = $9, test_origin = $10, unfinished = 0
+                keeps_splits = $8, contested = $9, test_origin = $10, is_snapshot = $11, unfinished = 0
             WHERE id = $1 AND is_abandoned = 0
             """, id, name, summary.digest, summary.parent, summary.examples, request.filter?.json, request.at,
-            request.keepsSplits, request.filter == nil ? contested : 0, summary.testOrigin.rawValue)
+            request.keepsSplits, request.filter == nil ? contested : 0, summary.testOrigin.rawValue, request.isSnapshot)
         guard finished == 1 else { return nil }
         try insert(summary.caveats, of: id)
-        try enqueueWebhookEvent(
-            .versionFrozen, in: request.project,
-            WebhookEventData().with("version", name).with("digest", summary.digest)
-                .with("examples", Int64(summary.examples)), at: request.at)
+        if !request.isSnapshot {
+            try enqueueWebhookEvent(
+                .versionFrozen, in: request.project,
+                WebhookEventData().with("version", name).with("digest", summary.digest)
+                    .with("examples", Int64(summary.examples)), at: request.at)
+        }
         audit("version.frozen", "version \(id)", detail: "\(name) \(summary.digest)", by: request.admin, at: request.at)
         return try version(of: request.project, digest: summary.digest)
     }

@@ -3,7 +3,7 @@ internal import CoreAlgorithms
 package import QuorumCore
 
 extension VersionStore {
-    /// Returns the project's versions, oldest first.
+    /// Returns the project's versions, oldest first, with the snapshots of trainings.
     package func all(of project: ProjectID) async throws(StoreError) -> [DatasetVersion] {
         try await read { (db) throws(StoreError) in try db.versions(of: project) }
     }
@@ -19,7 +19,7 @@ extension VersionStore {
     package func versionHistory(of project: ProjectID) async throws(StoreError) -> VersionHistory {
         try await read { (db) throws(StoreError) in
             try VersionHistory(
-                versions: db.versions(of: project),
+                versions: db.versions(of: project), listed: db.listedVersions(in: project),
                 tags: db.all("SELECT name, version FROM version_tag WHERE project = $1", project).decodeDictionary(),
                 seeds: db.all("SELECT id, seed FROM version WHERE project = $1", project).decodeDictionary(),
                 filters: db.all(

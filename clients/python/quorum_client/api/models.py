@@ -491,7 +491,7 @@ class ModelsAPI(Resource):
         return cast(ListTrainingsResponse, response.body)
 
     def start_training(self, project: int, body: StartTrainingRequest) -> Training:
-        """Freeze a version, and start a job that trains and tests Whisper on it.
+        """Freeze a snapshot of the labels, and start a job that trains and tests Whisper on it.
 
         `POST /api/v1/projects/{project}/trainings`
         Project members with one of these roles: manager, owner. API tokens need the scope manage.

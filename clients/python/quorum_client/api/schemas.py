@@ -2100,6 +2100,7 @@ class _VersionRequired(TypedDict):
     erased: int
     examples: int
     filter: TaskFilter | None
+    is_snapshot: bool
     keep_splits: bool
     missing_from_sample: list[SampleGap]
     name: str

@@ -201,13 +201,13 @@ class VersionsAPI(Resource):
         response = self._transport.request("GET", f"/api/v1/projects/{project}/version-jobs")
         return cast(ListVersionJobsResponse, response.body)
 
-    def list_versions(self, project: int) -> ListVersionsResponse:
+    def list_versions(self, project: int, *, include: Literal["snapshots"] | None = None) -> ListVersionsResponse:
         """List a project's dataset versions.
 
         `GET /api/v1/projects/{project}/versions`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
         """
-        response = self._transport.request("GET", f"/api/v1/projects/{project}/versions")
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/versions", query={"include": include})
         return cast(ListVersionsResponse, response.body)
 
     def freeze_version(self, project: int, body: FreezeVersionRequest) -> Version:

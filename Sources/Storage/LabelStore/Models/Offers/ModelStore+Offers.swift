@@ -79,10 +79,7 @@ extension ModelStore {
                 db.all(
                     """
                     SELECT group_name FROM version_group
-                    WHERE split <> 'train' AND version IN (
-                        SELECT id FROM version WHERE project = $1 AND unfinished = 0 AND id >= (
-                            SELECT COALESCE(MAX(id), 0) FROM version
-                            WHERE project = $1 AND unfinished = 0 AND task_filter IS NULL))
+                    WHERE split <> 'train' AND version IN (\(ListedVersions.current()))
                     """, project.id
                 ).decodeAll(String.self))
             var after = TaskID(0)
