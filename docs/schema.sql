@@ -492,6 +492,17 @@ CREATE TABLE former_language (
     PRIMARY KEY (source, last_version)
 );
 
+-- The transcripts that an answer, a decision or a label had before an action replaced a spelling in them.
+CREATE TABLE former_spelling (
+    task INTEGER NOT NULL REFERENCES task (id),
+    task_action INTEGER NOT NULL REFERENCES task_action (id),
+    table_name TEXT NOT NULL,
+    row_id INTEGER NOT NULL,
+    transcripts TEXT NOT NULL,
+    label_decided_at INTEGER NOT NULL,
+    PRIMARY KEY (task, task_action, table_name, row_id)
+);
+
 -- The known answer to a gold task. The latest row counts.
 CREATE TABLE gold (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -980,7 +991,7 @@ CREATE TABLE relabeled_prediction (
     PRIMARY KEY (prediction, version)
 );
 
--- The progress of rewriting answers after labels were renamed or merged.
+-- The progress of rewriting answers after labels were renamed or merged. Replacing a spelling adds finished rows.
 CREATE TABLE relabeling (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),

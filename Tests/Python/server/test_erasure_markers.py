@@ -89,6 +89,9 @@ def transcribe(service: Deployment, model_url: str) -> str:
     replaces = service.call("GET", f"/tasks/{tasks[0]}")["consensus"]["label"]
     service.call("POST", f"/tasks/{tasks[0]}/corrections", draft | {"replaces": replaces, "label": f"{SPEAKER} again"})
     service.call("POST", f"/tasks/{tasks[1]}/adjudication", draft | {"action": "decide", "label": SPEAKER})
+    spelling = {"find": SPEAKER, "replacement": f"{SPEAKER}e"}
+    respelling = {"action": "replace_spelling", "spelling": spelling, "tasks": [tasks[1]]}
+    service.call("POST", f"{root}/task-actions", respelling)
     returned = service.call("GET", f"/tasks/{tasks[2]}")["annotations"][1]["id"]
     service.call("POST", f"{root}/annotations/{returned}/return", {"remark": f"That is {SPEAKER}"})
     [group] = service.call("POST", f"{root}/groups", {"basis": "answer"})["groups"]

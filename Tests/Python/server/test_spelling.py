@@ -5,6 +5,7 @@ import json
 import pytest
 
 from support.cuts import bursts, download
+from support.dictation import Dictation
 from support.erasure import deployment
 from support.meetings import Meetings
 from support.review import refused
@@ -80,12 +81,72 @@ def test_answers_stay_and_undo_restores_the_label_unless_it_was_corrected_since(
     result = replace(project, CELADON)
     after = detail(crew, first)
     assert [answer["answer"] for answer in after["annotations"]] == ["a sell it on bowl"]
-    assert (after["consensus"]["method"], after["consensus"]["support"]) == ("adjudicated", 0)
+    assert after["consensus"] == before["consensus"] | {"label": "a celadon bowl"}
     crew.call("lead", "POST", f"/tasks/{second}/corrections", {"label": "celadon glaze", "replaces": "celadon again"})
     undone = project.call("lead", "DELETE", f"/task-actions/{result['id']}")
     assert (undone["undone"], unchanged(undone)) == (1, {"changed_since": 1})
     assert detail(crew, first)["consensus"] == before["consensus"]
     assert detail(crew, second)["consensus"]["label"] == "celadon glaze"
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("database", ["sqlite", "postgres"])
+def test_method_support_and_accuracy_outlast_respelling_freezing_and_undo(tmp_path, database):
+    with deployment(tmp_path, database) as service:
+        project = Dictation(service, policy="2/3", match="word")
+        *_, corrected = project.add(
+            ["ask Katherine today", "Ask katherine today."],
+            ["Katherine has one", "Katherine had won", "Katherine had one"],
+            ["nobody else", "nobody else"], ["Katherine sings", "Katherine sings"])
+        correction = {"label": "Katherine swims", "replaces": "Katherine sings"}
+        service.call("POST", f"/tasks/{corrected}/corrections", correction)
+
+        def state() -> tuple[list[str], dict]:
+            """The labels, and all that must not change with them."""
+            tasks, version = project.tasks(), project.freeze()["name"]
+            rows = project.export(version, "--columns", "all").values()
+            return [task["consensus"]["label"] for task in tasks], {
+                "labels": [task["consensus"] | {"label": None} for task in tasks],
+                "typed": [[answer["answer"] for answer in task["annotations"]] for task in tasks],
+                "annotators": project.call("GET", "quality")["annotators"],
+                "rows": [(row["id"], row["split"], row["agreement"], row["weight"]) for row in rows],
+                "agreed": list(project.export(version, "--min-agreement", "0.75"))}
+
+        def respell(find: str, replacement: str) -> int:
+            spelling = {"find": find, "replacement": replacement, "match_case": True}
+            result = project.call("POST", "task-actions", action(spelling))
+            assert result["changed"] == 3
+            return result["id"]
+
+        labels, standing = state()
+        frozen = project.export("v1", "--columns", "all")
+        first = respell("Katherine", "Catherine")
+        assert state() == ([label.replace("Katherine", "Catherine") for label in labels], standing)
+        second = respell("Catherine", "Cathryn")
+        assert state() == ([label.replace("Katherine", "Cathryn") for label in labels], standing)
+        assert project.export("v1", "--columns", "all") == frozen
+
+        assert unchanged(project.call("DELETE", f"task-actions/{first}")) == {"changed_since": 3}
+        assert [project.call("DELETE", f"task-actions/{each}")["undone"] for each in (second, first)] == [3, 3]
+        assert state() == (labels, standing)
+        assert project.freeze()["name"] == "v1"
+
+
+def test_new_spelling_outlasts_its_authors_and_the_undoing_of_an_earlier_correction(crew):
+    project = crew.recording(2, "1/1")
+    served = project.answer("ann", "sell it on bowl")
+    task = served["task"]["id"]
+    correction = {"label": "sell it on vase", "replaces": "sell it on bowl"}
+    decision = crew.call("lead", "POST", f"/tasks/{task}/corrections", correction)["adjudication"]["id"]
+    replace(project, CELADON)
+    crew.call("lead", "DELETE", f"/adjudications/{decision}")
+    assert [detail(crew, task)["consensus"][field] for field in ("label", "support")] == ["celadon bowl", 1]
+
+    other = project.answer("ann", "sell it on cup")
+    replace(project, CELADON)
+    with refused(409, ""):
+        project.send("ann", "PUT", other, "sell it on mug")
+    assert detail(crew, other["task"]["id"])["consensus"]["label"] == "celadon cup"
 
 
 def test_private_tasks_and_a_models_labels_are_left_and_counted(crew):

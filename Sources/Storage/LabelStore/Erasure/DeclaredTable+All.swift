@@ -223,6 +223,7 @@ extension DeclaredTable {
                     """),
             .set("note = ''", with: .user, where: "expert = $1 AND note <> ''")),
         DeclaredTable("task_action_item", [.nothingPersonal: "outcome"], deleteWithTasks),
+        DeclaredTable("former_spelling", [.item: "transcripts", .nothingPersonal: "table_name"], deleteWithTasks),
         DeclaredTable("task_action_skip", [:], deleteWithTasks),
         DeclaredTable("spot_check", [.nothingPersonal: "method"], deleteWithTasks),
         DeclaredTable("replaced_label", [.item: "label answer_key", .nothingPersonal: "method"], deleteWithTasks),

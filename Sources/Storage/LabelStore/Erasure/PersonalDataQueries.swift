@@ -48,6 +48,12 @@ enum PersonalDataQueries {
             "uncounted answer", "u.task u.answer u.reason u.submitted_at",
             "FROM uncounted_answer u WHERE u.annotator = $1 ORDER BY u.id"),
         Query(
+            "answer before respelling", "f.task f.transcripts",
+            """
+            FROM annotation a JOIN former_spelling f ON f.task = a.task AND f.table_name = 'annotation' AND f.row_id = a.id
+            WHERE a.annotator = $1 ORDER BY a.id, f.task_action
+            """),
+        Query(
             "remark", "r.task r.annotator r.reviewer r.remark r.created_at",
             "FROM answer_return r WHERE r.annotator = $1 OR r.reviewer = $1 ORDER BY r.id"),
         Query("flag", "f.task f.id f.reason f.created_at", "FROM flag f WHERE f.author = $1 ORDER BY f.id"),
@@ -127,6 +133,12 @@ enum PersonalDataQueries {
         Query(
             "replaced label", "r.task r.label r.method r.decided_at",
             "\(tasks) JOIN replaced_label r ON r.task = t.id \(isSpeaker) ORDER BY r.correction"),
+        Query(
+            "former spelling", "f.task f.transcripts",
+            """
+            \(tasks) JOIN former_spelling f ON f.task = t.id \(isSpeaker)
+            ORDER BY f.task, f.task_action, f.table_name, f.row_id
+            """),
         Query(
             "earlier label", "r.task r.label r.method r.decided_at",
             "\(tasks) JOIN settled_part r ON r.task = t.id \(isSpeaker) ORDER BY r.task"),

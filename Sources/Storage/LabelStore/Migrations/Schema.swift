@@ -45,6 +45,7 @@ enum Schema {
         sql(v89DetectedLanguages),
         Migration { (db) throws(StoreError) in try v90CheapChecks(db) },
         sql(v91TrainingSnapshots),
+        sql(v92FormerSpellings),
     ]
 
     /// A migration that only runs statements.

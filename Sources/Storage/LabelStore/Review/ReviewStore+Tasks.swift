@@ -84,7 +84,7 @@ extension ReviewStore.Transaction {
         let arguments = arguments + [limit]
         let rows = try query(
             "SELECT \(Annotation.columns) FROM annotation a WHERE a.task IN (\(page)) ORDER BY a.id", arguments)
-        let annotations = Dictionary(grouping: try joiningRounds(rows.decodeAll(Annotation.self)), by: \.task)
+        let annotations = Dictionary(grouping: try joiningRounds(asTyped(rows.decodeAll(Annotation.self))), by: \.task)
         let reopened = try query("SELECT task FROM settled_part WHERE task IN (\(page))", arguments)
         let earlierLabels = try earlierLabels(of: reopened.decodeAll())
         var details: [TaskDetail] = []

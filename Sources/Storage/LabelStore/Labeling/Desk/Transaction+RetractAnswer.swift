@@ -10,6 +10,7 @@ private let changeableCount = 50
 private let isReviewed = """
     (EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.undone_at IS NULL AND o.action <> 'more_votes')
      OR EXISTS (SELECT 1 FROM spot_check k WHERE k.task = t.id AND k.checked_at IS NOT NULL)
+     OR \(Respelling.hasChangedLabel)
      OR EXISTS (SELECT 1 FROM consensus d WHERE d.task = t.id
                 AND d.method IN ('\(ConsensusLabel.adjudicated)', '\(ConsensusLabel.predicted)')))
     """
@@ -219,6 +220,7 @@ extension LabelingStore.Transaction {
             UncountedAnswer(
                 annotator: annotation.annotator, answer: annotation.answer, reason: reason,
                 submittedAt: annotation.submittedAt, recordedAt: at), to: questions, of: task)
+        try forgetFormerSpellings(of: annotation)
         guard !task.isGold else { return }
         // The label goes first, because its tally depends on the answers behind it (see `Schema.v33Tallies`).
         try run("DELETE FROM consensus WHERE task = $1", task.id)

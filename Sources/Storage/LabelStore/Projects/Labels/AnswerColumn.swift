@@ -16,11 +16,11 @@ struct AnswerColumn: Hashable {
     static let predictions = AnswerColumn(table: "prediction", name: "label", versionTable: "version_prediction")
     static let gold = AnswerColumn(table: "gold", name: "answer")
     static let labels = AnswerColumn(table: "consensus", name: "label", id: "task")
+    static let settledParts = AnswerColumn(table: "settled_part", name: "label", id: "task")
+    static let replacedLabels = AnswerColumn(table: "replaced_label", name: "label", id: "correction")
 
     static let all = [
-        answers, decisions, predictions, gold, labels,
-        AnswerColumn(table: "settled_part", name: "label", id: "task"),
-        AnswerColumn(table: "replaced_label", name: "label", id: "correction"),
+        answers, decisions, predictions, gold, labels, settledParts, replacedLabels,
         AnswerColumn(table: "uncounted_answer", name: "answer", key: nil),
         AnswerColumn(table: "answer_return", name: "answer", key: nil),
     ]

@@ -69,6 +69,13 @@ extension ProjectReading {
             field: "labels")
     }
 
+    /// Records a finished relabeling for answers that something else has rewritten in place. A freeze that is under way
+    /// then starts again, and cached statistics are computed anew.
+    func recordRewrittenAnswers(in project: ProjectID, by actor: UserID, at: Timestamp) throws(StoreError) {
+        try run(
+            "INSERT INTO relabeling (project, manager, merges, finished_at) VALUES ($1, $2, 0, $3)", project, actor, at)
+    }
+
     func lastRelabeling(in project: ProjectID) throws(StoreError) -> Int64 {
         try fetchOne("SELECT COALESCE(MAX(id), 0) FROM relabeling WHERE project = $1", project)
     }

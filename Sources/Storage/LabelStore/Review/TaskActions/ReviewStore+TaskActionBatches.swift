@@ -78,6 +78,9 @@ extension ReviewStore.Transaction {
                 "UPDATE task_action_item SET outcome = $3, adjudication = $4 WHERE task_action = $1 AND task = $2", id,
                 item.task, item.outcome, item.adjudication)
         }
+        if action.kind == .replaceSpelling, !results.isEmpty {
+            try recordRewrittenAnswers(in: project.id, by: action.actor, at: at)
+        }
         if let first = items.first, let last = items.last {
             try run("UPDATE task_action SET last_task = $2 WHERE id = $1", id, last.task)
             audit(

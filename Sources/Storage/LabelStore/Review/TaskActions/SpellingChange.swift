@@ -22,6 +22,8 @@ package struct SpellingChange: Sendable {
         pattern = find.map { $0.folded(keepingCase: matchesCase) }
     }
 
+    var ignoringCase: SpellingChange { SpellingChange(find: find, replacement: replacement, matchesCase: false) }
+
     /// - Complexity: O(*n*) in the length of the text, for spellings of a bounded length.
     func applied(to text: String) -> String {
         let characters = Array(text)

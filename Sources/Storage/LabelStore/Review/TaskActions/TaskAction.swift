@@ -9,7 +9,7 @@ package struct TaskAction: Sendable {
         case moreVotes = "more_votes"
         /// Offers open tasks again to those who skipped them.
         case serveAgain = "serve_again"
-        /// Corrects the transcripts that have a spelling.
+        /// Changes a spelling in settled transcripts, and in the answers behind them.
         case replaceSpelling = "replace_spelling"
     }
 
@@ -54,7 +54,7 @@ package struct TaskAction: Sendable {
         case changedSince = "changed_since"
         /// The task has no label with the spelling that is replaced.
         case noMatch = "no_match"
-        /// Its label is a model's. As a correction, it would count as a person's although nobody has checked it.
+        /// Its label is a model's. It has to stay equal to the prediction that was accepted.
         case labeledByModel = "labeled_by_model"
     }
 

@@ -48,27 +48,37 @@ extension ReviewStore.Transaction {
     private func replaceSpelling(
         in task: LockedTask, _ action: RunningTaskAction, in project: Project, at: Timestamp
     ) throws(StoreError) -> Change {
-        guard let current = try storedLabel(of: task.id),
-            let text = SpellingChange(json: action.label)?.applied(toLabel: current.text, of: project.form)
+        try convertPendingAnswers(to: [task.id], in: project)
+        guard let current = try storedLabel(of: task.id), let change = SpellingChange(json: action.label),
+            let text = change.applied(toLabel: current.text, of: project.form)
         else { return .failure(.noMatch) }
         if let reason = try SpellingChange.obstacle(method: current.method, isWithheld: isWithheld(task.id)) {
             return .failure(reason)
         }
-        return try label(task, as: text, action, in: project, at: at)
+        guard let label = try validLabel(text, for: task, in: project) else { return .failure(.invalidLabel) }
+        let respelling = Respelling(change, from: current.text, to: label, of: project.form)
+        guard respelling.applied(to: current.text) != current.text else { return .failure(.noMatch) }
+        try respell(current, by: respelling, with: action.id, in: project, at: at)
+        return .success((.changed, nil))
+    }
+
+    /// Returns the canonical form of a label, or nil if the label does not fit the task.
+    private func validLabel(_ text: String, for task: LockedTask, in project: Project) throws(StoreError) -> String? {
+        do {
+            let label = try canonicalAnswer(text, as: .label, to: task.id, in: project)
+            _ = try project.key(ofLabel: label)
+            return label
+        } catch {
+            guard error.code == .invalid else { throw error }
+            return nil
+        }
     }
 
     private func label(
         _ task: LockedTask, as text: String, _ action: RunningTaskAction, in project: Project, at: Timestamp
     ) throws(StoreError) -> Change {
         guard try !isWithheld(task.id) else { return .failure(.withheld) }
-        let label: String
-        do {
-            label = try canonicalAnswer(text, as: .label, to: task.id, in: project)
-            _ = try project.key(ofLabel: label)
-        } catch {
-            guard error.code == .invalid else { throw error }
-            return .failure(.invalidLabel)
-        }
+        guard let label = try validLabel(text, for: task, in: project) else { return .failure(.invalidLabel) }
         let request = AdjudicationInput(.write(label), note: action.note)
         guard let current = try storedLabel(of: task.id) else {
             if project.adjudication.experts > 1 { try markStarted(task.id) }

@@ -19,7 +19,7 @@ extension ReviewStore.Transaction {
             else { continue }
             var result = TaskAction.Outcome.cancelled.rawValue
             if outcome != .pending {
-                let isUndone = try undo(item, of: action, on: task, at: at)
+                let isUndone = try undo(item, of: action, on: task, in: project, at: at)
                 if isUndone { changed.append(task) }
                 result = isUndone ? TaskAction.Outcome.undone.rawValue : TaskAction.Reason.changedSince.rawValue
             }
@@ -30,9 +30,14 @@ extension ReviewStore.Transaction {
     }
 
     private func undo(
-        _ item: TaskActionItem, of action: RunningTaskAction, on task: LockedTask, at: Timestamp
+        _ item: TaskActionItem, of action: RunningTaskAction, on task: LockedTask, in project: Project, at: Timestamp
     ) throws(StoreError) -> Bool {
-        guard let id = item.adjudication else { return try restoreSkips(of: task, endedBy: action.id) }
+        // Quorum 1.2.0 stored a respelling as a correction, so such an item has an adjudication.
+        guard let id = item.adjudication else {
+            return try action.kind == .replaceSpelling
+                ? undoRespelling(of: task.id, by: action.id, in: project, at: at)
+                : restoreSkips(of: task, endedBy: action.id)
+        }
         let (kind, undoneAt, withdrawnBy) = try one(
             "SELECT action, undone_at, taken_back_by FROM adjudication WHERE id = $1", id
         ).decode(Adjudication.Action.self, Timestamp?.self, AdjudicationID?.self)
