@@ -68,8 +68,9 @@ package struct LabelStore: Sendable {
         return names.first { $0 != "UTF8" }
     }
 
-    /// - Parameter intoOneFile: Whether to checkpoint an SQLite database so that its main file can be copied alone.
-    ///   Avoid this while another process uses the database, because it blocks writers.
+    /// Closes the database. Once the last process has done so, an SQLite database is all in its main file.
+    ///
+    /// - Parameter intoOneFile: Whether to wait for other connections until that is so. It blocks their writes.
     package func close(intoOneFile: Bool = false) async {
         if intoOneFile { await database.engine.checkpoint() }
         await database.engine.close()

@@ -188,8 +188,9 @@ final class SQLiteEngine: Engine {
         await withCheckedContinuation { continuation in
             DispatchQueue.global().async { [pool, lookups, log] in
                 lookups.close()
-                log.shrink(beforeClosing: pool)
+                log.finishCopying()
                 try? pool.close()
+                log.mergeAfterClosing()
                 continuation.resume()
             }
         }

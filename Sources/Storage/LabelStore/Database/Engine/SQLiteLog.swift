@@ -14,6 +14,8 @@ final class SQLiteLog: Sendable {
     private static let maxIdleBytes: Int64 = 32 << 20
     /// SQLite truncates the log inside a commit, and a file system takes about a millisecond to free a megabyte.
     private static let bytesFreedPerCommit: Int64 = 8 << 20
+    /// The seconds that a closing process waits for another one's checkpoint.
+    private static let mergePatience: TimeInterval = 2
 
     private let path: String
     private let copiedPages = Atomic<Int32>(0)
@@ -81,17 +83,30 @@ final class SQLiteLog: Sendable {
         queue.sync { copier.withLock { $0 = nil } }
     }
 
-    /// Empties a large log, unless another process is using it. Whoever opens the database next would read all of it.
-    func shrink(beforeClosing pool: DatabasePool) {
-        finishCopying()
+    /// Copies the log into the database file, without making a writer in another process wait. Call it once this
+    /// process has closed its other connections.
+    ///
+    /// SQLite does that itself, and deletes the log, only if the last connection to close can write. A pool closes its
+    /// readers last.
+    func mergeAfterClosing() {
         var file = stat()
-        guard stat(pool.path + "-wal", &file) == 0, file.st_size > Self.maxIdleBytes else { return }
-        pool.writeWithoutTransaction { database in
-            guard let connection = database.sqliteConnection else { return }
+        guard stat(path, &file) == 0, stat(path + "-wal", &file) == 0 else { return }
+        var configuration = Configuration()
+        configuration.busyMode = .timeout(Self.mergePatience)
+        guard let last = try? DatabaseQueue(path: path, configuration: configuration) else { return }
+        defer { try? last.close() }
+        last.writeWithoutTransaction { database in
+            let connection = database.sqliteConnection
             sqlite3_busy_handler(connection, nil, nil)
-            // A passive checkpoint does the copying without blocking writers.
-            _ = try? database.checkpoint(.passive)
-            _ = try? database.checkpoint(.truncate)
+            // A checkpoint that another process has begun may lack this one's last commits.
+            let deadline = Date(timeIntervalSinceNow: Self.mergePatience)
+            while sqlite3_wal_checkpoint_v2(connection, nil, SQLITE_CHECKPOINT_PASSIVE, nil, nil) == SQLITE_BUSY,
+                Date() < deadline
+            {
+                usleep(2000)
+            }
+            // Whoever opens the database next would read all of a large log.
+            if file.st_size > Self.maxIdleBytes { _ = try? database.checkpoint(.truncate) }
         }
     }
 }
