@@ -21,8 +21,15 @@ package enum Server {
     ) async throws {
         OpenFileLimit.raise()
         let data = DataDirectory(path: settings.work.data)
-        try prepare(settings)
-        let lock = try DataLock(data, as: settings.work.database == nil ? .soleServer : .server)
+        func lockFolder() throws -> DataLock {
+            try prepare(settings)
+            return try DataLock(data, as: settings.work.database == nil ? .soleServer : .server)
+        }
+        // A refused start must leave nothing behind, so a new folder is created only after the checks.
+        let existingLock = try data.isInitialised ? lockFolder() : nil
+        try checkAddress(of: settings)
+        try await settings.work.checkBeforeStarting()
+        let lock = try existingLock ?? lockFolder()
         defer { withExtendedLifetime(lock) {} }
         try await LabelStore.open(settings.work.location).closing { database in
             do {
@@ -39,6 +46,26 @@ package enum Server {
             } catch {
                 throw ServerError(error, settings: settings)
             }
+        }
+    }
+
+    /// Binds the address for a moment, without accepting connections.
+    private static func checkAddress(of settings: ServerSettings) throws {
+        do {
+            try SocketAddress.makeAddressResolvingHost(settings.host, port: settings.port).withSockAddr {
+                address, size in
+                let probe = socket(Int32(address.pointee.sa_family), Int32(SOCK_STREAM.rawValue), 0)
+                guard probe >= 0 else { throw IOError(errnoCode: errno, reason: "socket") }
+                defer { close(probe) }
+                // Like the server, ignore the connections that a stopped one has left.
+                var isOn: Int32 = 1
+                setsockopt(probe, SOL_SOCKET, SO_REUSEADDR, &isOn, socklen_t(MemoryLayout<Int32>.size))
+                guard bind(probe, address, socklen_t(size)) == 0 else {
+                    throw IOError(errnoCode: errno, reason: "bind")
+                }
+            }
+        } catch {
+            throw ServerError(error, settings: settings)
         }
     }
 

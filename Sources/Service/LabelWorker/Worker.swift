@@ -16,9 +16,10 @@ package enum Worker {
         _ settings: WorkerSettings, logger: Logger, announce: @escaping @Sendable () -> Void
     ) async throws {
         let data = DataDirectory(path: settings.data)
-        if settings.isStateless { try data.prepare() }
         do {
             try await openStore(settings, data: data, logger: logger).closing { database in
+                try await settings.checkBeforeStarting()
+                if !data.isInitialised || settings.isStateless { try data.prepare() }
                 let lock = try DataLock(data, as: .worker)
                 defer { withExtendedLifetime(lock) {} }
                 try await settings.withMedia(of: database, logger: logger) { store, media in
@@ -42,6 +43,8 @@ package enum Worker {
         while true {
             do {
                 if !settings.isStateless { try data.check() }
+                // Opening an SQLite file would create it.
+                guard try await settings.location.schemaState() != .missing else { throw settings.missingDatabaseError }
                 return try await LabelStore.open(settings.location, migrating: false)
             } catch {
                 guard ContinuousClock.now < deadline else { throw error }
@@ -54,6 +57,15 @@ package enum Worker {
 }
 
 extension WorkerSettings {
+    fileprivate var missingDatabaseError: ServerError {
+        let variable = StoreLocation.environmentVariable
+        return ServerError(
+            .database,
+            database == nil
+                ? "\(data) has no database. If its server uses PostgreSQL, pass the URL with --database or \(variable)."
+                : "The PostgreSQL database is empty; start quorum serve first, or check --database and \(variable).")
+    }
+
     /// Runs the services until the process receives SIGTERM or SIGINT.
     package func run(_ services: [any Service], logger: Logger) async throws {
         // The default name describes everything that a service holds, by reflection.

@@ -92,7 +92,7 @@ struct DataFolder {
             throw CommandFailure(
                 "not_found",
                 "\(path): it is not a data folder, because \(file) is missing; pass the folder of quorum serve "
-                    + "with --data")
+                    + "with --data, and its --database if it uses PostgreSQL")
         }
         return .sqlite(path: file)
     }

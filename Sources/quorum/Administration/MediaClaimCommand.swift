@@ -70,6 +70,7 @@ struct MediaClaimCommand: AsyncParsableCommand {
             return claimed
                 ? "\(before); they now belong to this service. \(orphans) and will be removed in a day at the earliest."
                 : "\(before); \(orphans). Stop every other service that uses them, then pass --yes to claim them."
+                    + (strays > 0 ? " The unknown files will then be removed." : "")
         }
     }
 }

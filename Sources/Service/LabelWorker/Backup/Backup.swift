@@ -56,8 +56,15 @@ package struct Backup: Codable, Sendable {
             let isOlder = try await PendingMigration(at: .sqlite(path: copy)) != nil
             if isOlder { try await LabelStore.copy(.sqlite(path: copy), to: unmigrated) }
             // Opening the copy migrates it.
-            let location = try await LabelStore.open(.sqlite(path: copy)).closing {
-                try await $0.sources.mediaLocation()
+            let location = try await LabelStore.open(.sqlite(path: copy)).closing { store in
+                if FileManager.default.fileExists(atPath: "\(data)/\(MediaKey.owner)"), try await store.isUnused() {
+                    throw ServerError(
+                        .dataFolder,
+                        "\(database) is empty, and the folder's files belong to another database. If the service uses "
+                            + "PostgreSQL, delete that file and back up with pg_dump (docs/reference/operating/backup.md)."
+                    )
+                }
+                return try await store.sources.mediaLocation()
             }
             if location == SourceStore.mediaFolder {
                 for folder in folders where FileManager.default.fileExists(atPath: "\(data)/\(folder)") {

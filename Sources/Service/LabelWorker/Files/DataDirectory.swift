@@ -37,9 +37,12 @@ package struct DataDirectory: Sendable {
 
     func blobLock(_ key: String) -> String { "\(path)/locks/\(key)" }
 
-    /// - Throws: `ServerError` unless a server has initialised the folder.
+    /// Whether a server or a worker has run in the folder.
+    package var isInitialised: Bool { access(usageLock, F_OK) == 0 }
+
+    /// - Throws: `ServerError` unless the folder is initialised, or has a database as a restored one does.
     package func check() throws(ServerError) {
-        guard access(usageLock, F_OK) == 0 else {
+        guard isInitialised || access(database, F_OK) == 0 else {
             throw ServerError(
                 .dataFolder,
                 "\(path) is not a data folder; start quorum serve first, and pass the same folder with "

@@ -1,3 +1,4 @@
+import Foundation
 package import LabelServices
 package import LabelStore
 package import Logging
@@ -44,7 +45,11 @@ extension WorkerSettings {
         // Claim the storage before recording its location, so that a rejected location is never saved.
         let expectedLocation = try await store.sources.mediaLocation(orNew: media.name)
         if expectedLocation == media.name { try await claim(mediaStore, of: store) }
-        let recorded = try await store.sources.initialiseMediaLocation(media.name)
+        try checkMediaLocation(try await store.sources.initialiseMediaLocation(media.name))
+    }
+
+    /// - Throws: `ServerError` unless the location that the database records is the configured one.
+    func checkMediaLocation(_ recorded: String) throws(ServerError) {
         guard recorded == media.name else {
             let displayNames = [SourceStore.mediaFolder: "the data folder"]
             throw ServerError(
@@ -65,7 +70,43 @@ extension WorkerSettings {
         } catch is MediaError {
             return
         }
+        try await check(ownership, of: mediaStore, for: store)
+    }
+
+    /// - Throws: `ServerError` with the likely cause if the database may not use the files.
+    func check(_ ownership: MediaOwner.Ownership, of mediaStore: any MediaStore, for store: LabelStore) async throws {
+        if case .foreign = ownership, try await store.isUnused() { throw emptyDatabaseError(for: mediaStore) }
         if let error = ownership.ownershipError(at: mediaStore.name) { throw error }
+    }
+
+    /// The error for an empty database beside the files of a service. That service's database is usually elsewhere.
+    func emptyDatabaseError(for mediaStore: any MediaStore) -> ServerError {
+        let file = DataDirectory(path: data).database
+        let cause =
+            if database == nil {
+                "there is no database with data at \(file). If the service uses PostgreSQL, pass its URL with --database "
+                    + "or \(StoreLocation.environmentVariable). Otherwise put that file back, or restore a backup"
+            } else if FileManager.default.fileExists(atPath: file) {
+                "the PostgreSQL database is empty. To use \(file), leave out --database and "
+                    + "\(StoreLocation.environmentVariable). Otherwise check the URL, or load your dump first"
+            } else {
+                "the PostgreSQL database is empty. Check the URL in --database or "
+                    + "\(StoreLocation.environmentVariable), or load your dump first"
+            }
+        let takeover =
+            mediaStore.isRemote ? " To replace the other one, restore its backup and run quorum media claim." : ""
+        return ServerError(
+            .media,
+            "The files in \(mediaStore.name) belong to an existing service, but \(cause). "
+                + "To start a new service, give it its own location.\(takeover)")
+    }
+}
+
+extension LabelStore {
+    /// Whether the database has neither been set up nor owned any storage.
+    func isUnused() async throws -> Bool {
+        if try await accounts.hasUsers() { return false }
+        return try await sources.ownershipRecord() == nil
     }
 }
 

@@ -90,12 +90,17 @@ package struct MediaOwner: Sendable {
 
     private func readOwnership() async throws -> (ownership: Ownership, record: OwnershipRecord?) {
         let record = try await store.sources.ownershipRecord()
-        guard let json = try await readMarkerFile() else { return (.unmarked, record) }
-        guard let marker = OwnershipMarker(json) else { return (.unreadable, record) }
-        guard let record, !marker.isContested else { return (.foreign(marker), record) }
+        return (Self.ownership(by: try await Self.readMarkerFile(in: media), record, at: location), record)
+    }
+
+    /// Compares the content of a marker file with the database's record of it.
+    static func ownership(by markerFile: Data?, _ record: OwnershipRecord?, at location: String) -> Ownership {
+        guard let markerFile else { return .unmarked }
+        guard let marker = OwnershipMarker(markerFile) else { return .unreadable }
+        guard let record, !marker.isContested else { return .foreign(marker) }
         let isOwn =
             record.location == location && record.deployment == marker.deployment && record.matches(marker.nonce)
-        return (isOwn ? .own : .foreign(marker), record)
+        return isOwn ? .own : .foreign(marker)
     }
 
     /// Writes a new marker in two phases, so that the database recognises the stored one even after a crash.
@@ -118,7 +123,7 @@ package struct MediaOwner: Sendable {
         await removeLink(file)
     }
 
-    private func readMarkerFile() async throws -> Data? {
+    static func readMarkerFile(in media: any MediaStore) async throws -> Data? {
         guard try await media.entry(MediaKey.owner) != nil else { return nil }
         return switch try await media.content(of: MediaKey.owner) {
         case .file(let path): try await blocking { try Data(contentsOf: URL(fileURLWithPath: path)) }

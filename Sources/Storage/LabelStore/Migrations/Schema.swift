@@ -83,7 +83,7 @@ enum Schema {
         }
     }
 
-    private static func supportedVersion(_ db: any Connection) throws(StoreError) -> Int {
+    static func supportedVersion(_ db: any Connection) throws(StoreError) -> Int {
         let version = try version(db)
         guard version <= currentVersion else {
             throw StoreError(

@@ -94,6 +94,9 @@ package struct RevocationEntry: Sendable, Hashable {
         text = ([header.joined(separator: " ")] + revocations.map(\.line)).joined(separator: "\n") + "\n"
     }
 
+    /// - Throws: `.invalid` unless this program can apply the entry.
+    package func validate() throws(StoreError) { _ = try parse() }
+
     /// - Throws: `.invalid` if any line is not understood, because no revocation may be skipped.
     func parse() throws(StoreError) -> (revocations: [Revocation], expiresAt: Timestamp?) {
         let lines = text.split(separator: "\n")
