@@ -1285,6 +1285,12 @@ CREATE TABLE task_action_skip (
     PRIMARY KEY (task, task_action, annotator)
 );
 
+-- The last number that a project has given to a task.
+CREATE TABLE task_counter (
+    project INTEGER PRIMARY KEY REFERENCES project (id),
+    last_number INTEGER NOT NULL CHECK (last_number >= 0)
+);
+
 -- Similar tasks that an expert can label together.
 CREATE TABLE task_group (
     id INTEGER PRIMARY KEY AUTOINCREMENT,

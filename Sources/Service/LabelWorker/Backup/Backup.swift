@@ -128,6 +128,10 @@ package struct Backup: Codable, Sendable {
         return try await LabelStore.open(.sqlite(path: replay.data.database)).closing { store in
             let applied = try await replay.apply(to: store, onMissingLog: onMissingLog)
             try await replay.writeLog(of: store)
+            if let original = replay.original {
+                // The original database may be lost or damaged, which is no reason to refuse its backup.
+                try? await store.sources.continueTaskNumbers(of: .sqlite(path: DataDirectory(path: original).database))
+            }
             return applied
         }
     }

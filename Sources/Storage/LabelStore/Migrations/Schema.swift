@@ -46,6 +46,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v90CheapChecks(db) },
         sql(v91TrainingSnapshots),
         sql(v92FormerSpellings),
+        sql(v93TaskCounters),
     ]
 
     /// A migration that only runs statements.

@@ -104,7 +104,7 @@ extension SourceStore.Transaction {
             """, source
         ).decode(Int64.self, Int.self)
         var tasks: [LabelingTask] = []
-        let firstNumber = try nextTaskNumber(in: project.id)
+        let firstNumber = try takeTaskNumbers(chunks.count, in: project.id)
         for (ordinal, chunk) in zip(first..., chunks) {
             tasks.append(
                 try insertTask(
@@ -175,7 +175,7 @@ extension TaskInserting {
             try project.dispatch.servesOwnUploads
             ? 0 : one("SELECT COALESCE(uploader, 0) FROM source WHERE id = $1", source).decode()
         let wanted = project.question.decide([], policy: project.policy).outcome.wanted
-        let firstNumber = try nextTaskNumber(in: project.id)
+        let firstNumber = try takeTaskNumbers(tasks.count, in: project.id)
         let rows = zip(firstNumber..., tasks).map { number, task -> [SQLValue] in
             let (chunk, position, item) = task
             return [

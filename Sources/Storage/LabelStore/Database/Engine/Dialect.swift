@@ -25,8 +25,6 @@ struct Dialect: Sendable {
     let lockSchema: String?
     /// A statement that serialises imports into project `$1` across processes.
     let lockImports: String?
-    /// A statement that serialises the numbering of new tasks in project `$1`.
-    let lockTaskNumbers: String?
     /// The system column that identifies a row of any table within one statement.
     let rowID: String
     /// A query for the table, column and parent table of each foreign key that refers to an `id`.

@@ -10,7 +10,6 @@ final class PostgresEngine: Engine {
         forUpdateSkippingLocked: "FOR NO KEY UPDATE SKIP LOCKED",
         lockSchema: "SELECT pg_advisory_xact_lock(8169271038)",
         lockImports: "SELECT pg_advisory_xact_lock(816927103, CAST($1 AS INTEGER))",
-        lockTaskNumbers: "SELECT pg_advisory_xact_lock(816927105, CAST($1 AS INTEGER))",
         rowID: "ctid",
         foreignKeys: """
             SELECT k.conrelid::regclass::TEXT, c.attname::TEXT, k.confrelid::regclass::TEXT FROM pg_constraint k

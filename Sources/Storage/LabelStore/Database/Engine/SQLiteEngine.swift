@@ -9,7 +9,6 @@ final class SQLiteEngine: Engine {
     static let sqlDialect = Dialect(
         identity: "INTEGER PRIMARY KEY AUTOINCREMENT", integer: "INTEGER", real: "REAL", random: "RANDOM()",
         forUpdate: "", forShare: "", forKeyShare: "", forUpdateSkippingLocked: "", lockSchema: nil, lockImports: nil,
-        lockTaskNumbers: nil,
         rowID: "rowid",
         foreignKeys: """
             SELECT m.name, k."from", k."table" FROM sqlite_master m JOIN pragma_foreign_key_list(m.name) k

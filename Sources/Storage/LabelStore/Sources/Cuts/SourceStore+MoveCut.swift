@@ -156,7 +156,7 @@ extension SourceStore.Transaction {
         let (barred, allocation) = try one("SELECT barred, allocation FROM task WHERE id = $1", old.task).decode(
             Int64.self, Int64.self)
         let position = project.dispatch.position(source: source.value, ordinal: old.position)
-        let number = try nextTaskNumber(in: project.id)
+        let number = try takeTaskNumbers(1, in: project.id)
         let task = try insertTask(for: chunk, number: number, in: project, at: position, excluding: barred).id
         try run("UPDATE task SET allocation = $2 WHERE id = $1", task, allocation)
         try queuePredictions(of: source, ordinals: ordinal...ordinal, in: project.id, at: at)
