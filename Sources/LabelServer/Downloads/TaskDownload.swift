@@ -39,6 +39,9 @@ struct TaskDownload: Sendable {
         "method", "answered_at", "flags", "answers",
     ]
 
+    /// The column of the number that the pages show. It is the last one, after the imported columns.
+    private static let numberName = "task_number"
+
     /// The part of `names`, from `text` to `label`, in whose place a form has its fields and questions.
     private static let content = 7..<11
 
@@ -47,7 +50,7 @@ struct TaskDownload: Sendable {
         var names = Self.names
         names.removeSubrange(Self.content)
         let wanted = form.fields.map(\.name) + form.columnQuestions.map(\.name)
-        let distinct = wanted.map { names.contains($0) ? "form.\($0)" : $0 }
+        let distinct = wanted.map { names.contains($0) || $0 == Self.numberName ? "form.\($0)" : $0 }
         names.insert(contentsOf: distinct, at: Self.content.lowerBound)
         return names
     }
@@ -55,8 +58,8 @@ struct TaskDownload: Sendable {
     /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
     var header: [UInt8] {
         guard format == .csv || format == .table else { return [] }
-        let imported = columns.map { ownNames.contains($0) ? "metadata.\($0)" : $0 }
-        let names = format == .table ? table.names : ownNames + imported
+        let imported = columns.map { ownNames.contains($0) || $0 == Self.numberName ? "metadata.\($0)" : $0 }
+        let names = format == .table ? table.names : ownNames + imported + [Self.numberName]
         return Array("\u{FEFF}".utf8) + csvLine(names.map(JSONValue.string))
     }
 
@@ -79,7 +82,7 @@ struct TaskDownload: Sendable {
     func lines(of rows: [[JSONValue]]) throws -> [UInt8] {
         guard format == .jsonl else { return rows.flatMap(csvLine) }
         let encoder = JSONEncoder.api
-        let keys = ownNames + ["metadata"]
+        let keys = ownNames + ["metadata", Self.numberName]
         var bytes: [UInt8] = []
         for row in rows {
             bytes += try encoder.encode(JSONValue.object(Dictionary(zip(keys, row)) { first, _ in first }))
@@ -101,9 +104,10 @@ struct TaskDownload: Sendable {
             let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
             values.replaceSubrange(Self.content, with: fields + labels)
         }
-        guard format == .csv else { return values + [row.chunk.metadata ?? .null] }
+        let number = JSONValue.integer(Int64(task.detail.number))
+        guard format == .csv else { return values + [row.chunk.metadata ?? .null, number] }
         let metadata = row.chunk.metadata?.members ?? [:]
-        return values + columns.map { metadata[$0] ?? .null }
+        return values + columns.map { metadata[$0] ?? .null } + [number]
     }
 
     /// The values for all of `names` but the last.

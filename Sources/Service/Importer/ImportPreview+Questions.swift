@@ -62,7 +62,7 @@ extension ImportPreview {
         var items: [[String?]: (answers: [ExportedAnswer], annotators: Set<String>)] = [:]
         for row in 0..<table.rowCount where exclusions.reason(row) == nil {
             let text = columns.text?.cell(row)
-            let id = (columns.id ?? columns.task)?.cell(row)
+            let id = (columns.id ?? columns.taskReference)?.cell(row)
             let item = id.map { [$0] } ?? [text, columns.a?.cell(row), columns.b?.cell(row)]
             for column in answerColumns {
                 guard let value = column.value(row)?.decoded, value != .string(""),

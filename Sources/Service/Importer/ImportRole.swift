@@ -1,6 +1,7 @@
 /// What a column means to an import.
 package enum ImportRole: String, Sendable, CaseIterable {
     case id, task, text, audio, a, b, group, label, annotator, at, prediction, score, scores, model
+    case taskNumber = "task_number"
     /// These columns of predictions cannot be renamed.
     case source, start, end, words
     case sourceSHA256 = "source_sha256"
@@ -15,6 +16,7 @@ extension ImportColumns {
         switch role {
         case .id: id
         case .task: task
+        case .taskNumber: taskNumber
         case .text: text
         case .audio: audio
         case .a: a

@@ -18,6 +18,8 @@ package struct ImportColumns: Sendable {
     package var id = "id"
     /// The task ID, for rows without an item ID.
     package var task = "task"
+    /// The number that the pages show, for rows without either ID.
+    package var taskNumber = "task_number"
     package var text = "text"
     /// The recordings of a table of clips, or their paths.
     package var audio = "audio"

@@ -73,8 +73,10 @@ package struct Importer: Sendable {
         var bytes = 0
         var rows = 0
         var seenItems = SeenItems()
-        let (account, header, isTable) = try await forEachBatch(of: input, format, .check) { items in
+        var ambiguousID: (id: TaskID, number: Int)?
+        var (account, header, isTable) = try await forEachBatch(of: input, format, .check) { items in
             try await store.sources.check(items, into: project, &seenItems)
+            if ambiguousID == nil { ambiguousID = try await store.sources.ambiguousTaskID(in: items, of: project.id) }
             try await checkTypes(of: items.flatMap { $0.content?.files ?? [] }, in: input.path)
             rows += items.count
             bytes += items.reduce(0) { $0 + $1.estimatedBytes }
@@ -85,11 +87,18 @@ package struct Importer: Sendable {
             throw ImportError(
                 "empty", input.path, ([Message("there are no rows to import")] + account.leftOutLines).joined(by: "; "))
         }
+        let idNote = ambiguousID.map(Self.note(onAmbiguous:))
+        if let idNote { account.note(idNote) }
         // Other formats, and predictions for recordings, also change the project while they are read for the second pass.
         let batches = isTable && settings.subject != .predictions ? kept : nil
         return ImportCheck(
             rows: rows, account: account, header: header, batches: batches,
-            areAllNew: isTable && seenItems.count == rows)
+            areAllNew: isTable && seenItems.count == rows, idNote: idNote)
+    }
+
+    private static func note(onAmbiguous task: (id: TaskID, number: Int)) -> Message {
+        "tasks were matched by their IDs, so \(task.id) is the task that the pages show as #\(task.number), not "
+            + "#\(task.id); if the column has the numbers that the pages show, name it \"task_number\""
     }
 
     /// Validates every row, then imports them.
@@ -139,6 +148,7 @@ package struct Importer: Sendable {
             } else {
                 (account, _, _) = try await forEachBatch(of: input, account.format, .add(actor: actor, at: now()), add)
             }
+            if let note = check.idNote { account.note(note) }
             counts += account.stored
             account.addNotes(on: counts, in: project)
             return ImportOutcome(counts: counts, account: account)
@@ -221,6 +231,8 @@ package struct ImportCheck: Sendable {
     var batches: [[ImportedItem]]?
     /// Whether every row has an item of its own that the project lacks.
     var areAllNew = false
+    /// Says that a task ID of the file is also another task's number.
+    var idNote: Message?
 }
 
 /// The result of importing a file.

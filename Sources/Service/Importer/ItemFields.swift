@@ -42,18 +42,19 @@ struct ItemFields {
                 : "no column names recordings; add one, and import the table together with them")
     }
 
-    /// Identifies an item by its ID, its task ID, or a hash of its content, in that order.
+    /// Identifies an item by its ID, its task ID, its task number, or a hash of its content, in that order.
     func reference(
-        id: String?, task: String?, content: ImportedContent?, row: Int
+        id: String?, task: String?, number: Int? = nil, content: ImportedContent?, row: Int
     ) throws(ImportError) -> ItemReference {
         if let id { return .item(try validatedName(id, row, settings.columns.id)) }
         if settings.subject != .items, let task {
-            guard let number = TaskID(task) else {
+            guard let taskID = TaskID(task) else {
                 throw error(
                     row, settings.columns.task, "\"\(task)\" is not a task ID; give one, or an item's id")
             }
-            return .task(number)
+            return .task(taskID)
         }
+        if let number { return .taskNumber(number) }
         guard let content else {
             throw error(
                 row, settings.columns.id,
@@ -61,6 +62,16 @@ struct ItemFields {
                     + "\"\(settings.columns.task)\"")
         }
         return .item(Self.defaultID(Self.digest(of: content)))
+    }
+
+    /// Reads a task's number, with or without the `#` that the pages show. New items have none.
+    func taskNumber(_ cell: String?, row: Int) throws(ImportError) -> Int? {
+        guard let cell, settings.subject != .items else { return nil }
+        guard let number = Int(cell.trimmingPrefix("#")), number > 0 else {
+            throw error(
+                row, settings.columns.taskNumber, "\"\(cell)\" is not a task number; give one as the pages show it")
+        }
+        return number
     }
 
     /// - Parameters:

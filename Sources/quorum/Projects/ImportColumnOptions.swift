@@ -8,6 +8,10 @@ struct ImportColumnOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Column with the item's external id (default: id).", valueName: "column")) var id:
         String?
     @Option(help: ArgumentHelp("Column with the task id (default: task).", valueName: "column")) var task: String?
+    @Option(
+        help: ArgumentHelp(
+            "Column with the task number that the pages show (default: task_number).", valueName: "column"))
+    var taskNumber: String?
     @Option(help: ArgumentHelp("Column with the text to label (default: text).", valueName: "column")) var text: String?
     @Option(help: ArgumentHelp("Column with the recordings of a table of clips, or their paths.", valueName: "column"))
     var audio: String?
@@ -45,6 +49,7 @@ struct ImportColumnOptions: ParsableArguments {
         var names = ImportColumns()
         if let id { names.id = id }
         if let task { names.task = task }
+        if let taskNumber { names.taskNumber = taskNumber }
         if let text { names.text = text }
         if let audio { names.audio = audio }
         if let a { names.a = a }

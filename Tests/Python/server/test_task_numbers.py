@@ -1,11 +1,20 @@
 """Tasks are numbered from 1 in each project, while their IDs stay."""
 
+import csv
+import io
+import json
+import re
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from support.cuts import bursts, download
 from support.desk import Team
+from support.erasure import deployment
+from support.lifecycle import refusal
 from support.older_data import older_data
+from support.program import REPOSITORY
 from support.server import Server, wait_for
 
 pytestmark = pytest.mark.both_databases
@@ -38,6 +47,92 @@ def test_simultaneous_uploads_share_no_number(site_on_each_database):
         list(pool.map(lambda n: team.site.upload(team.project, f"{n}.txt", f"Passage {n}.".encode()), range(6)))
     wait_for(lambda: len(numbers(team)) == 7, "the uploads to be cut")
     assert numbers(team) == list(range(1, 8))
+
+
+@pytest.fixture(params=["sqlite", "postgres"])
+def service(tmp_path, request):
+    with deployment(tmp_path, request.param) as service:
+        yield service
+
+
+def add_notes(service, root: str, group: str, count: int) -> None:
+    rows = [{"text": f"Note {number} of {group}", "group": group} for number in range(count)]
+    service.load(root, rows, f"{group}.jsonl")
+
+
+def tasks_of(service, root: str) -> dict[int, dict]:
+    """By number."""
+    return {task["number"]: task for task in service.call("GET", f"{root}/tasks", limit=500)["tasks"]}
+
+
+def test_number_is_not_reused_after_an_erasure_or_a_restore(service):
+    root = service.project("Notes")
+    add_notes(service, root, "a", 2)
+    add_notes(service, root, "b", 2)
+    service.erase(root, speaker="b")
+    add_notes(service, root, "c", 1)
+    assert list(tasks_of(service, root)) == [1, 2, 5]
+
+    backup = service.back_up("backup")
+    add_notes(service, root, "d", 3)
+    if service.postgres:
+        manual = (REPOSITORY / "docs/reference/operating/backup.md").read_text()
+        psql = ["psql", service.postgres, "--no-psqlrc", "--set=ON_ERROR_STOP=1", "-At"]
+        saved = subprocess.check_output(psql, input=re.search(r"<<'SQL'\n(.*)\nSQL", manual, re.DOTALL)[1], text=True)
+    service.restore(backup)
+    if service.postgres:
+        subprocess.check_output(psql, input=saved, text=True)
+    add_notes(service, root, "e", 1)
+    assert list(tasks_of(service, root)) == [1, 2, 5, 9]
+
+
+def test_number_is_not_reused_after_cutting_again(service):
+    root = service.project("Talk", kind="transcription", labels=[], chunking={"min": 1, "max": 2.5, "pause": 0.3})
+    service.upload(root, bursts(3, rate=8000), "talk.wav")
+    assert list(tasks_of(service, root)) == [1, 2, 3]
+    captions = b"1\n00:00:00,000 --> 00:00:03,000\nOne and two\n\n2\n00:00:03,500 --> 00:00:05,000\nThree\n"
+    service.call("POST", f"{root}/imports", captions, filename="talk.srt", cut="segments", **{"as": "predictions"})
+    assert list(tasks_of(service, root)) == [4, 5]
+
+
+def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(service):
+    pilot, root = service.project("Pilot"), service.project("Notes")
+    for group in "abc":
+        add_notes(service, pilot, group, 2)
+        add_notes(service, root, group, 70)
+    service.erase(root, speaker="b")
+    tasks = tasks_of(service, root)
+
+    def load(*rows: dict, **query) -> dict:
+        return service.load(root, [{"annotator": "ada", "label": "dog"} | row for row in rows], "labels.jsonl",
+                            "annotations", **query)
+
+    assert load({"task_number": "#1"}, {"task_number": "141"})["notes"] == []
+    load(*({"row": number} for number in tasks if number % 2), task_number_column="row")
+    assert [number for number, task in tasks_of(service, root).items() if task["consensus"]] == list(tasks)[::2]
+    for row, problem in [
+        ({"task_number": 100}, "no task #100"), ({"task_number": "first"}, "not a task number"),
+        ({"task": 1}, "a task has that number"), ({"task": tasks[20]["id"], "task_number": 22}, "number 20, not 22"),
+    ]:
+        with refusal(422, problem):
+            load(row)
+
+    for query in ({"dry_run": "true"}, {}):
+        [note] = load({"task": 20}, **query)["notes"]
+        assert "show as #18, not #20" in note
+    assert load({"task": tasks[210]["id"]})["notes"] == load({"task": 20, "task_number": 18})["notes"] == []
+
+
+def test_downloads_have_the_number(service):
+    add_notes(service, service.project("Pilot"), "a", 2)
+    root = service.project("Notes")
+    service.load(root, [{"text": "A note", "task_number": "ours"}])
+    table, lines = (
+        download(service.client(), f"/api/v1{root}/task-search/download?format={format}").decode("utf-8-sig")
+        for format in ("csv", "jsonl"))
+    [row] = csv.DictReader(io.StringIO(table))
+    assert (row["task"], row["task_number"], row["metadata.task_number"]) == ("3", "1", "ours")
+    assert json.loads(lines)["task_number"] == 1
 
 
 def test_the_upgrade_numbers_the_tasks_of_each_project(tmp_path, database):

@@ -113,7 +113,7 @@ export class ColumnRoles {
     if (this.#tool !== null) {
       return FREE_FIELDS.includes(this.#tool) && this.#preview.media === "text" ? content(true) : [];
     }
-    const reference = [...optional("id", "task"), ...content(false)];
+    const reference = [...optional("id", "task_number", "task"), ...content(false)];
     // Votes with a column for each annotator need neither.
     const isWide = this.#preview.subject === "annotations" && !this.#preview.roles.annotator;
     const answers = (isWide ? optional : required)("label", "annotator");
@@ -129,7 +129,7 @@ export class ColumnRoles {
   get #formRoles() {
     const has = ({ name }) => this.#preview.columns.includes(name);
     const main = this.#isAudio || has(this.#form.fields[0]) ? [] : ["text"];
-    const answer = [...(this.#form.questions.some(has) ? [] : ["label"]), "task"];
+    const answer = [...(this.#form.questions.some(has) ? [] : ["label"]), "task_number", "task"];
     const own = {
       items: ["prediction", "score", "model"],
       predictions: [...answer, "score", "model"],

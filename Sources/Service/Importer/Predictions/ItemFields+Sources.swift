@@ -12,7 +12,7 @@ extension FormColumns {
 
     /// The uploaded file that a prediction is about, if the row names one instead of a task.
     func file(at index: Int) -> SourcePrediction.File? {
-        guard roles.task?.cell(index) == nil else { return nil }
+        guard roles.task?.cell(index) == nil, roles.taskNumber?.cell(index) == nil else { return nil }
         // Items often have a `source` of their own, so it counts only if nothing else identifies the row.
         guard let sha256 = roles.sourceSHA256?.cell(index) else {
             return namesItem(at: index) ? nil : roles.source?.cell(index).map { .name($0) }

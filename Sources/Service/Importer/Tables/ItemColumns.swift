@@ -7,10 +7,13 @@ internal import TableIO
 ///
 /// It is a class because it is passed on for each row, and a copy would retain all its columns.
 final class ItemColumns {
-    let id, task, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
+    let id, task, taskNumber, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
     let source, sourceSHA256, start, end, words: Column?
     /// In a table without a column of annotators, those with the answers of one annotator each, such as `rater_1`.
     let perAnnotator: [Column]
+
+    /// The column that names existing tasks, by their IDs or else by their numbers.
+    var taskReference: Column? { task ?? taskNumber }
 
     /// The names of the columns that are read for `subject`.
     func names(of subject: ImportSubject) -> Set<String> {
@@ -21,12 +24,14 @@ final class ItemColumns {
             case .annotations: [label, annotator, at] + perAnnotator
             case .gold: [label]
             }
-        return Set(([id, task, text, a, b, group] + subjectColumns).compactMap { $0?.name })
+        let numbers = subject == .items ? [] : [taskNumber]
+        return Set(([id, task, text, a, b, group] + numbers + subjectColumns).compactMap { $0?.name })
     }
 
     var namesByRole: [ImportRole: String] {
         let columns: [ImportRole: Column?] = [
-            .id: id, .task: task, .text: text, .a: a, .b: b, .group: group, .label: label, .annotator: annotator,
+            .id: id, .task: task, .taskNumber: taskNumber, .text: text, .a: a, .b: b, .group: group, .label: label,
+            .annotator: annotator,
             .at: at, .prediction: prediction, .score: score, .scores: scores, .model: model,
         ]
         return columns.compactMapValues { $0?.name }
@@ -47,6 +52,7 @@ final class ItemColumns {
         }
         id = column(.id, or: RoleNames.itemIDs)
         task = column(.task, or: ["task_id"])
+        taskNumber = column(.taskNumber, or: ["task_number"])
         text = column(.text, or: RoleNames.texts)
         a = column(.a)
         b = column(.b)

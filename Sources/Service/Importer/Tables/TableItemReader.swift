@@ -191,7 +191,9 @@ final class TableItemReader: SynchronousItemReader {
             case .annotations where !columns.perAnnotator.isEmpty: []
             case .annotations: [(label, answers), (names.annotator, columns.annotator)]
             }
-        let refersToTasks = [columns.id, columns.task, columns.source, columns.sourceSHA256].contains { $0 != nil }
+        let refersToTasks = [columns.id, columns.taskReference, columns.source, columns.sourceSHA256].contains {
+            $0 != nil
+        }
         if !fillsForm, fields.settings.subject == .items || !refersToTasks {
             guard let missing = form.missingField else { throw fields.missingRecording }
             needed.append((names.column(of: missing, in: form.form), nil))
@@ -213,11 +215,16 @@ final class TableItemReader: SynchronousItemReader {
         let columns = batch.columns
         let content = try self.content(batch, index)
         var given: String? { batch.form.answer(index) }
+        let id = columns.id?.cell(index)
+        let number = try id == nil ? fields.taskNumber(columns.taskNumber?.cell(index), row: row) : nil
         var item = ImportedItem(
             row: row,
             reference: try fields.reference(
-                id: columns.id?.cell(index), task: columns.task?.cell(index), content: content, row: row),
+                id: id, task: columns.task?.cell(index), number: number, content: content, row: row),
             content: content)
+        item.statedNumber = number
+        // A text is compared with the task's own.
+        if case .task = item.reference { item.hasOnlyTaskID = number == nil && content == nil }
         var names: ImportColumns { fields.settings.columns }
         switch fields.settings.subject {
         case .items:

@@ -14,7 +14,7 @@ extension ImportInput {
         let roles = ItemColumns(table, columns)
         let namesRecordings = table.columns.contains { $0.isBinary || $0.cell(0).map(Recording.isRecording) == true }
         let answersItems = roles.id != nil && (roles.label != nil || roles.annotator != nil || !timed.hasText)
-        return !namesRecordings && !answersItems && (roles.task ?? roles.source ?? roles.sourceSHA256) == nil
+        return !namesRecordings && !answersItems && (roles.taskReference ?? roles.source ?? roles.sourceSHA256) == nil
             && tool(holding: subject) == nil
     }
 }

@@ -36,7 +36,7 @@ package struct ImportRequest: Sendable {
     package static let subjects = ["items", "predictions", "annotations", "gold"]
     private static let roles = [
         "id", "task", "text", "audio", "a", "b", "group", "label", "annotator", "at", "prediction", "score", "scores",
-        "model",
+        "model", "task_number",
     ]
     private static let formats = [
         "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
@@ -58,7 +58,8 @@ package struct ImportRequest: Sendable {
 
     package static let options: [Option] =
         [Option("as", .choice(subjects)), format, Option("model")]
-        + roles.map { Option("\($0)_column", argument: $0 == "model" ? "model-column" : $0) } + [
+        + roles.map { Option("\($0)_column", argument: $0 == "model" ? "model-column" : $0.replacing("_", with: "-")) }
+        + [
             Option("ignore", .list(choices: roles)), Option("keep_table", .flag),
             Option("cut", .choice(["pauses", "whole", "lines", "segments", "speakers"])), Option("recording"),
             Option("author"),

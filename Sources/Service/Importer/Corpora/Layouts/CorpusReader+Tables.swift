@@ -149,8 +149,8 @@ extension CorpusReader {
         let columns = ItemColumns(table, settings.columns)
         return switch settings.subject {
         case .items: true
-        case .predictions: columns.task == nil && columns.source == nil && columns.sourceSHA256 == nil
-        case .annotations, .gold: table[settings.columns.task] == nil
+        case .predictions: columns.taskReference == nil && columns.source == nil && columns.sourceSHA256 == nil
+        case .annotations, .gold: table[settings.columns.task] == nil && columns.taskNumber == nil
         }
     }
 

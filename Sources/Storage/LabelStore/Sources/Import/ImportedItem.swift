@@ -7,6 +7,10 @@ package struct ImportedItem: Sendable {
     /// The zero-based row index in the file.
     package let row: Int
     package let reference: ItemReference
+    /// The task number that the row gives. If it also gives a task ID, both must name the same task.
+    package var statedNumber: Int?
+    /// Whether a file's task ID is all that identifies the task, so that a number in its place would go unnoticed.
+    package var hasOnlyTaskID = false
     /// nil if the row refers to an existing item.
     package let content: ImportedContent?
     package var predictions: [NewPrediction]
@@ -52,6 +56,8 @@ package enum ItemReference: Sendable, Hashable, CustomStringConvertible {
     case item(String)
     /// By task ID.
     case task(TaskID)
+    /// By the number that the pages show.
+    case taskNumber(Int)
 
     /// How an ID starts that was derived from the item's content.
     package static let derivedPrefix = "sha256-"
@@ -60,6 +66,7 @@ package enum ItemReference: Sendable, Hashable, CustomStringConvertible {
         switch self {
         case .item(let name): "item \"\(name)\""
         case .task(let id): "task \(id)"
+        case .taskNumber(let number): "task #\(number)"
         }
     }
 }

@@ -4,6 +4,7 @@ package import QuorumCore
 /// The parts of an existing task that an imported row must match.
 private struct ExistingItem {
     let task: TaskID
+    let number: Int
     let text: String?
     let metadata: String?
     let duration: Int?
@@ -23,10 +24,12 @@ extension ImportedItem {
 
 extension ExistingItem: RowRecord {
     /// Columns of `task t` and `chunk c`.
-    static let columns: ColumnList = "t.id, \(AnswerContext.columns)"
+    static let columns: ColumnList = "t.id, t.number, \(AnswerContext.columns)"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(task: row.next(), text: row.next(), metadata: row.next(), duration: row.next(), pair: row.next())
+        try self.init(
+            task: row.next(), number: row.next(), text: row.next(), metadata: row.next(), duration: row.next(),
+            pair: row.next())
     }
 }
 
@@ -62,6 +65,7 @@ extension PredictionWriting {
                         field: "id", row: item.row)
                 }
             }
+            if case .task(let id) = item.reference { try check(id, of: item, found: stored, in: project.id) }
             let isNew = sighting == .first
             if isNew {
                 guard item.content != nil, case .item = item.reference else {
@@ -80,11 +84,29 @@ extension PredictionWriting {
         return checked
     }
 
+    /// Refuses a task ID that seems to be a task number, or that contradicts the number in its row.
+    private func check(_ id: TaskID, of item: ImportedItem, found stored: ExistingItem?, in project: ProjectID)
+        throws(StoreError)
+    {
+        if let stored, let stated = item.statedNumber, stated != stored.number {
+            throw StoreError(
+                .invalid,
+                "The task with the ID \(id) has the number \(stored.number), not \(stated); keep only the column that "
+                    + "is right.", field: "task_number", row: item.row)
+        }
+        guard stored == nil, try task(numbered: Int(id.value), in: project) != nil else { return }
+        throw StoreError(
+            .invalid,
+            "There is no task \(id) in the project, but a task has that number; if the column has the numbers that the "
+                + "pages show, name it \"task_number\".", field: "task", row: item.row)
+    }
+
     fileprivate func existing(
         _ items: [ImportedItem], in project: ProjectID
     ) throws(StoreError) -> [ItemReference: ExistingItem] {
         var names: [String] = []
         var tasks: [TaskID] = []
+        var numbers: [Int] = []
         // A project's first import needs no lookup by name.
         let hasNames = try exists("SELECT 1 FROM task WHERE project = $1 AND item IS NOT NULL LIMIT 1", project)
         for item in items {
@@ -94,6 +116,7 @@ extension PredictionWriting {
                 names.append(name)
                 names += item.formerIDs
             case .task(let id): tasks.append(id)
+            case .taskNumber(let number): numbers.append(number)
             }
         }
         var existing: [ItemReference: ExistingItem] = [:]
@@ -112,7 +135,8 @@ extension PredictionWriting {
                 item.content.map($0.hasText) == true
             }
         }
-        let byID = try query(tasks, after: [project]) {
+        let numbered = try self.tasks(numbered: numbers, in: project)
+        let byID = try query(tasks + Array(numbered.values), after: [project]) {
             """
             SELECT \(ExistingItem.columns) FROM task t JOIN chunk c ON c.id = t.chunk
             WHERE +t.project = $1 AND t.id IN \($0)
@@ -121,6 +145,7 @@ extension PredictionWriting {
         for row in byID {
             let item = try row.decode(ExistingItem.self)
             existing[.task(item.task)] = item
+            if numbered[item.number] != nil { existing[.taskNumber(item.number)] = item }
         }
         return existing
     }
@@ -139,6 +164,24 @@ extension SourceStore.Transaction {
 }
 
 extension SourceStore {
+    /// Finds a row whose task ID is also the number of another task, so that its author may have meant that one.
+    ///
+    /// - Returns: The ID, and the number of the task that has it.
+    package func ambiguousTaskID(in items: [ImportedItem], of project: ProjectID) async throws(StoreError)
+        -> (id: TaskID, number: Int)?
+    {
+        let ids = items.compactMap { item -> TaskID? in
+            guard case .task(let id) = item.reference, item.hasOnlyTaskID else { return nil }
+            return id
+        }
+        guard !ids.isEmpty else { return nil }
+        return try await read { (db) throws(StoreError) -> (id: TaskID, number: Int)? in
+            let numbered = try db.tasks(numbered: ids.map { Int($0.value) }, in: project)
+            guard let id = ids.first(where: { numbered[Int($0.value)] ?? $0 != $0 }) else { return nil }
+            return try (id, db.fetchOne("SELECT number FROM task WHERE id = $1", id))
+        }
+    }
+
     /// The text and metadata of those items that the project already has.
     package func contents(of items: [ImportedItem], in project: ProjectID) async throws(StoreError)
         -> [ItemReference: (text: String?, metadata: String?)]
