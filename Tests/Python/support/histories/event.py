@@ -24,6 +24,11 @@ class Event:
     def succeeded(self, *operations: str) -> bool:
         return self.operation in operations and self.reply.ok
 
+    @property
+    def respells(self) -> bool:
+        """Whether the call has replaced a spelling, or undone that."""
+        return self.succeeded("act_on_tasks", "undo_task_action") and self.reply.json["action"] == "replace_spelling"
+
     def questions_of(self, served: dict) -> set[str]:
         return set(served["task"].get("questions", forms.names(self.after.form)))
 

@@ -20,6 +20,7 @@ from support.histories.laws import (
     rounds,
     samples,
     serving,
+    side_effects,
     verdicts,
     versions,
 )
@@ -34,7 +35,9 @@ MANAGERS = ("manager", "owner")
 LAWS_OF_REPLIES = [
     blindness.informed_votes_are_not_blind, serving.served_tasks_can_be_answered, serving.suggestions_are_valid_answers,
     serving.spot_checks_have_content, cuts.cuts_undo_no_decision, samples.bounds_count_each_drawn_task,
-    rounds.settled_questions_are_not_asked_again,
+    rounds.settled_questions_are_not_asked_again, side_effects.labels_keep_their_standing,
+    side_effects.respelling_keeps_who_was_right, side_effects.snapshots_are_no_parents,
+    side_effects.only_listed_versions_start_retention,
 ]
 LAWS_OF_STATE = [
     records.only_erasure_removes_tasks, records.votes_are_the_acknowledged_answers, records.uncounted_answers_are_kept,

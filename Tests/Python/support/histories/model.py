@@ -50,6 +50,8 @@ class Model:
     frozen_informed: dict[str, set[tuple[int, int]]] = field(default_factory=dict)
     # By correction: the label that it replaced.
     replaced_labels: dict[int, str] = field(default_factory=dict)
+    # By (action, assignment): the answer before that action replaced a spelling.
+    former_spellings: dict[tuple[int, int], str] = field(default_factory=dict)
     paused: set[int] = field(default_factory=set)
     skills: dict[int, list[str]] = field(default_factory=lambda: defaultdict(list))
     # By ID: the API's object.
@@ -116,6 +118,8 @@ class Model:
             return
         for served in event.served:
             self._learn_lease(served, event)
+        if event.respells:
+            self._learn_spelling(event)
         self._learn_change(event)
         self.settled.learn(event, self.current_name)
         shown = disclosed_answers(event)
@@ -205,6 +209,20 @@ class Model:
         assert bool(gone) == event.reply.json["reopened"], gone
         for vote in gone:
             self._retract(key, vote.assignment)
+
+    def _learn_spelling(self, event: Event) -> None:
+        """An undo must bring back the answers that the action changed. `side_effects.py` checks the action itself."""
+        action = event.reply.json["id"]
+        for task in event.after.tasks.values():
+            if task.label == event.before.tasks[task.id].label:
+                continue
+            for vote in task.votes:
+                votes, key = self.votes[task.id, vote.annotator], (action, vote.assignment)
+                if event.operation == "act_on_tasks":
+                    self.former_spellings[key], votes[vote.assignment] = votes[vote.assignment], vote.answer
+                else:
+                    votes[vote.assignment] = self.former_spellings.pop(key, votes[vote.assignment])
+            self.replaced_labels |= {row.id: row.replaced for row in task.decisions if row.id in self.replaced_labels}
 
     def _learn_change(self, event: Event) -> None:
         reply, body, user = event.reply.json, event.body, event.parameters.get("user")

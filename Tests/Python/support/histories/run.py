@@ -66,11 +66,13 @@ GROWING_WEIGHTS = {
     versions.freeze_and_export: 3,
     lifecycle.copy_project: 0,
 }
+# A history of transcripts draws these more often, because they do nothing in the others.
+SPEECH_WEIGHTS = {models.start_training: 12, review.replace_spelling: 25, versions.freeze_version: 12}
 
 
 def run_history(folder: Path, engine: str, kind: str, seed: int, calls: int, grows: bool = False) -> Counter[str]:
     """Returns how often each operation succeeded. Only a classification of texts or a form `grows`."""
-    weights = GROWING_WEIGHTS if grows else {}
+    weights = GROWING_WEIGHTS if grows else SPEECH_WEIGHTS if kind == "transcription" else {}
     with new_history(folder, engine, kind, seed, has_recordings=kind in WITH_RECORDINGS and not grows) as history:
         _draw_steps(history, calls // 2, weights)
         backup = _back_up_and_export(history)

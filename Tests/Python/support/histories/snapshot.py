@@ -44,7 +44,10 @@ QUERIES = TASK_PARTS | {
         SELECT COALESCE(deleted_name, name) AS name, agree, max_answers, experts, match_rule, own_uploads,
             archived_at, deleted_at, form
         FROM project WHERE id = :project""",
-    "retention": "SELECT media_days FROM storage_rule WHERE project = :project AND media_days IS NOT NULL",
+    "retention": """
+        SELECT media_days, media_after FROM storage_rule WHERE project = :project AND media_days IS NOT NULL""",
+    "listed_versions": """
+        SELECT name, parent FROM version WHERE project = :project AND unfinished = 0 AND is_snapshot = 0 ORDER BY id""",
     "sample": "SELECT share, unit FROM random_sample WHERE project = :project AND share > 0",
     "labels": "SELECT label FROM project_label WHERE project = :project ORDER BY ordinal",
     "members": "SELECT account, role FROM membership WHERE project = :project ORDER BY account",

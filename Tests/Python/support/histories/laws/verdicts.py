@@ -147,7 +147,7 @@ def _check_newly_decided(task: Row, event: Event, model: Model) -> None:
 
 def _check_decided_before(earlier: Row, task: Row, event: Event, model: Model) -> None:
     """A decision stays until something that it rests on changes."""
-    if event.succeeded("change_labels"):
+    if event.succeeded("change_labels") or event.respells:
         assert task.state == earlier.state, (earlier, task)
         return
     undone = [row for row in _corrections(earlier) if row.id not in {row.id for row in _corrections(task)}]

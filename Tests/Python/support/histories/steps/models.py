@@ -5,6 +5,7 @@ import zlib
 
 from support.histories import kinds
 from support.histories.history import MANAGERS, History
+from support.histories.laws import side_effects
 from support.histories.steps import step
 from support.models import Request
 
@@ -79,7 +80,7 @@ def start_and_stop_classifier(history: History):
 
 @step(2)
 def start_training(history: History):
-    """It freezes a version. The job is cancelled, because it would take minutes."""
+    """It freezes a snapshot. The job is cancelled, because it would take minutes."""
     if history.kind != "transcription":
         return
     if tasks := [task.id for task in history.state.tasks_in("open")][:5]:
@@ -88,6 +89,9 @@ def start_training(history: History):
             history.call(expert, "act_on_tasks", action)
     training = history.get(history.member(*MANAGERS), "start_training", {}, waits=False)
     history.call(history.admin, "cancel_job", job=training["id"])
+    side_effects.check_training(history, training)
+    listed = [version["name"] for version in history.get(history.admin, "list_versions")["versions"]]
+    assert training["job"]["version"] not in listed, listed
 
 
 @step(0.3, "caption_file", "delete_captions")

@@ -42,10 +42,13 @@ def act_on_tasks(history: History):
 @step(4, "preview_spelling", "act_on_tasks")
 def replace_spelling(history: History):
     expert = history.member(*EXPERTS)
-    spelling = {"find": history.pick(["green", "white"]), "replacement": history.pick(["green", "white"])}
+    words = ["green", "white", "red"]
+    spelling = {"find": history.pick(words), "replacement": history.pick([*words, "pink"])}
     history.call(expert, "preview_spelling", spelling)
-    selection = history.pick([{"filter": {}}, {"tasks": [history.task().id]}])
-    history.call(expert, "act_on_tasks", {"action": "replace_spelling", "spelling": spelling} | selection)
+    selection = history.pick([{"filter": {}}, {"tasks": [history.task("settled").id]}])
+    action = history.get(expert, "act_on_tasks", {"action": "replace_spelling", "spelling": spelling} | selection)
+    if history.chance(0.3):
+        history.call(expert, "undo_task_action", action=action["id"])
 
 
 @step(12, "list_task_actions", "get_task_action", "undo_task_action")
