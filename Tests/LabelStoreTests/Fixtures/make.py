@@ -13,10 +13,16 @@ rules on what it keeps. Schema 63 adds three projects 2/3 whose only task has an
 Schema 81 adds "Grown", whose added question has answered, held, skipped and offered follow-ups, and three projects with
 a sample and an accepted offer. Before the offer, "Sampled" lost nothing, "Discarded" three drawn tasks, and "Erased" a
 speaker. Each ends with a version, whose rows as that release exported them are in schema-81.DATABASE.rows.json.gz.
+
+Schema 90 adds four projects of six transcribed clips, each with a cancelled training. "Trained" has a version before
+and after the training's, and a replaced spelling. "Only trained" has no other version, and lost a seventh clip before.
+The versions of "Exported" and "Tagged" were exported and tagged.
 """
 
+import contextlib
 import gzip
 import hashlib
+import io
 import json
 import os
 import sqlite3
@@ -25,6 +31,7 @@ import sys
 import tempfile
 import time
 import urllib.request
+import zipfile
 from pathlib import Path
 
 PORT = 18391
@@ -215,6 +222,63 @@ def fill_sampled(name, lead):
     call("POST", f"{path}/versions", {}, lead)
 
 
+def fill_trained(quorum, folder, options):
+    """Needs a server without workers, so that no training starts."""
+    lead = call("POST", "/api/v1/session", {"name": "lead", "password": PASSWORD})["token"]
+    for name in ("Trained", "Only trained", "Exported", "Tagged"):
+        settings = {"name": name, "kind": "transcription", "policy": "2/3"}
+        path = f"/api/v1/projects/{call('POST', '/api/v1/projects', settings, lead)['id']}"
+        for person in ("ada", "ben"):
+            call("POST", f"{path}/members", {"name": person, "role": "annotator"}, lead)
+        digits = range(7 if name == "Only trained" else 6)
+        rows = [{"file_name": f"{digit}.wav", "group": f"speaker {digit}"} for digit in digits]
+        with zipfile.ZipFile(clips := io.BytesIO(), "w") as archive:
+            for row in rows:
+                archive.write(WORD.with_name(row["file_name"]), row["file_name"])
+            archive.writestr("metadata.jsonl", "\n".join(map(json.dumps, rows)))
+        call("POST", f"{path}/imports?filename=clips.zip", token=lead, raw=clips.getvalue())
+        tasks = [task["id"] for task in call("GET", f"{path}/tasks", token=lead)["tasks"]]
+        load(path, [{"task": task, "annotator": person, "label": f"katherine says {digit}"}
+                    for digit, task in enumerate(tasks) for person in ("ada", "ben")], "annotations", lead)
+        if name == "Trained":
+            call("POST", f"{path}/versions", {}, lead)
+        if name == "Only trained":
+            call("POST", f"{path}/erasures", {"speaker": "speaker 6", "confirm": True}, lead)
+        job = call("POST", f"{path}/trainings", {}, lead)["job"]
+        call("DELETE", f"{path}/jobs/{job['id']}", token=lead)
+        export = [quorum, "export", "--data", folder, *options, "--project", name, "--version", job["version"],
+                  "--format", "jsonl", "--fail-on", "none", "--out"]
+        # As the job would have done.
+        subprocess.run([*export, folder / f"job {job['id']}", "--record-as", f"training {job['id']}"], check=True)
+        if name == "Trained":
+            spelling = {"find": "katherine", "replacement": "Catherine"}
+            action = {"action": "replace_spelling", "spelling": spelling, "filter": {}}
+            call("POST", f"{path}/task-actions", action, lead)
+            call("POST", f"{path}/versions", {}, lead)
+        if name == "Exported":
+            subprocess.run([*export, folder / name], check=True)
+        if name == "Tagged":
+            call("POST", f"{path}/versions/v1/tags", {"tag": "release"}, lead)
+
+
+def fill_folder(quorum, folder, options, version):
+    with serving(quorum, folder, options):
+        fill(folder, version)
+    if version == 90:
+        with serving(quorum, folder, [*options, "--workers", "0"]):
+            fill_trained(quorum, folder, options)
+
+
+@contextlib.contextmanager
+def serving(quorum, folder, options):
+    server = serve(quorum, folder, options)
+    try:
+        yield
+    finally:
+        server.terminate()
+        server.wait()
+
+
 def record_rows(quorum, folder, options):
     """Writes the data files of schema 81's versions, by project and version."""
     exports = {}
@@ -233,12 +297,7 @@ def main():
     quorum, version = sys.argv[1:]
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        server = serve(quorum, folder, [])
-        try:
-            fill(folder, int(version))
-        finally:
-            server.terminate()
-            server.wait()
+        fill_folder(quorum, folder, [], int(version))
         target = HERE / f"schema-{version}.sqlite"
         target.unlink(missing_ok=True)
         with sqlite3.connect(folder / "quorum.sqlite") as database:
@@ -256,12 +315,7 @@ def main():
         folder = Path(name)
         subprocess.run(["psql", url, "--quiet", "--command=CREATE DATABASE quorum_fixture"], check=True)
         fixture = url.replace("///postgres?", "///quorum_fixture?")
-        server = serve(quorum, folder, ["--database", fixture])
-        try:
-            fill(folder, int(version))
-        finally:
-            server.terminate()
-            server.wait()
+        fill_folder(quorum, folder, ["--database", fixture], int(version))
         subprocess.run(["psql", fixture, "--quiet", "--command=DELETE FROM session"], check=True)
         dump = subprocess.run(["pg_dump", "--no-owner", "--inserts", fixture], check=True, capture_output=True)
         (HERE / f"schema-{version}.postgres.sql.gz").write_bytes(gzip.compress(dump.stdout, mtime=0))
