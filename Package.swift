@@ -135,9 +135,9 @@ let package = Package(
         .module(
             "Exporter",
             uses: [
-                "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib", "Documents",
-                "DurableFiles", "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics", "TableIO",
-                "Tar", "TextAlignment", "Transcripts", .crypto,
+                "AudioFeatures", "CICU", "Consensus", "CoreAlgorithms", "CSystemCalls", "CZlib", "DatasetReader",
+                "Documents", "DurableFiles", "FileHashing", "LabelStore", "MediaStorage", "QuorumCore", "Statistics",
+                "TableIO", "Tar", "TextAlignment", "Transcripts", .crypto,
             ]),
 
         // Dataset checks and their report.

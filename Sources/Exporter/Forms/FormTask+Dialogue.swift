@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 
 extension FormTask {
@@ -5,11 +6,7 @@ extension FormTask {
     ///
     /// Texts beside a chat join its system message. So does a field with a name such as `system_prompt`.
     var dialogue: [ChatMessage] {
-        // A chat among whose turns people choose is still the dialogue.
-        let compared = view.form.questions.map(\.options)
-            .filter { $0.count != 1 || view.form[field: $0[0]]?.isList == true }.joined()
-        let uncompared = view.context.filter { !compared.contains($0.name) }
-        let context = uncompared.isEmpty ? view.context : uncompared
+        let context = view.promptFields
         let chat = context.first { $0.type == .chat && !$0.isList }
         let background = context.filter { $0 != chat && (chat != nil || $0.isSystemMessage) }
         var turns =
@@ -47,10 +44,4 @@ extension Example {
 
 extension Form {
     var isConversational: Bool { fields.contains { $0.type == .chat || $0.isSystemMessage } }
-}
-
-extension FormField {
-    fileprivate var isSystemMessage: Bool {
-        Self.systemNames.contains(name.lowercased())
-    }
 }

@@ -1,4 +1,5 @@
 internal import Consensus
+internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
 internal import TextAlignment
@@ -16,15 +17,35 @@ final class FormView: Sendable {
     // These are asked for each row.
     let fileFields: [FormField]
     let chatFields: [FormField]
+    /// The fields with words that the question responds to. What it compares or edits is a response itself.
+    let context: [FormField]
+    /// The part of `context` that a written or preferred reply follows. All of it, if it has only replies.
+    let promptFields: [FormField]
+    /// Names the fields that `promptFields` lacks although no question shows that they are replies.
+    let promptCaveat: Message?
 
     init(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
-        form = project.form
+        let form = project.form
+        self.form = form
         self.question = question ?? form.bareQuestion
         extracted = question
         whole = project
         fileFields = form.fileFields
         chatFields = form.fields.filter { $0.type == .chat }
         splitsRanking = question?.kind == .ranking && format?.info.splitsRankings == true
+        let asked = question ?? form.bareQuestion
+        let context = Self.context(of: asked, in: form)
+        let prompt = context.filter { field in asked.map { form.isInPrompt(field, of: $0) } ?? true }
+        self.context = context
+        promptFields = prompt.isEmpty ? context : prompt
+        let guessed = context.filter { !prompt.contains($0) && form.isReply($0) && !form.isJudged($0) }
+        promptCaveat = guessed.isEmpty || prompt.isEmpty ? nil : Self.caveat(leavingOut: guessed)
+    }
+
+    private static func caveat(leavingOut fields: [FormField]) -> Message {
+        let names = fields.map(\.name).joined(separator: ", ")
+        return "the prompt leaves out the fields that seem to hold replies: \(names). To keep them, export the whole "
+            + "form as JSON Lines or Parquet"
     }
 
     /// The project that the formats see.
@@ -53,8 +74,7 @@ final class FormView: Sendable {
     /// Whether the vote on each question is derived from the answers, and reported under its name.
     var namesQuestions: Bool { form.encoding == .object }
 
-    /// The fields with words that the question responds to. What it compares or edits is a response itself.
-    var context: [FormField] {
+    private static func context(of question: QuestionSettings?, in form: Form) -> [FormField] {
         let compared = question.flatMap { $0.ordersOptions ? $0.options : nil } ?? []
         let texts = form.fields.filter { !$0.type.isFile && !compared.contains($0.name) }
         return texts.count > 1 ? texts.filter { $0.name != question?.prefill } : texts

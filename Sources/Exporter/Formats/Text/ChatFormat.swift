@@ -24,6 +24,10 @@ struct ChatFormat: FineTuningFormat {
                 "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "
                 + "last reply only"
         }
+        let view = example.task.view
+        if let caveat = view.promptCaveat, view.question?.kind == .text || view.question?.ordersOptions == true {
+            return caveat
+        }
         guard example.task.isTextAboutChat else { return nil }
         return "the chat already ends with the assistant, so the question follows as a user message. If the written "
             + "text should replace the last reply, import the chat without that reply"

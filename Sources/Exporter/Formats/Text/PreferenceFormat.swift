@@ -19,6 +19,8 @@ struct PreferenceFormat: FineTuningFormat {
         return pair.messages.prompt.contains { !$0.content.isEmpty } ? nil : "no prompt"
     }
 
+    static func caveat(for example: Example) -> Message? { example.task.view.promptCaveat }
+
     static func obstacle(to question: QuestionSettings) -> Message? {
         question.ordersOptions ? nil : "it ranks labels, which are no responses"
     }

@@ -13,8 +13,8 @@ struct PreferencePair {
         guard let passage = example.passage, let (question, texts) = example.orderedTexts,
             let tiers = question.ranking(in: example.label.label)?.tiers, tiers.count > 1, tiers[0].count == 1
         else { return nil }
-        prompt = passage.text
         task = example.task
+        prompt = task.view.namesQuestions ? task.fields.plainText(of: task.view.promptFields) : passage.text
         chosen = texts[tiers[0][0]]
         rejected = texts[tiers[1][0]]
     }

@@ -5,22 +5,13 @@ internal import TableIO
 extension ExampleSchema {
     private static let maxInstructions = 10
     private static let minRowsPerInstruction = 5
-    private static let replyWords: Set<Substring> = [
-        "reply", "replies", "response", "responses", "answer", "answers", "output", "outputs", "completion",
-        "completions", "summary", "summaries", "translation", "translations", "chosen", "rejected",
-    ]
 
     /// The parts of a form's tasks. Replies are the target, so that the same prompt with other replies is a leak.
     init(_ form: Form, in splits: [Dataset.Split]) {
         let stored = form.fields.dropFirst(form.medium == .audio ? 1 : 0)
         // "Which is true?" with other choices is another question.
         let choices = Set(form.questions.filter(\.kind.isChoice).flatMap(\.options))
-        let responses = Set(
-            form.questions.flatMap { ($0.kind.isChoice ? [] : $0.options) + [$0.prefill, $0.each].compactMap { $0 } })
-        var replies = stored.filter { field in
-            let isNamed = !Self.replyWords.isDisjoint(with: ColumnName.snakeCased(field.name).split(separator: "_"))
-            return field.type.isText && (isNamed || responses.contains(field.name))
-        }
+        var replies = stored.filter { $0.type.isText && form.isReply($0) }
         let rows = splits.reduce(0) { $0 + $1.rowCount }
         let counted = stored.map { (field: $0, values: $0.distinctCount(in: splits)) }
         let areToldApart =
@@ -67,8 +58,6 @@ extension FormField {
 
     /// An embedded file is read as `NAME.bytes` and `NAME.path`.
     func column(in table: Table) -> String { table[name] == nil ? name + ".bytes" : name }
-
-    fileprivate var isSystemMessage: Bool { PartNames.systems.contains(ColumnName.snakeCased(name)) }
 
     fileprivate var isPassage: Bool { type.isFile || PartNames.contexts.contains(ColumnName.snakeCased(name)) }
 

@@ -76,6 +76,16 @@ package enum PartNames {
             && ["image", "img", "video", "audio"].contains { words.first == $0[...] || words.first == $0[...] + "s" }
     }
 
+    /// Whether a name such as `critique` or `label_reason` stands for a remark on an example.
+    package static func isCommentary(_ name: String) -> Bool {
+        name.split(separator: "_").contains(where: commentaryWords.contains)
+    }
+
+    private static let commentaryWords: Set<Substring> = [
+        "comment", "comments", "critique", "explanation", "feedback", "justification", "note", "notes", "rationale",
+        "reason", "reasons", "remark", "remarks", "why",
+    ]
+
     static func isNegative(_ name: String) -> Bool {
         name.split(separator: "_").contains { $0 == "neg" || $0.hasPrefix("negative") }
     }
