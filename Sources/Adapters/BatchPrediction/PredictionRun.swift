@@ -161,6 +161,7 @@ package struct PredictionRun: Sendable {
                 ? [chunking.minimum, chunking.maximum, chunking.pause].map { "\($0)" } : [],
         ]
         if reading.sendsAllChunks { dependencies["choice of chunks"] = ["all"] }
+        if settings.api == .chat, question.hidesFieldNames { dependencies["naming of compared fields"] = ["neutral"] }
         return PredictionJournal.Header(model: model, settings: dependencies)
     }
 }

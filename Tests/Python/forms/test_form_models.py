@@ -106,9 +106,9 @@ def test_swapped_sides_are_swapped_back(site):
     def judge(message):
         fields = json.loads(message)
         replies = fields["replies"]
-        orders.add((replies[0], list(fields)[2]))
+        orders.add((replies[0], fields["A"]))
         fine = ["yes" if reply == "good" else "no" for reply in replies]
-        return {"item": ["first", "second"][replies.index("good")], "fine": fine, "field": "new"}
+        return {"item": ["first", "second"][replies.index("good")], "fine": fine, "field": place(fields, "good")}
 
     with chat(judge) as server:
         suggestions(team, server)
@@ -118,7 +118,52 @@ def test_swapped_sides_are_swapped_back(site):
         suggestion = served["task"]["suggestion"]
         assert json.loads(suggestion) == {"item": "a", "fine": ["yes", "no"], "field": "b"}
         team.send("ann", "POST", served, suggestion)
-    assert orders == {("good", "old"), ("bad", "new")}
+    assert orders == {("good", "bad"), ("bad", "good")}
+
+
+def place(fields: dict, text: str) -> str:
+    """The name under which a model sees a text."""
+    return next(name for name, value in fields.items() if value == text)
+
+
+def compared(site, *questions) -> FormTeam:
+    rows = [{"prompt": f"Task {n}", "chosen": "good", "rejected": "bad"} for n in range(10)]
+    fields = [{"name": "prompt"}, {"name": "chosen", "title": "Tuned"}, {"name": "rejected", "title": "Baseline"}]
+    return FormTeam(site, questions, rows, fields)
+
+
+@pytest.mark.parametrize("kind", ["pairwise", "ranking"])
+def test_a_model_is_blind_to_the_names_of_compared_fields(site, kind):
+    team = compared(
+        site, {"name": "better", "kind": kind, "options": ["chosen", "rejected"]},
+        {"name": "chosen_stars", "title": "How good is it?", "kind": "rating", "about": "chosen"})
+
+    def judge(message):
+        good, bad = (place(json.loads(message), text) for text in ("good", "bad"))
+        assert f'This is about "{good}"' in server.requests[-1].json["messages"][0]["content"]
+        return {"better": good if kind == "pairwise" else [[good], [bad]], "question_2": 5}
+
+    with chat(judge) as server:
+        suggestions(team, server)
+    assert not re.search("chosen|rejected|Tuned|Baseline", json.dumps([request.json for request in server.requests]))
+    shown = {tuple(json.loads(request.json["messages"][-1]["content"]).items())[1] for request in server.requests}
+    assert shown == {("A", "good"), ("A", "bad")}
+    team.release("lead")
+    for served in team.take("ann", 10):
+        expected = {"better": "a" if kind == "pairwise" else [[0], [1]], "chosen_stars": 5}
+        assert json.loads(served["task"]["suggestion"]) == expected
+
+
+@pytest.mark.parametrize(("title", "name"), [
+    ("Is chosen polite?", "chosen"), ("Is Tuned polite?", "A"), ("Is A polite?", "A")])
+def test_a_compared_field_that_another_question_names_stays_recognisable(site, title, name):
+    better = {"name": "better", "kind": "pairwise", "options": ["chosen", "rejected"]}
+    team = compared(site, better, choice("polite", title=title))
+    with chat(lambda _: {"better": name, "polite": "yes"}) as server:
+        suggestions(team, server)
+    for request in server.requests:
+        system, user = (message["content"] for message in request.json["messages"])
+        assert json.loads(user)[name] == "good" and f'"{name}": Tuned' in system
 
 
 def test_pictures_are_sent_in_a_trial_and_in_a_run(site):
@@ -229,7 +274,8 @@ def test_a_chat_model_ranks_and_chooses(site):
         number = {text: key for key, text in fields["replies"].items()}
         places.add((number["good"], fields["dialog"]["2"]["content"]))
         order = [[number["good"]], [number["bad"], number["poor"]]]
-        return same | {"order": order, "sides": ["new", "old"], "turn": "2", "fine": ["new", "new"]}
+        old, new = place(fields, "x"), place(fields, "y")
+        return same | {"order": order, "sides": [new, old], "turn": "2", "fine": [new, new]}
 
     with chat(judge) as server:
         suggestions(team, server)

@@ -52,7 +52,7 @@ final class ChatClient: Predictor {
     func estimatedUsage(of items: [ModelItem]) -> ModelUsage {
         items.reduce(.zero) { usage, item in
             let seconds = item.audio?.duration ?? 0
-            let texts = [question.instructions, question.message(for: item), question.jsonSchema(for: item)]
+            let texts = [question.instructions(for: item), question.message(for: item), question.jsonSchema(for: item)]
             let audioTokens = Int((seconds / Self.maxAudioTokens.seconds).rounded(.up)) * Self.maxAudioTokens.count
             let mediaTokens = audioTokens + question.pictures(of: item).count * Self.pictureTokens
             let inputTokens = texts.map(\.utf8.count).reduce(Self.templateTokens + mediaTokens, +)

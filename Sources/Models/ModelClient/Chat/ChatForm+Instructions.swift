@@ -29,7 +29,7 @@ extension ChatForm {
         }
         var value = question.hasReferences ? ChatReferences.words(for: question) : ChatValue(question, about: "").words
         if let tie = question.sideNames.last?.name {
-            let sides = question.sideNames.dropLast().map(\.name.quoted).joined(separator: " or ")
+            let sides = question.sideChoices.dropLast().map(\.quoted).joined(separator: " or ")
             let subject = question.options.count == 1 ? "element of \(question.options[0].quoted)" : "field"
             value = "\(sides) for the better \(subject), or \(tie.quoted) if neither is better. Their order is random"
         }
@@ -67,4 +67,7 @@ extension QuestionSettings {
         let tie = ["tie", "neither"].first { !names.contains($0) } ?? "equal"
         return [("a", names[0]), ("b", names[1]), ("tie", tie)]
     }
+
+    /// The names of both sides, and then that of a tie. The sides are sorted, so that their order gives nothing away.
+    var sideChoices: [String] { sideNames.dropLast().map(\.name).sorted() + sideNames.suffix(1).map(\.name) }
 }

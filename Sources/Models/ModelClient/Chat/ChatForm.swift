@@ -3,27 +3,34 @@ import QuorumCore
 
 /// A form, which a chat model answers in one request.
 struct ChatForm: ChatQuestion {
-    let instructions: String
-    private let form: Form
+    private let original: Form
+    /// For the items that are shown in the form's order, and for the swapped ones.
+    private let variants: [(blind: BlindForm, instructions: String)]
 
     init(_ form: Form, of question: ModelQuestion, prompt: String?) {
-        self.form = form
-        instructions = question.instructions(Self.wording, details: Self.details(of: form), prompt: prompt)
+        original = form
+        variants = [false, true].map { isSwapped in
+            let blind = BlindForm(form, isSwapped: isSwapped)
+            return (blind, question.instructions(Self.wording, details: Self.details(of: blind.form), prompt: prompt))
+        }
     }
 
     var field: String { Self.wording.field }
 
-    func message(for item: ModelItem) -> String { ShownTask(item, of: form).message.text }
+    func instructions(for item: ModelItem) -> String { variant(for: item).instructions }
 
-    func pictures(of item: ModelItem) -> [JSONTree] { ShownTask(item, of: form).message.pictures }
+    func message(for item: ModelItem) -> String { shown(item).message.text }
+
+    func pictures(of item: ModelItem) -> [JSONTree] { shown(item).message.pictures }
 
     func value(for item: ModelItem) -> ChatValue {
-        let task = ShownTask(item, of: form)
-        return .object(form.chatQuestions.map { ($0.name, value(of: $0, in: task)) })
+        let task = shown(item)
+        return .object(task.form.chatQuestions.map { ($0.name, value(of: $0, in: task)) })
     }
 
     func outcome(of field: AnswerField, tokens: [ChatToken], for item: ModelItem) throws(AnswerError) -> ModelOutcome {
-        let task = ShownTask(item, of: form)
+        let task = shown(item)
+        let form = task.form
         var answer = FormAnswer()
         var quotes: [String: [Int]] = [:]
         var scores: [Double?] = []
@@ -62,20 +69,27 @@ struct ChatForm: ChatQuestion {
             }
             return .empty
         }
-        let label = try FormQuestion(form, agree: 1).canonical(answer.json, in: task.context)
+        let whole = variant(for: item).blind.originalAnswer(answer.members)
+        let label = try FormQuestion(original, agree: 1).canonical(whole.json, in: task.context)
         return .answer(ModelAnswer(label: label, score: scores.contains(nil) ? nil : scores.compactMap { $0 }.min()))
     }
+
+    private func variant(for item: ModelItem) -> (blind: BlindForm, instructions: String) {
+        variants[item.isSwapped ? 1 : 0]
+    }
+
+    private func shown(_ item: ModelItem) -> ShownTask { ShownTask(item, of: variant(for: item).blind) }
 
     private func value(of question: QuestionSettings, in task: ShownTask) -> ChatValue {
         let texts = task.texts(of: question)
         var value =
             question.kind.hasTextPair
-            ? .choice(question.sideNames.map(\.name))
+            ? .choice(question.sideChoices)
             : task.references(of: question)?.value
                 ?? ChatValue(question, about: texts.max { $0.utf8.count < $1.utf8.count } ?? "")
         if question.isOptional || !question.when.isEmpty { value = .nullable(value) }
         guard question.each != nil else { return value }
-        guard let spans = form.regions(of: question)?.settings else {
+        guard let spans = task.form.regions(of: question)?.settings else {
             return .list(value, count: texts.count...texts.count)
         }
         return .list(value, count: 0...ChatValue.maxSpans(inBytes: task.texts(of: spans)[0].utf8.count))
@@ -89,7 +103,7 @@ struct ChatForm: ChatQuestion {
     ) throws(AnswerError) -> [JSONTree] {
         let value = answer[question.name] ?? .null
         guard let list = question.each else { return [value] }
-        let isAboutSpans = form.regions(of: question) != nil
+        let isAboutSpans = task.form.regions(of: question) != nil
         let count = isAboutSpans ? answer[list]?.elements?.count ?? 0 : task.texts(of: question).count
         guard count > 0 else { return [] }
         let elements = value == .null ? [JSONTree](repeating: .null, count: count) : value.elements ?? []

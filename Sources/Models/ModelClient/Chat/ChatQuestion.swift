@@ -2,8 +2,8 @@ import QuorumCore
 
 /// A project's question as a chat model gets it: instructions, a message for each item, and the answer's form.
 protocol ChatQuestion: Sendable {
-    /// The system message. It is the same for all items, so that servers can cache it.
-    var instructions: String { get }
+    /// The system message. It depends at most on whether the item is swapped, so that servers can cache it.
+    func instructions(for item: ModelItem) -> String
 
     /// The name of the only member of the object that the model answers with.
     var field: String { get }

@@ -15,7 +15,7 @@ struct ChatReferences {
             switch question.options.count {
             case 0: "the labels"
             case 1: "the numbers of the elements of \(question.options[0].quoted)"
-            default: "the fields " + question.options.map(\.quoted).joined(separator: ", ")
+            default: "the fields " + question.options.sorted().map(\.quoted).joined(separator: ", ")
             }
         switch question.kind {
         case .ranking where matching.allowsTies:

@@ -41,7 +41,7 @@ struct ChatRequest {
     var pictures: [String] = []
 
     /// The text of the messages.
-    var prompt: String { question.instructions + question.message(for: item) }
+    var prompt: String { question.instructions(for: item) + question.message(for: item) }
 
     var body: [UInt8] {
         var members = [
@@ -56,7 +56,8 @@ struct ChatRequest {
 
     private var messages: [JSONTree] {
         let text =
-            (options.hasSystemMessage ? "" : question.instructions + "\n\n# Item\n") + question.message(for: item)
+            (options.hasSystemMessage ? "" : question.instructions(for: item) + "\n\n# Item\n")
+            + question.message(for: item)
             + padding
         var parts = [JSONTree.object(["type": .string("text"), "text": .string(text)])]
         for url in pictures {
@@ -69,7 +70,7 @@ struct ChatRequest {
         let content: JSONTree = parts.count == 1 ? .string(text) : .array(parts)
         let user = JSONTree.object(["role": .string("user"), "content": content])
         guard options.hasSystemMessage else { return [user] }
-        return [.object(["role": .string("system"), "content": .string(question.instructions)]), user]
+        return [.object(["role": .string("system"), "content": .string(question.instructions(for: item))]), user]
     }
 
     private var responseFormat: String? {

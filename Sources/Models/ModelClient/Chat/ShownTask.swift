@@ -3,18 +3,19 @@ import QuorumCore
 
 /// The fields of a task as a chat model sees them. It gets no other columns.
 ///
-/// In half of the tasks, compared or ranked fields change places but keep their names, and such a list is reversed.
+/// In half of the tasks, compared or ranked fields change places, and such a list is reversed.
 struct ShownTask {
     let context: AnswerContext
-    private let form: Form
+    /// The form under the names that the model sees.
+    let form: Form
     private let fields: TaskFields
     private let isSwapped: Bool
 
-    init(_ item: ModelItem, of form: Form) {
-        self.form = form
+    init(_ item: ModelItem, of blind: BlindForm) {
+        form = blind.form
         context = AnswerContext(
             text: item.text?.text, metadata: item.content.metadata, pair: item.text?.pair, purpose: .prediction)
-        fields = context.fields(of: form)
+        fields = blind.fields(of: item)
         isSwapped = item.isSwapped
     }
 
@@ -75,8 +76,8 @@ struct ShownTask {
 
     private var order: [FormField] {
         guard isSwapped else { return form.fields }
-        let compared = Set(form.questions.filter { $0.ranksOptions && $0.options.count > 1 }.flatMap(\.options))
-        var sides = form.fields.filter { compared.contains($0.name) }
-        return form.fields.map { compared.contains($0.name) ? sides.removeLast() : $0 }
+        let compared = form.comparedFields
+        var sides = compared
+        return form.fields.map { compared.contains($0) ? sides.removeLast() : $0 }
     }
 }

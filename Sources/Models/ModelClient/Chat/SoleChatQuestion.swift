@@ -3,17 +3,19 @@ import QuorumCore
 
 /// The question of a project of one kind.
 struct SoleChatQuestion: ChatQuestion {
-    let instructions: String
     let field: String
+    private let systemMessage: String
     private let settings: QuestionSettings
 
     init(_ settings: QuestionSettings, of question: ModelQuestion, prompt: String?) {
         self.settings = settings
         let wording = ChatWording(settings)
         field = wording.field
-        instructions = question.instructions(
+        systemMessage = question.instructions(
             wording, details: [("Labels", settings.labels.map(\.quoted).joined(separator: "\n"))], prompt: prompt)
     }
+
+    func instructions(for item: ModelItem) -> String { systemMessage }
 
     func message(for item: ModelItem) -> String {
         guard let text = item.text else { return "The item is this recording." }
