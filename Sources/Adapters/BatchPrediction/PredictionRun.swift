@@ -14,7 +14,7 @@ package struct PredictionRun: Sendable {
     let localModel: LocalWhisper?
     let question: ModelQuestion
     let key: String?
-    let reading: InputSettings
+    private(set) var reading: InputSettings
     let policy: RetryPolicy
     var out: String
     let retriesFailed: Bool
@@ -32,6 +32,8 @@ package struct PredictionRun: Sendable {
         self.question = question
         self.key = key
         self.reading = reading
+        // A labeling configuration names the columns that its backend reads.
+        if settings.labelConfig != nil { self.reading.sendsOnlyText = true }
         self.policy = policy
         self.out = out
         self.retriesFailed = retriesFailed
@@ -75,6 +77,7 @@ package struct PredictionRun: Sendable {
 
     package func perform(on paths: [String]) async throws -> PredictionSummary {
         var ids = ItemIDs()
+        var columns: [SentColumns] = []
         let inputs = try paths.flatMap(finder.inputs).map { input -> PredictionInput in
             try checkFields(of: input)
             guard case .table(let path, _) = input else { return input }
@@ -82,9 +85,13 @@ package struct PredictionRun: Sendable {
             let table = try reading.table(path, for: question)
             let rows = try ids.add(table, at: path, form: question.form)
             for line in table.skippedRecords { status.print("warning: \(path): \(line)") }
+            if let example = table.example { columns.append(SentColumns(example, of: path)) }
             return .table(path, rows: rows)
         }
-        return try await perform(inputs, ids, store: nil)
+        for note in columns.compactMap(\.note) { status.print(note) }
+        var summary = try await perform(inputs, ids, store: nil)
+        if !columns.isEmpty { summary.columns = columns }
+        return summary
     }
 
     package func perform(
@@ -128,7 +135,7 @@ package struct PredictionRun: Sendable {
         let file = try PredictionFile(out, for: header(model), question: question, ids: ids)
         let spent = file.spending.cost
         let queue = FileQueue(
-            InputReader(inputs, for: self, scratch: audio.scratch), into: file,
+            InputReader(inputs, ids: ids, for: self, scratch: audio.scratch), into: file,
             summary: PredictionSummary(out: out, model: model), prices: settings.prices, isPaid: predictor.isPaid,
             retriesFailed: retriesFailed, writesPauses: writesPauses, status: status, retries: retries)
         let prepared = queue.preparingSpeech(

@@ -17,7 +17,9 @@ struct PredictionInputOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Column with the item's external id (default: id).", valueName: "column"))
     var id: String?
 
-    @Option(help: ArgumentHelp("Column with the text (default: text).", valueName: "column"))
+    @Option(
+        help: ArgumentHelp(
+            "The only column to send (default: the whole example, without its label).", valueName: "column"))
     var text: String?
 
     @Option(help: ArgumentHelp("Column with the first text of a pair (default: a).", valueName: "column"))
@@ -41,6 +43,7 @@ struct PredictionInputOptions: ParsableArguments {
         var settings = InputSettings(language: language)
         settings.split = split
         settings.columns = columns
+        settings.sendsOnlyText = text != nil
         settings.tables = files.tables
         settings.chunking = project?.chunking ?? .default
         settings.sendsAllChunks = allChunks

@@ -1,6 +1,7 @@
 """`predict`: run a model over recordings, texts and tables."""
 
 import json
+import sys
 import warnings
 from collections.abc import Iterable
 from typing import Any, Literal
@@ -11,7 +12,7 @@ from ._frames import default_adapter
 from ._source import Source
 from ._types import StrPath
 
-_LEADING_COLUMNS = ("id", "source", "start", "end", "text", "a", "b", "label", "score")
+_LEADING_COLUMNS = ("id", "source", "start", "end", "text", "a", "b", "example", "label", "score")
 #: JSON writes 0.0 as 0, which would make a column's type depend on its values.
 _FLOAT_COLUMNS = {"start", "end", "score"}
 
@@ -35,6 +36,9 @@ def predict(
 ) -> Any:
     """Run a model over recordings, texts or a table. Calling it again with the same `out` sends only what is missing.
 
+    The model gets a table's whole examples, such as prompts with their responses, but never their labels. The chosen
+    columns are printed to standard error. `text="review"` sends only that column.
+
     Args:
         data: A data frame, or the paths of recordings, texts, tables or folders.
         endpoint: The address of the model's server. Its key is read from `QUORUM_MODEL_KEY`.
@@ -55,6 +59,7 @@ def predict(
 
     Returns:
         The rows of `out`, in the order of the answers, with the `label` and `score` of each chunk, passage or row.
+        `example` is what the model got, if that was more than `text`.
         For one caption file, the `start`, `end` and `text` of each cue. With `captions`, the `recording`, `out` and
         number of `cues` of each new file.
 
@@ -82,6 +87,7 @@ def predict(
         command.add_flags(retry_failed=retry_failed, overwrite=overwrite, json=True, progress=True)
         summary = command.run(progress)
 
+    sys.stderr.writelines(f"{table['note']}\n" for table in summary.get("columns", []) if "note" in table)
     if stop := summary.get("stopped"):
         raise CommandError(stop["message"], stop["code"])
     for failure in summary["failures"]:

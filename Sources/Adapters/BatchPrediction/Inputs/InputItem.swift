@@ -57,15 +57,16 @@ extension InputItem {
             language: example.source.details.language)
     }
 
-    init?(_ row: ImportedItem, ofTable path: String, sha256: String) {
+    init?(_ row: ImportedItem, of table: ItemTable, at path: String) {
         guard let content = row.content, case .item(let id) = row.reference else { return nil }
-        var subject = PredictionSubject(id: id, source: URL(filePath: path).lastPathComponent, sha256: sha256)
+        var subject = PredictionSubject(id: id, source: URL(filePath: path).lastPathComponent, sha256: table.sha256)
         subject.text = content.text
         subject.pair = content.pair
         subject.group = content.hasOwnGroup ? content.group : nil
+        subject.example = table.example?.message(for: content)
+        let text = subject.example ?? content.text
         let span = TextSpan(
-            startByte: 0, endByte: Int64(content.text.utf8.count), text: content.text, pair: content.pair,
-            metadata: content.metadata)
+            startByte: 0, endByte: Int64(text.utf8.count), text: text, pair: content.pair, metadata: content.metadata)
         self.init(subject: subject, content: .text(span))
     }
 

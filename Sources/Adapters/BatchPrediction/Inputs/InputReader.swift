@@ -24,6 +24,7 @@ actor InputReader {
     private static let examplesPerPage = 1000
 
     private let run: PredictionRun
+    private let ids: ItemIDs
     private let scratch: String
     /// Each input is an equal part of the progress.
     private let shareOfInput: Double
@@ -31,8 +32,9 @@ actor InputReader {
     private var current: (cursor: Cursor, name: String, count: Int)?
     private var detector: SpeechDetector?
 
-    init(_ inputs: [PredictionInput], for run: PredictionRun, scratch: String) {
+    init(_ inputs: [PredictionInput], ids: ItemIDs, for run: PredictionRun, scratch: String) {
         self.inputs = inputs[...]
+        self.ids = ids
         self.run = run
         self.scratch = scratch
         shareOfInput = 1 / Double(inputs.count)
@@ -55,6 +57,7 @@ actor InputReader {
         for index in items.indices {
             try run.check(items[index], of: name)
             items[index] = items[index].showing(run.question.form)
+            items[index].subject = ids.distinct(items[index].subject)
             items[index].share = shareOfInput / Double(count)
             items[index].language = run.reading.language ?? items[index].language
         }
@@ -101,7 +104,7 @@ actor InputReader {
         switch current?.cursor {
         case nil: return nil
         case .table(let table, let path):
-            return try table.next()?.compactMap { InputItem($0, ofTable: path, sha256: table.sha256) }
+            return try table.next()?.compactMap { InputItem($0, of: table, at: path) }
         case .chunks(let folder):
             let items = try folder.next()
             return items.isEmpty ? nil : items

@@ -10,6 +10,8 @@ package struct InputSettings: Sendable {
     /// The only split of a version to read.
     package var split: Split?
     package var columns = ImportColumns()
+    /// Whether the user has chosen the only column that a model gets.
+    package var sendsOnlyText = false
     package var tables = TableOptions()
     package var chunking = ChunkingSettings.default
     /// Whether an ASR model also gets the chunks in which no speech was detected.
@@ -18,6 +20,8 @@ package struct InputSettings: Sendable {
     package init(language: String?) { self.language = language }
 
     func table(_ path: String, for question: ModelQuestion) throws -> ItemTable {
-        try ItemTable(path, form: question.form, columns: columns, tables: tables)
+        try ItemTable(
+            path, form: question.form, columns: columns, tables: tables,
+            findsExample: !sendsOnlyText && !columns.ignored.contains(.text))
     }
 }

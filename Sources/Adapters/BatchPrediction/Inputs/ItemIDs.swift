@@ -15,7 +15,7 @@ struct ItemIDs {
         while let rows = try table.next() {
             try Task.checkCancellation()
             for row in rows {
-                guard let subject = InputItem(row, ofTable: path, sha256: table.sha256)?.showing(form).subject,
+                guard let subject = InputItem(row, of: table, at: path).map({ distinct($0.showing(form).subject) }),
                     let id = subject.id
                 else { continue }
                 guard !contradicts(subject) else {
@@ -30,6 +30,18 @@ struct ItemIDs {
         }
         guard count > 0 else { throw ImportError("empty", path, "there are no rows in it; check the file") }
         return count
+    }
+
+    /// Gives a row without an ID one of its own, if an earlier row has the same text in another example.
+    ///
+    /// The first of those rows keeps the ID that an import derives from the text.
+    func distinct(_ subject: PredictionSubject) -> PredictionSubject {
+        guard let id = subject.id, id.hasPrefix(ItemReference.derivedPrefix), subject.example != nil,
+            contradicts(subject)
+        else { return subject }
+        var renamed = subject
+        renamed.id = "\(id)-\(String(subject.key, radix: 16))"
+        return renamed
     }
 
     func contradicts(_ subject: PredictionSubject) -> Bool {

@@ -127,7 +127,9 @@ final class PredictionFile {
                 states[subject.key] != nil
             else { throw Self.occupied(rows.path, "line \(lines.number) is not from the run in its journal") }
             guard !ids.contradicts(subject) else {
-                throw Self.occupied(rows.path, "line \(lines.number) has a different text for \(subject.location)")
+                throw Self.occupied(
+                    rows.path,
+                    "line \(lines.number) has a different text for \(subject.location), or other columns of it")
             }
             if states[subject.key] != .silent { states[subject.key] = row["label"]?.text == "" ? .empty : .predicted }
             guard lines.isComplete else {

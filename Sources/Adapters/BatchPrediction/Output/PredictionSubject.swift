@@ -15,6 +15,8 @@ struct PredictionSubject: Sendable {
     var end: Double?
     var text: String?
     var pair: TextPair?
+    /// What the model got in place of `text`, if a row's example has other columns.
+    var example: String?
     /// Keeps a row's group if the import of its prediction creates the item.
     var group: String?
     /// Those of a form, in place of the text.
@@ -26,7 +28,7 @@ struct PredictionSubject: Sendable {
     var key: UInt64 {
         let position = id.map { [$0] } ?? [sha256, "\(start ?? 0)", "\(end ?? 0)"]
         guard fields.isEmpty else { return (position + [JSONTree.object(fields).json]).stableHash }
-        return (position + [text ?? "", pair?.a ?? "", pair?.b ?? ""]).stableHash
+        return (position + [text ?? "", pair?.a ?? "", pair?.b ?? ""] + [example].compactMap { $0 }).stableHash
     }
 
     var isRecording: Bool { id == nil && text == nil && pair == nil && fields.isEmpty }
@@ -51,7 +53,7 @@ struct PredictionSubject: Sendable {
     func row(_ answer: ModelAnswer?, by model: String, to question: ModelQuestion) -> String {
         let strings = [
             "id": id, "source": source, "source_sha256": sha256, "text": text?.isEmpty == true ? nil : text,
-            "a": pair?.a, "b": pair?.b, "group": group, "model": model,
+            "a": pair?.a, "b": pair?.b, "example": example, "group": group, "model": model,
         ]
         var members = strings.compactMapValues { $0.map(JSONTree.string) }
         for (name, value) in ["start": start, "end": end, "score": answer?.score] {
@@ -107,6 +109,7 @@ extension PredictionSubject {
             let edges = pause.elements?.compactMap { $0.numeral.flatMap(Double.init) } ?? []
             return edges.count == 2 && edges[0] < edges[1] ? edges[0]..<edges[1] : nil
         }
+        if form.bareQuestion != nil { example = row["example"]?.text }
         setFields(of: form, from: row.members ?? [:])
     }
 }

@@ -49,6 +49,8 @@ package struct PredictionSummary: Sendable, Encodable {
     private(set) var needRetryFailed = 0
     private(set) var failures: [Failure] = []
     var usage = Spending()
+    /// One for each table whose columns Quorum chose.
+    var columns: [SentColumns]?
     package var stopped: Stop?
     /// Set if the output is a file of captions.
     var cues: [CaptionFile.Entry]?

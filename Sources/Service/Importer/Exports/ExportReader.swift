@@ -121,6 +121,17 @@ final class ExportReader: SynchronousItemReader {
         ImportPreview(export, format: format, for: store == nil ? nil : fields.project, fields.settings, isWhole)
     }
 
+    /// Finds the parts of an example among the fields of the first records.
+    func example(asking question: QuestionSettings) -> ExampleColumns {
+        let records = export.records.prefix(Importer.batchSize).map(\.data)
+        let names = Set(records.flatMap(\.keys)).subtracting(export.questions.map(\.name)).sorted()
+        let columns = names.map { name in
+            Column(name: name, storage: .utf8(UTF8Column(records.map { $0[name]?.cell ?? "" })))
+        }
+        let pair = question.kind.pairColumns.compactMap { sources[$0] }
+        return ExampleColumns(in: Table(columns: columns), text: sources["text"], pair: pair, asking: question)
+    }
+
     func takeRecordingAnswers() -> [RecordingAnswer] {
         defer { recordingAnswers = [] }
         return recordingAnswers
