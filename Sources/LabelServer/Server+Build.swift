@@ -84,7 +84,8 @@ func buildControllers(
     let cuts = CutService(
         store: store, contexts: contexts, recutter: Recutter(settings.work, data: data, media: media, logger: logger))
     let search = TaskSearchService(store: store)
-    let versions = VersionService(store: store, onJobQueued: onJobQueued, parseGate: settings.parseGate)
+    let versions = VersionService(
+        store: store, onJobQueued: onJobQueued, parseGate: settings.parseGate, findTies: settings.findTies)
     let openID = settings.openID.map {
         OpenIDService(provider: OpenIDProvider($0), store: store, accounts: accounts, logger: logger)
     }

@@ -1,4 +1,5 @@
 package import LabelServices
+package import LabelStore
 package import LabelWorker
 
 /// The configuration of a server.
@@ -21,6 +22,8 @@ package struct ServerSettings: Sendable {
     package var sessionLifetime: Duration = .seconds(7 * 86_400)
     /// Validates the gate rules of an export when it is requested. If nil, invalid rules fail its job instead.
     package var parseGate: GateRules.Parser?
+    /// Finds the texts that freezing keeps in one split. If nil, only groups and stored ties decide.
+    package var findTies: TextTies.Search?
     package var trustedProxies = TrustedProxies.none
     /// The single sign-on provider, if any.
     package var openID: OpenIDSettings?

@@ -80,6 +80,8 @@ struct Measurement: Codable {
     var isRepairable = false
     /// Lists all rows that the finding is about, on request. Nil if it is not about rows, or in a distributed job.
     var rows: (() -> [FlaggedRow])? = nil
+    /// The rows that would have to share a split, if `TiedRows` cannot know them before the dataset is divided.
+    var ties: [[RowAddress]] = []
     /// The faults that can be accepted, and compared with an earlier report, one by one. They must cover every cause
     /// of the verdict.
     var findings: [Finding] = []

@@ -102,16 +102,23 @@ struct SharedPieces {
         }
     }
 
-    private static func matches(among pieces: [RowPiece], isTelling: (ArraySlice<RowPiece>) -> Bool) -> [Match] {
+    /// Calls `body` with each set of two or more equal pieces.
+    static func forEachRepeat(among pieces: [RowPiece], _ body: (ArraySlice<RowPiece>) -> Void) {
         var pieces = pieces.possiblyRepeated { UInt32($0.key.high >> 32) }
         RadixSort.sort(&pieces) { $0.key.high }
-        var (matches, start): ([Match], Int) = ([], 0)
+        var start = 0
         while start < pieces.count {
             var end = start + 1
             while end < pieces.count, pieces[end].key == pieces[start].key { end += 1 }
-            defer { start = end }
-            let equal = pieces[start..<end]
-            guard equal.contains(where: { $0.split != pieces[start].split }), isTelling(equal) else { continue }
+            if end - start > 1 { body(pieces[start..<end]) }
+            start = end
+        }
+    }
+
+    private static func matches(among pieces: [RowPiece], isTelling: (ArraySlice<RowPiece>) -> Bool) -> [Match] {
+        var matches: [Match] = []
+        forEachRepeat(among: pieces) { equal in
+            guard equal.contains(where: { $0.split != equal.first!.split }), isTelling(equal) else { return }
             for (split, others) in Dictionary(grouping: equal, by: \.split) {
                 let owners = Set(others.map(\.owner))
                 let twin = others.min { ($0.ordinal, $0.kind) < ($1.ordinal, $1.kind) }!

@@ -41,11 +41,11 @@ struct VersionController: Controller {
             body: .json(VersionDraft.self),
             response: .json(VersionJSON.self, status: .created)
         ) { _, context, draft in
-            let version = try await versions.freeze(context.project, draft, by: context.user)
+            let frozen = try await versions.freeze(context.project, draft, by: context.user)
             return VersionJSON(
-                version, in: try await store.versions.versionHistory(of: context.project),
+                frozen.version, in: try await store.versions.versionHistory(of: context.project),
                 notes: try await versions.notes(
-                    on: version, frozenBy: draft,
+                    on: frozen, frozenBy: draft,
                     option: "keep_splits"))
         }
 

@@ -3,11 +3,13 @@ import DataMeasures
 import Foundation
 import LabelServer
 import LabelServices
+import LabelStore
 import LabelWorker
 import Logging
 import MediaStorage
 import OTLPTracing
 import QuorumCore
+import VersionMeasures
 
 /// `quorum serve`: the labeling service.
 struct ServeCommand: AsyncParsableCommand {
@@ -123,6 +125,7 @@ struct ServeCommand: AsyncParsableCommand {
         settings.work.publicURL = configuration.login.publicURL.value.flatMap(PublicURL.init(argument:))?.url(of: "")
         settings.openID = configuration.login.provider
         settings.allowsPasswords = !configuration.login.noPasswords.value
+        settings.findTies = TextTies.ofQualityGate
         settings.parseGate = { text in
             let gate = try Gate(parsing: text, among: Measures.checkIDs)
             return GateRules(needsComparison: gate.needsComparison, coversChecks: !gate.coveredChecks.isEmpty)

@@ -2,6 +2,7 @@ import ArgumentParser
 import LabelServices
 import LabelStore
 import QuorumCore
+import VersionMeasures
 
 /// `quorum version`: manages dataset versions directly in the database.
 struct VersionCommand: AsyncParsableCommand {
@@ -115,7 +116,7 @@ struct VersionFreezeCommand: AsyncParsableCommand {
             let project = try await store.project(idOrName: subject.project)
             let (version, notes) = try await OperatorProjects(store: store).freeze(
                 project.id, ratios: try shares(), seed: seed, includesGold: includeGold, keepsSplits: keepSplits,
-                tiesRewordings: tieRewordings, by: by)
+                tiesRewordings: tieRewordings, findTies: TextTies.ofQualityGate, by: by)
             try await subject.print([version], of: store, notes: notes)
         }
     }

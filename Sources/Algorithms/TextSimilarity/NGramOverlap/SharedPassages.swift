@@ -78,6 +78,33 @@ package struct SharedPassages: Sendable {
     /// - Parameter shorter: The length used in an earlier call to `hits`. Only texts that share an n-gram of that
     ///   length can share a longer one.
     package mutating func spanHits(of side: Int, length: Int, within shorter: Int) -> [Hit] {
+        mapSpans(of: side, length: length, within: shorter) { row, words, matches in matches.hit(row, words: words) }
+    }
+
+    /// Returns the sets of rows of one corpus that could be `spanHits` of each other, once the corpus is divided.
+    ///
+    /// Of rows with the same words, only the first is listed.
+    package static func rowsSharingSpans(in corpus: NGramCorpus, length: Int, within shorter: Int) -> [[Int]] {
+        let long = corpus.wordCounts.indices.filter { corpus.wordCounts[$0] >= length }.map { Int32($0) }
+        let contents = corpus.contentHashes(of: long, threads: 1)
+        var seen: Set<UInt64> = []
+        let distinct = long.filter { seen.insert(contents[Int($0)]).inserted }
+        let spans = corpus.repeatedNGrams(among: distinct, length: length)
+        guard !spans.isEmpty else { return [] }
+        var passages = SharedPassages(
+            corpus, side: 0,
+            sharing: [length: spans, shorter: corpus.repeatedNGrams(among: distinct, length: shorter)],
+            textCount: corpus.wordCounts.count { $0 >= 0 }, threads: 1)
+        return passages.mapSpans(of: 0, length: length, within: shorter) { row, _, matches in
+            let rows = matches.matchingRows.union([Int(row)])
+            return rows.count > 1 ? rows.sorted() : nil
+        }
+    }
+
+    /// Calls `transform` with each text of a side that shares long n-grams, its number of words, and those n-grams.
+    private mutating func mapSpans<Result: Sendable>(
+        of side: Int, length: Int, within shorter: Int, _ transform: @Sendable (Int32, Int, NGramMatches) -> Result?
+    ) -> [Result] {
         let shortNGrams = shared[shorter]!
         if shared[length] == nil {
             shared[length] = SharedNGrams(
@@ -88,8 +115,8 @@ package struct SharedPassages: Sendable {
         let corpus = sides[side]
         let hasBoilerplate = shortNGrams.hasBoilerplate(of: textCount)
         return corpus.reduceNGrams(
-            nGrams.rows[side], length: length, threads: threads, into: [Hit]()
-        ) { [textCount] hits, row, hashes in
+            nGrams.rows[side], length: length, threads: threads, into: [Result]()
+        ) { [textCount] results, row, hashes in
             var boilerplate: [Range<Int>] = []
             if hasBoilerplate {
                 let shortHashes = WordNGrams.hashes(corpus.words(of: Int(row)), length: shorter)
@@ -98,7 +125,7 @@ package struct SharedPassages: Sendable {
                     .boilerplate
             }
             let matches = NGramMatches(hashes, nGrams, side: side, length: length, boilerplate: boilerplate)
-            if let hit = matches.hit(row, words: hashes.count + length - 1) { hits.append(hit) }
+            if let result = transform(row, hashes.count + length - 1, matches) { results.append(result) }
         }.flatMap { $0 }
     }
 }
@@ -141,6 +168,8 @@ private struct NGramMatches {
     private func boilerplateWords(in start: Int) -> Int {
         boilerplate.reduce(0) { $0 + $1.clamped(to: start..<start + length).count }
     }
+
+    var matchingRows: Set<Int> { Set(shared.lazy.map(\.otherRow)) }
 
     func hit(_ row: Int32, words: Int) -> SharedPassages.Hit? {
         guard let first = shared.first else { return nil }

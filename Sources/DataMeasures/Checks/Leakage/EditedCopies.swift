@@ -85,7 +85,12 @@ struct EditedCopies: Check {
                 },
                 possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
                 rows: { flaggedRows(found, sample, isSample: isSample) },
+                ties: found.filter { verdict($0, sample) == .fail }.flatMap { ties($0.copies, sample) },
                 findings: findings))
+    }
+
+    private func ties(_ copies: CloseCopies, _ sample: ModelSample) -> [[RowAddress]] {
+        copies.twins.map { [$0.row, $0.twin].map(sample.place).map { sample.data.address($0.split, row: $0.row) } }
     }
 
     private func space(_ sample: ModelSample) -> RowSpace? {

@@ -121,6 +121,14 @@ struct ExactOverlap: Check {
                 findings: findings))
     }
 
+    /// Returns the pairs of rows of an undivided dataset that are equal by any exact comparison.
+    func ties(in data: MeasuredData) -> [[Int]] {
+        // Rows that are equal as written are equal by the other comparisons too.
+        data.variants.filter { $0 != .raw }.map(data.rowGroups).flatMap {
+            TiedRows.pairs(sharing: $0.groupOfRow[0], count: $0.groupCount).pairs
+        }
+    }
+
     /// Rows share a group if any exact comparison links them. Matches within the tolerance have no group.
     ///
     /// - Parameter nearRows: The rows that match within the tolerance, for each of `splitPairs`.

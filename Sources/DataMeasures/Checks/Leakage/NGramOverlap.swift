@@ -114,7 +114,23 @@ struct NGramOverlap: Check {
                     notable.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
                 }, possibleCauses: possibleCauses(notable, data),
                 rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } },
+                ties: overlaps.filter { isSerious || $0.other.isSeen }.flatMap(ties),
                 findings: findings))
+    }
+
+    /// Returns the sets of rows of an undivided dataset that share a long span.
+    func ties(in data: MeasuredData) -> [[Int]] {
+        let corpus = NGramCorpus(data.splits[0].table[data.roles.text!.column]!, threads: data.settings.threads)
+        return SharedPassages.rowsSharingSpans(in: corpus, length: Self.longSpan, within: Self.lengths.upperBound)
+    }
+
+    private func ties(_ overlap: Overlap) -> [[RowAddress]] {
+        overlap.listed.long.map { hit in
+            [
+                RowAddress(table: overlap.source.table, ordinal: Int(hit.row)),
+                RowAddress(table: overlap.other.table, ordinal: hit.matchingRow),
+            ]
+        }
     }
 
     private func isNotable(_ overlap: Overlap, _ data: PartitionedData) -> Bool {

@@ -73,6 +73,13 @@ struct NearOverlap: Check {
                 findings: findings))
     }
 
+    /// Returns the pairs of rows of an undivided dataset that are near duplicates, or of which one contains the other.
+    func ties(in data: MeasuredData) -> [[Int]] {
+        let similar = data.similarRows(.inputs)
+        let (equal, firstRows) = TiedRows.pairs(sharing: similar.classOfRow[0], count: similar.classCount)
+        return equal + (similar.near + similar.contained).map { [firstRows[Int($0.a)], firstRows[Int($0.b)]] }
+    }
+
     private func flaggedRows(_ data: MeasuredData, _ similar: SimilarRows) -> [FlaggedRow] {
         let clusters = SimilarClusters(similar, splits: Array(data.splits.indices))
         let graph = SimilarityGraph(similar, labels: nil)

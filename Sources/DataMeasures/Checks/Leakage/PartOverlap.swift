@@ -29,17 +29,10 @@ struct PartOverlap: Check {
     private static let maxPassageShare = 0.05
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
-        let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
-        guard compared.count > 1 else { return .missingInput(.parts) }
-        let parts = compared.filter(\.isDecisive) + compared.filter { !$0.isDecisive }
-        let maxRows = Double(data.rowCount) * Self.maxPassageShare
-        func isTelling(_ equal: ArraySlice<RowPiece>) -> Bool {
-            let owners = Set(equal.map(\.owner)).count
-            return owners <= Boilerplate.maxTexts
-                || equal.first!.words >= Self.minPassageWords && Double(owners) <= maxRows
-        }
-        let shared = try SharedPieces(id, data, pieces: { pieces(of: parts, in: $0) }, isTelling: isTelling)
+        guard let parts = comparedParts(data) else { return .missingInput(.parts) }
+        let rowCount = data.rowCount
+        let shared = try SharedPieces(
+            id, data, pieces: { pieces(of: parts, in: $0) }, isTelling: { Self.isTelling($0, rowCount: rowCount) })
         let overlaps = shared.overlaps(data)
         func share(_ rows: Int, _ split: Int) -> Double { Double(rows) / Double(max(1, data.splits[split].rowCount)) }
         func verdict(_ overlap: Overlap) -> Verdict {
@@ -78,7 +71,35 @@ struct PartOverlap: Check {
                 }))
     }
 
+    /// Returns the sets of rows of an undivided dataset that share a part, by the verdict that dividing them can cause.
+    func ties(in data: MeasuredData) -> (failing: [[Int]], warning: [[Int]]) {
+        guard let parts = comparedParts(data) else { return ([], []) }
+        var failing: [[Int]] = []
+        var warning: [[Int]] = []
+        SharedPieces.forEachRepeat(among: pieces(of: parts, in: data)) { equal in
+            let rows = Set(equal.map(\.ordinal)).sorted()
+            guard rows.count > 1, Self.isTelling(equal, rowCount: data.splits[0].rowCount) else { return }
+            let isDecisive = equal.contains { parts[Int($0.kind)].isDecisive }
+            if isDecisive { failing.append(rows) } else { warning.append(rows) }
+        }
+        return (failing, warning)
+    }
+
     private typealias Overlap = SharedPieces.Overlap
+
+    /// Returns the parts to compare, the decisive ones first, or nil if examples have fewer than two.
+    private func comparedParts(_ data: some MeasurementContext) -> [ExamplePart]? {
+        // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
+        let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
+        return compared.count > 1 ? compared.filter(\.isDecisive) + compared.filter { !$0.isDecisive } : nil
+    }
+
+    /// Returns whether equal pieces connect their rows. A system prompt or a template does not.
+    private static func isTelling(_ equal: ArraySlice<RowPiece>, rowCount: Int) -> Bool {
+        let owners = Set(equal.map(\.owner)).count
+        return owners <= Boilerplate.maxTexts
+            || equal.first!.words >= minPassageWords && Double(owners) <= Double(rowCount) * maxPassageShare
+    }
 
     private func pieces(of parts: [ExamplePart], in data: MeasuredData) -> [RowPiece] {
         let inputs = data.rowKeys(.prompts)

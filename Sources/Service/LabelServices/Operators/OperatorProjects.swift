@@ -31,7 +31,8 @@ package struct OperatorProjects: Sendable {
     ///   - actor: The account recorded in the audit log. It must have permission to freeze.
     package func freeze(
         _ project: ProjectID, ratios: (train: Double, validation: Double, test: Double)?, seed: UInt64,
-        includesGold: Bool, keepsSplits: Bool, tiesRewordings: Bool, by actor: String
+        includesGold: Bool, keepsSplits: Bool, tiesRewordings: Bool, findTies: @escaping TextTies.Search,
+        by actor: String
     ) async throws -> (version: DatasetVersion, notes: [Message]) {
         try await asOperator {
             let splitRatios = ratios.map {
@@ -41,12 +42,12 @@ package struct OperatorProjects: Sendable {
                 ratios: splitRatios, seed: Seed(seed), includeGold: includesGold, keepSplits: keepsSplits,
                 tieRewordings: tiesRewordings)
             let (user, _) = try await store.actor(named: actor, requiring: .curate, in: project)
-            let versions = VersionService(store: store, onJobQueued: {})
-            let version = try await versions.freeze(project, draft, by: user)
+            let versions = VersionService(store: store, onJobQueued: {}, findTies: findTies)
+            let frozen = try await versions.freeze(project, draft, by: user)
             return (
-                version,
+                frozen.version,
                 try await versions.notes(
-                    on: version, frozenBy: draft, option: "--keep-splits")
+                    on: frozen, frozenBy: draft, option: "--keep-splits")
             )
         }
     }

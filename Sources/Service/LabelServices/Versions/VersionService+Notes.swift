@@ -1,4 +1,4 @@
-internal import LabelStore
+package import LabelStore
 package import QuorumCore
 
 extension VersionService {
@@ -6,8 +6,9 @@ extension VersionService {
     ///
     /// - Parameter option: What the caller calls the option that keeps those splits.
     package func notes(
-        on version: DatasetVersion, frozenBy draft: VersionDraft, option: String
+        on frozen: FreezeResult, frozenBy draft: VersionDraft, option: String
     ) async throws -> [Message] {
+        let version = frozen.version
         let includesGold = draft.includeGold == true
         let filter = try draft.filter?.versionFilter()?.filter
         var notes = try await splitNotes(on: version, keepsSplits: draft.keepSplits == true, option: option)
@@ -30,6 +31,7 @@ extension VersionService {
             notes.append("Tasks of the sample that are not in validation and test: \(missing).")
         }
         notes += Self.notes(on: caveats)
+        if !caveats.dividesDuplicates { notes += Self.notes(on: frozen.divided) }
         let withheld = try await store.versions.withheldCount(
             in: version.project, matching: filter, includingGold: includesGold)
         if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }
@@ -49,6 +51,22 @@ extension VersionService {
             notes.append(
                 "Near duplicates connect so many groups that they cannot stay in one split; discard the copies that "
                     + "the report finds, and freeze again.")
+        }
+        return notes
+    }
+
+    private static func notes(on divided: DividedTexts) -> [Message] {
+        var notes: [Message] = []
+        if divided.placedApart > 0 {
+            notes.append(
+                "Tasks that share a text or a part of one across splits: \(divided.placedApart). Their groups already had "
+                    + "different splits and keep them, so the quality gate may stop the export; discard the copies that "
+                    + "the report finds, or freeze with another seed.")
+        }
+        if divided.hasAbandonedTies || divided.hasNearDuplicates {
+            notes.append(
+                "Some tasks share a text or a part of one across splits, because keeping them together would leave too "
+                    + "little for training or testing; read the report before you export.")
         }
         return notes
     }

@@ -11,14 +11,19 @@ package struct VersionService: Sendable {
     let store: LabelStore
     let onJobQueued: @Sendable () -> Void
     let parseGate: GateRules.Parser?
+    private let findTies: TextTies.Search?
 
-    package init(store: LabelStore, onJobQueued: @escaping @Sendable () -> Void, parseGate: GateRules.Parser? = nil) {
+    package init(
+        store: LabelStore, onJobQueued: @escaping @Sendable () -> Void, parseGate: GateRules.Parser? = nil,
+        findTies: TextTies.Search?
+    ) {
         self.store = store
         self.onJobQueued = onJobQueued
         self.parseGate = parseGate
+        self.findTies = findTies
     }
 
-    package func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> DatasetVersion {
+    package func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> FreezeResult {
         let ratios = try Self.ratios(draft.ratios)
         let filter = try draft.filter?.versionFilter()
         let seed = draft.seed?.value ?? 0
@@ -32,7 +37,7 @@ package struct VersionService: Sendable {
         }
         return try await store.versions.freeze(
             project: project, ratios: ratios, seed: seed, includingGold: includesGold, keepingSplits: keepsSplits,
-            matching: filter, duplicateSearch: { $0.nearDuplicates() }, by: user.id, at: .now)
+            matching: filter, tying: findTies, by: user.id, at: .now)
     }
 
     package func measure(_ version: String, of project: ProjectID, by user: User) async throws -> (Job, DatasetVersion)

@@ -18,6 +18,7 @@ struct FrozenContent {
     }
 
     let summary: Summary
+    let divided: DividedTexts
     private let tasks: SettledTasks
     private let splits: SplitPlan
     private let settings: FrozenSettings
@@ -29,10 +30,11 @@ struct FrozenContent {
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
         var project = try db.project(request.project)
         let preview = try SplitPreview(of: request, in: db)
-        let (splits, dividesDuplicates) = try preview.finalPlan(from: db)
+        let (splits, divided) = try preview.finalPlan(from: db)
         var tasks = preview.tasks
         var caveats = VersionCaveats(
-            omittedModelLabels: tasks.omitModelLabels(evaluatedIn: splits), dividesDuplicates: dividesDuplicates)
+            omittedModelLabels: tasks.omitModelLabels(evaluatedIn: splits), dividesDuplicates: divided.hasNearDuplicates
+        )
         guard tasks.count > 0 || caveats.omittedModelLabels == 0 else {
             throw StoreError(
                 .conflict,
@@ -78,6 +80,7 @@ struct FrozenContent {
             lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits
+        self.divided = divided
         settings = try db.settings(of: project)
     }
 

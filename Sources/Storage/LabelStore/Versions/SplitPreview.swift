@@ -2,22 +2,16 @@ package import QuorumCore
 
 /// The texts of a version that is about to be frozen, for trying out ties.
 package struct SplitPreview: Sendable {
-    /// Returns the sets of texts that are near duplicates, by index.
-    package typealias DuplicateSearch = @Sendable (SplitPreview) -> [[Int]]
-
-    /// The share of its texts that train and test must each keep when near duplicates are brought together.
-    private static let minKeptShare = 0.25
-
     package private(set) var texts: [String] = []
     package let form: Form
     /// With a form, the fields of the task of each text.
     package private(set) var fields: [TaskFields] = []
-    private var examples: [UnsplitExample] = []
+    private(set) var examples: [UnsplitExample] = []
     private let request: FreezeRequest
     let tasks: SettledTasks
     let parent: VersionID?
-    private let previous: [String: Split]
-    private let ties: [[String]]
+    let previous: [String: Split]
+    let ties: [[String]]
 
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
         self.request = request
@@ -71,36 +65,31 @@ package struct SplitPreview: Sendable {
 
     package func tasks(of set: [Int]) -> Set<TaskID> { Set(set.map { examples[$0].task }) }
 
-    /// The version's splits. They keep near duplicates together, unless that would all but empty train or test.
-    func finalPlan(from db: VersionStore.Transaction) throws(StoreError) -> (splits: SplitPlan, dividesDuplicates: Bool)
-    {
+    /// Returns the version's splits, and the tied texts that they divide.
+    func finalPlan(from db: VersionStore.Transaction) throws(StoreError) -> (splits: SplitPlan, divided: DividedTexts) {
         let plain = plan()
-        if let training = request.training { return (training.plan(for: tasks, from: plain), false) }
-        guard let search = request.duplicateSearch, Set(plain.groups.values).count > 1 else { return (plain, false) }
+        if let training = request.training { return (training.plan(for: tasks, from: plain), DividedTexts()) }
+        guard let search = request.tieSearch, Set(plain.groups.values).count > 1 else { return (plain, DividedTexts()) }
         var preview = self
         try preview.readTexts(from: db)
-        let duplicates = preview.texts.isEmpty ? [] : search(preview)
-        let areDivided = duplicates.contains { set in Set(set.map { plain.split(of: preview.examples[$0]) }).count > 1 }
-        guard areDivided else { return (plain, false) }
-        let joined = preview.plan(duplicates: duplicates)
-        let remaining = preview.members(in: joined)
-        var needed = preview.members(in: plain)
-        if needed[.test] != nil { needed[.validation] = nil }
-        let isUsable = needed.allSatisfy { split, texts in
-            Double(remaining[split]?.count ?? 0) >= Self.minKeptShare * Double(texts.count)
-        }
-        return isUsable ? (joined, false) : (plain, true)
+        guard !preview.texts.isEmpty, let found = search(preview) else { return (plain, DividedTexts()) }
+        return preview.plan(keeping: found, insteadOf: plain)
     }
 
-    private func plan(tying sets: [[Int]] = [], duplicates: [[Int]] = []) -> SplitPlan {
-        func groups(_ set: [Int]) -> [String] { set.map { examples[$0].group } }
-        return SplitPlan(
-            sizes: tasks.groups, imported: request.keepsSplits ? tasks.importedSplits : [:], previous: previous,
+    /// The imported splits that the version keeps, by group.
+    var importedSplits: [String: Set<Split>] { request.keepsSplits ? tasks.importedSplits : [:] }
+
+    /// - Parameter placed: The splits of some new groups.
+    func plan(tying sets: [[Int]] = [], duplicates: [[Int]] = [], placing placed: [String: Split] = [:]) -> SplitPlan {
+        SplitPlan(
+            sizes: tasks.groups, imported: importedSplits, previous: previous.merging(placed) { earlier, _ in earlier },
             ties: ties + sets.map(groups), duplicates: duplicates.map(groups), ratios: request.ratios,
             seed: request.seed, evaluation: tasks.evaluation)
     }
 
-    private func members(in plan: SplitPlan) -> [Split: [Int]] {
+    func groups(of set: [Int]) -> [String] { set.map { examples[$0].group } }
+
+    func members(in plan: SplitPlan) -> [Split: [Int]] {
         Dictionary(grouping: examples.indices) { plan.split(of: examples[$0]) }
     }
 }

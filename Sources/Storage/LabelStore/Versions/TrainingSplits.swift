@@ -80,6 +80,7 @@ extension VersionStore {
         return try await freeze(
             FreezeRequest(
                 project: project, ratios: splits.ratios, seed: splits.seed, includesGold: false,
-                keepsSplits: splits.keepsImportedSplits, filter: nil, admin: manager, at: at, training: splits))
+                keepsSplits: splits.keepsImportedSplits, filter: nil, admin: manager, at: at, training: splits)
+        ).version
     }
 }

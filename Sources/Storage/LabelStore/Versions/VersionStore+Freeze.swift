@@ -17,30 +17,40 @@ extension VersionStore {
     ///   - includingGold: Whether to include gold tasks, labeled with their gold answers.
     ///   - keepingSplits: Whether examples keep the splits that they were imported with (see `SplitPlan`).
     ///   - filter: Selects the tasks, if not all are wanted. The version records it.
-    ///   - duplicateSearch: Finds the texts to keep in one split.
     /// - Throws: `.conflict` if no task is settled.
     package func freeze(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool = false, keepingSplits: Bool = false,
-        matching filter: VersionFilter? = nil, duplicateSearch: SplitPreview.DuplicateSearch? = nil,
-        by admin: UserID, at: Timestamp
+        matching filter: VersionFilter? = nil, by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> DatasetVersion {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
             filter: filter, admin: admin,
-            at: at, duplicateSearch: duplicateSearch)
-        return try await freeze(request)
+            at: at)
+        return try await freeze(request).version
     }
 
-    func freeze(_ request: FreezeRequest) async throws(StoreError) -> DatasetVersion {
-        let (project, at) = (request.project, request.at)
+    /// Freezes a version whose splits keep the texts together that `search` ties.
+    package func freeze(
+        project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool, keepingSplits: Bool,
+        matching filter: VersionFilter?, tying search: TextTies.Search?, by admin: UserID, at: Timestamp
+    ) async throws(StoreError) -> FreezeResult {
+        try await freeze(
+            FreezeRequest(
+                project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
+                filter: filter, admin: admin, at: at, tieSearch: search))
+    }
+
+    func freeze(_ request: FreezeRequest) async throws(StoreError) -> FreezeResult {
+        let project = request.project
+        let at = request.at
         let start = ContinuousClock.now
         for _ in 0..<maxAttempts {
             try await OperationStore(database: database).finish(in: project, at: at)
             // Freeze one version at a time, because each needs two connections.
-            let version = try await database.freezeLock.withLock("") { () async throws(StoreError) in
+            let result = try await database.freezeLock.withLock("") { () async throws(StoreError) in
                 try await self.attemptFreeze(request, at: at.advanced(by: ContinuousClock.now - start))
             }
-            if let version { return version }
+            if let result { return result }
         }
         throw StoreError(
             .unavailable,
@@ -65,14 +75,14 @@ extension VersionStore {
     }
 
     /// - Returns: nil if data in the project was erased, relabeled or retracted in the meantime.
-    private func attemptFreeze(_ request: FreezeRequest, at: Timestamp) async throws(StoreError) -> DatasetVersion? {
+    private func attemptFreeze(_ request: FreezeRequest, at: Timestamp) async throws(StoreError) -> FreezeResult? {
         let id = try await write { (db) throws(StoreError) in try db.beginVersion(request, at: at) }
         let renewal = Task { await renewLease(of: id, begunAt: at) }
         defer { renewal.cancel() }
         do throws(StoreError) {
-            let version = try await copy(request, to: id)
-            if version?.id != id { try await removeUnfinished(id) }
-            return version
+            let result = try await copy(request, to: id)
+            if result?.version.id != id { try await removeUnfinished(id) }
+            return result
         } catch {
             try await removeUnfinished(id)
             throw error
@@ -82,18 +92,18 @@ extension VersionStore {
     /// Fills the placeholder version `id` from one snapshot and finishes it.
     ///
     /// - Returns: That version, an existing one with the same content, or nil if an operation came in between.
-    private func copy(_ request: FreezeRequest, to id: VersionID) async throws(StoreError) -> DatasetVersion? {
+    private func copy(_ request: FreezeRequest, to id: VersionID) async throws(StoreError) -> FreezeResult? {
         let copied: CopiedVersion?
         do throws(StoreError) {
             copied = try await read { (db) throws(StoreError) in
                 guard try db.operations(of: request.project).isEmpty else { return nil }
                 let content = try FrozenContent(of: request, in: db)
                 if let existing = try db.version(of: request.project, digest: content.summary.digest) {
-                    return .existing(existing)
+                    return .existing(FreezeResult(version: existing, divided: content.divided))
                 }
                 try content.write(to: id, from: db, over: self)
                 if request.filter == nil { try copyUnsettledVotes(in: request.project, to: id, from: db) }
-                return .complete(content.summary)
+                return .complete(content.summary, content.divided)
             }
         } catch {
             // A foreign key violation means that rows were erased or retracted after the snapshot.
@@ -102,11 +112,18 @@ extension VersionStore {
         }
         switch copied {
         case nil: return nil
-        case .existing(let version): return version
-        case .complete(let summary):
-            return try await write { (db) throws(StoreError) in try db.finishVersion(id, summary, request) }
+        case .existing(let result): return result
+        case .complete(let summary, let divided):
+            let version = try await write { (db) throws(StoreError) in try db.finishVersion(id, summary, request) }
+            return version.map { FreezeResult(version: $0, divided: divided) }
         }
     }
+}
+
+/// A version, and what freezing found out about its splits.
+package struct FreezeResult: Sendable {
+    package let version: DatasetVersion
+    package let divided: DividedTexts
 }
 
 struct FreezeRequest: Sendable {
@@ -118,7 +135,7 @@ struct FreezeRequest: Sendable {
     let filter: VersionFilter?
     let admin: UserID
     let at: Timestamp
-    var duplicateSearch: SplitPreview.DuplicateSearch?
+    var tieSearch: TextTies.Search?
     /// Set for the snapshot of a training.
     var training: TrainingSplits?
 
@@ -127,8 +144,8 @@ struct FreezeRequest: Sendable {
 
 private enum CopiedVersion: Sendable {
     /// A version with the same content already exists.
-    case existing(DatasetVersion)
-    case complete(FrozenContent.Summary)
+    case existing(FreezeResult)
+    case complete(FrozenContent.Summary, DividedTexts)
 }
 
 extension VersionStore.Transaction {
