@@ -65,7 +65,7 @@ CREATE TABLE adjudication (
     action TEXT NOT NULL CHECK (action IN ('decide', 'more_votes', 'discard')),
     label TEXT,
     answer_key TEXT,
-    votes INTEGER CHECK (votes > 0),
+    votes INTEGER CHECK (votes >= 0),
     note TEXT NOT NULL,
     created_at INTEGER NOT NULL,
     undone_at INTEGER,
@@ -1254,7 +1254,7 @@ CREATE TABLE task_action (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     project INTEGER NOT NULL REFERENCES project (id),
     expert INTEGER NOT NULL REFERENCES account (id),
-    action TEXT NOT NULL CHECK (action IN ('discard', 'label', 'more_votes', 'serve_again', 'replace_spelling')),
+    action TEXT NOT NULL CHECK (action IN ('discard', 'label', 'more_votes', 'serve_again', 'replace_spelling', 'reopen')),
     label TEXT NOT NULL,
     votes INTEGER CHECK (votes > 0),
     note TEXT NOT NULL,
@@ -1570,7 +1570,8 @@ CREATE TABLE version_project (
     gold_answers INTEGER NOT NULL,
     holdout REAL CHECK (holdout >= 0 AND holdout <= 1) NOT NULL DEFAULT 0,
     form TEXT,
-    similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1)
+    similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1),
+    votes_on_marks INTEGER NOT NULL DEFAULT 0
 );
 
 -- Who has opened a version's report or export, and so may no longer answer its tasks.

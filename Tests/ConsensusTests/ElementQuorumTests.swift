@@ -54,7 +54,7 @@ import Testing
     @Test func spansMatchByOverlapAndTakeTheirMedianBounds() throws {
         let policy = try QuorumPolicy(agree: 3, max: 5, match: .overlap)
         let answers = [
-            [span(0, 10, "x"), span(20, 24, "y")], [span(1, 10, "x")], [span(1, 12, "x"), span(20, 25, "z")],
+            [span(0, 10, "x"), span(20, 24, "y")], [span(1, 10, "x")], [span(1, 12, "x"), span(30, 35, "z")],
         ].map(CanonicalAnswer.text(spans:))
         let quorum = SpanQuorum.decide(answers, policy: policy)
         #expect(quorum.outcome == .open(wanted: 1))
@@ -64,16 +64,16 @@ import Testing
         #expect(settled.outcome == .settled(key: settled.label ?? "", support: 3))
     }
 
-    /// When spans must match exactly, they behave like a set of labels.
+    /// Spans that lie apart and must match exactly behave like a set of labels, given one on which all agree.
     @Test func exactSpansBehaveLikeLabels() throws {
         var generator = SplitMix64(seed: 5)
-        let spans = [span(0, 2, "x"), span(0, 3, "x"), span(0, 2, "y"), span(5, 6, "x")]
+        let spans = [span(0, 2, "x"), span(2, 3, "x"), span(3, 5, "y"), span(5, 6, "x"), span(8, 9, "y")]
         for _ in 0..<300 {
             let most = Int.random(in: 1...6, using: &generator)
             let agree = Int.random(in: 1...most, using: &generator)
             let bySpan = try QuorumPolicy(agree: agree, max: most, match: .overlap, overlap: 1)
             let byLabel = try QuorumPolicy(agree: agree, max: most, match: .label)
-            let chosen = (0..<most).map { _ in spans.indices.filter { _ in Bool.random(using: &generator) } }
+            let chosen = (0..<most).map { _ in spans.indices.filter { $0 == 0 || Bool.random(using: &generator) } }
             let one = SpanQuorum.decide(
                 chosen.map { CanonicalAnswer.text(spans: $0.map { spans[$0] }) }, policy: bySpan)
             let other = LabelQuorum.decide(
@@ -120,27 +120,27 @@ import Testing
     }
 
     /// The rule without early stopping: the first side to reach `agree` votes decides each label.
+    ///
+    /// The result is empty only if the empty answers were the first to reach `agree`. Otherwise it takes the first labels
+    /// that have `agree` votes, also if they were outvoted before.
     private func reference(_ sequence: [String], labels: [String], _ policy: QuorumPolicy) -> QuorumOutcome {
         let sets = sequence.map { CanonicalAnswer.labels($0) ?? [] }
+        var verdicts: [String: Bool] = [:]
+        var isEmpty: Bool?
         for count in 1...sets.count {
-            var chosen: [String] = []
-            var support = count
-            let verdicts = labels.map { label -> Bool? in
-                for length in 1...count {
-                    let votes = sets.prefix(length).count { $0.contains(label) }
-                    if votes >= policy.agree || length - votes >= policy.agree {
-                        let total = sets.prefix(count).count { $0.contains(label) }
-                        let isKnown = sets.prefix(count).joined().contains(label)
-                        if votes >= policy.agree { chosen.append(label) }
-                        if isKnown { support = min(support, votes >= policy.agree ? total : count - total) }
-                        return votes >= policy.agree
-                    }
-                }
-                return nil
+            func votes(_ label: String) -> Int { sets.prefix(count).count { $0.contains(label) } }
+            func verdict(_ votes: Int) -> Bool? {
+                max(votes, count - votes) < policy.agree ? nil : votes >= policy.agree
             }
-            if verdicts.allSatisfy({ $0 != nil }) {
-                return .settled(key: CanonicalAnswer.text(labels: chosen), support: support)
+            for label in labels { verdicts[label] = verdicts[label] ?? verdict(votes(label)) }
+            isEmpty = isEmpty ?? verdict(sets.prefix(count).count(where: \.isEmpty))
+            if isEmpty == false, !verdicts.values.contains(true) {
+                for label in labels where votes(label) >= policy.agree { verdicts[label] = true }
             }
+            let chosen = labels.filter { verdicts[$0] == true }
+            guard verdicts.count == labels.count, !chosen.isEmpty || isEmpty == true else { continue }
+            let support = labels.map { verdicts[$0] == true ? votes($0) : count - votes($0) }.min() ?? count
+            return .settled(key: CanonicalAnswer.text(labels: chosen), support: support)
         }
         return .contested
     }

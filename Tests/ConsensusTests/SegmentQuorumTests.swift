@@ -51,7 +51,9 @@ import Testing
             let majority = Set(marked.joined()).filter { frame in marked.count { $0.contains(frame) } >= 3 }
             let quorum = SegmentQuorum(
                 given, hasSpeakers: false, policy: try QuorumPolicy(agree: 3, max: 5), matching: matching)
-            #expect(quorum.state == .settled && frames(quorum.accepted) == majority, "seed \(seed)")
+            #expect(frames(quorum.accepted) == majority, "seed \(seed)")
+            #expect(quorum.undecided.allSatisfy { $0.track == "?" }, "seed \(seed)")
+            #expect((quorum.state == .settled) == quorum.undecided.isEmpty, "seed \(seed)")
         }
     }
 

@@ -131,7 +131,9 @@ struct MigrationTests {
         let examples = try await store.versions.examples(of: version.id, after: -1, limit: 10)
         #expect(examples.count == 5 && version.exampleCount == 5)
         #expect(examples.count { $0.label.method == ConsensusLabel.predicted } == 4)
-        #expect(try await store.versions.project(of: version.id) == project)
+        var frozen = project
+        frozen.policy.votesOnMarks = false
+        #expect(try await store.versions.project(of: version.id) == frozen)
 
         _ = try await store.models.undoAcceptance(
             acceptance.id, in: project.id, by: try #require(people["lead"]), at: Self.now)

@@ -56,7 +56,7 @@ struct AdjudicationJSON: Codable, Sendable, NamedSchema {
     let action: Adjudication.Action
     /// The label that the expert gave, if any.
     @Nullable var label: String?
-    /// The number of additional answers that the expert requested.
+    /// The number of additional answers that the expert requested. It is 0 if they reopened the task.
     @Nullable var votes: Int?
     /// The error categories that the expert chose.
     let errors: [String]

@@ -22,6 +22,8 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
         @Nullable var method: String?
         /// An explanation of its state.
         let reason: String
+        /// Only if it is contested and has parts: what has a quorum (`draft`), and what is `undecided`.
+        let details: JSONValue?
     }
 
     /// Whether it is open, settled or contested.
@@ -38,7 +40,7 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
     let reason: String
     /// The vote on each active element. Omitted without `each`.
     let elements: [Element]?
-    /// Only for contested segments and rankings: what has a quorum (`draft`), and what is `undecided`.
+    /// Only for a contested question with parts: what has a quorum (`draft`), and what is `undecided`.
     let details: JSONValue?
 
     static func all(of question: FormQuestion, in detail: TaskDetail, policy: QuorumPolicy) -> [String: Self] {
@@ -67,7 +69,8 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
             standings.map {
                 Element(
                     position: $0.element, state: $0.state, label: $0.label, support: $0.support, votes: $0.votes,
-                    method: $0.method, reason: $0.reason)
+                    method: $0.method, reason: $0.reason,
+                    details: $0.state == .contested ? $0.details.map { JSONValue($0) } : nil)
             }
         }
         let differences = weakest.state == .contested && question.each == nil ? weakest.details : nil

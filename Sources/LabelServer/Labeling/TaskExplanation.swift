@@ -23,7 +23,7 @@ struct TaskExplanation: Sendable {
     let words: [Word]?
 
     /// - Parameter policy: The project's policy, with the task's own maximum number of answers.
-    init(_ detail: TaskDetail, of question: any Question, policy: QuorumPolicy) {
+    init(_ detail: TaskDetail, of project: Project, policy: QuorumPolicy) {
         if let reasonWithoutVote = Self.reasonWithoutVote(detail) {
             reason = reasonWithoutVote
             words = nil
@@ -32,6 +32,14 @@ struct TaskExplanation: Sendable {
         // Explain only the answers that took part in the vote.
         let voteCount = detail.consensus?.votes ?? policy.max
         let answers = detail.annotations.filter { !$0.isSetAside }.prefix(voteCount)
+        if let label = detail.consensus?.label, detail.consensus?.method != QuorumDecision.Method.quorum.rawValue,
+            project.formQuestion.omitsMarks(label, of: answers.map(\.answer), extraAgree: detail.extraAgree)
+        {
+            reason = "The label leaves out something that a quorum marked. Reopen the task to count its answers again."
+            words = nil
+            return
+        }
+        let question = project.question
         if let question = question as? FormQuestion, let settled = detail.earlierLabel?.part(of: question.form) {
             reason = question.reason(for: answers.map { ($0.answer, $0.key) }, policy: policy, settled: settled)
             words = nil

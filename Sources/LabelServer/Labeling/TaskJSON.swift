@@ -116,6 +116,10 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     @Nullable var words: [TaskExplanation.Word]?
     /// Only for forms: the vote on each active question, by name. Comments have none.
     let questions: [String: QuestionStandingJSON]?
+    /// Only for a contested task: the questions and parts that have a quorum, as an answer that may be unfinished.
+    let agreed: String?
+    /// Only for contested spans or sets of labels without a form: what has a quorum (`draft`), and what is `undecided`.
+    let details: JSONValue?
     /// The answers.
     let annotations: [Annotation]
 
@@ -132,7 +136,16 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         questions = (project.question as? FormQuestion).map {
             QuestionStandingJSON.all(of: $0, in: detail, policy: policy)
         }
-        let explanation = TaskExplanation(detail, of: project.question, policy: policy)
+        if state == .contested {
+            let answers = detail.annotations.filter { !$0.isSetAside }.map { ($0.answer, $0.key) }
+            let settled = detail.earlierLabel?.part(of: project.form)
+            agreed = project.formQuestion.agreedParts(of: answers, policy: policy, settled: settled)
+            details = project.question.details(of: answers, policy: policy).map { JSONValue($0) }
+        } else {
+            agreed = nil
+            details = nil
+        }
+        let explanation = TaskExplanation(detail, of: project, policy: policy)
         reason = explanation.reason
         words = explanation.words
         let fields = detail.presentations.isEmpty ? nil : TaskFields(of: project.form, in: detail.chunk.content)

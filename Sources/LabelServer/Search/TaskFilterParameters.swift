@@ -20,6 +20,7 @@ struct TaskFilterParameters: Sendable {
     private let skipped = QueryParameter.choice("skipped", of: Switch.self).ignoringEmptyValue
     private let differsFromModel = QueryParameter.string("differs_from_model")
     private let differsFromAnnotator = QueryParameter.optionalInteger("differs_from_annotator", in: 1...Int.max)
+    private let omitsMarks = QueryParameter.choice("omits_marks", of: Switch.self).ignoringEmptyValue
     private let tasks = QueryParameter.string("tasks")
     private let byNumber = QueryParameter.choice("by_number", of: Switch.self).ignoringEmptyValue
     /// A JSON list of `TaskFilterJSON.Column`.
@@ -28,7 +29,7 @@ struct TaskFilterParameters: Sendable {
     var all: [any QueryParameterProtocol] {
         [
             q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
-            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber,
+            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks,
         ]
     }
 
@@ -50,6 +51,7 @@ struct TaskFilterParameters: Sendable {
         filter.skipped = try request[skipped].map { $0 == .true }
         filter.differsFromModel = try request[differsFromModel]
         filter.differsFromAnnotator = try request[differsFromAnnotator].map { UserID(Int64($0)) }
+        filter.omitsMarks = try request[omitsMarks].map { $0 == .true }
         filter.tasks = try request[tasks].map(Self.parseTasks)
         filter.byNumber = try request[byNumber].map { $0 == .true }
         return filter

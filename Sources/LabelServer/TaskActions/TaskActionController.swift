@@ -14,7 +14,8 @@ struct TaskActionController: Controller {
     var endpoints: [Endpoint] {
         Endpoint(
             .post, "projects/:project/task-actions", name: "act_on_tasks",
-            summary: "Discard or label tasks, replace a spelling, ask for more answers, or serve skipped ones again",
+            summary:
+                "Discard, label or reopen tasks, replace a spelling, ask for more answers, or serve skipped ones again",
             access: .member(.adjudicate, scopes: [.annotate]),
             body: .json(TaskActionDraft.self),
             response: .json(TaskActionJSON.self, status: .created)

@@ -8,7 +8,8 @@ struct TaskActionDraft: Decodable, Sendable, ConstrainedSchema {
     private static let votes = 1...QuorumPolicy.answerLimit
     private static let maxTasks = 10_000
 
-    /// What to do. `serve_again` offers open tasks to those who skipped them.
+    /// What to do. `serve_again` offers open tasks to those who skipped them. `reopen` withdraws the voted labels that
+    /// their answers no longer give, and counts those answers again.
     let action: TaskAction.Kind
     /// At most 10,000 tasks. Give either these or `filter`.
     let tasks: [TaskID]?

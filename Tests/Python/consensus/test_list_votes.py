@@ -1,5 +1,7 @@
 """`quorum consensus` on cells that are lists."""
 
+import json
+
 import pandas
 import pytest
 
@@ -13,6 +15,33 @@ def votes(*cells: str) -> pandas.DataFrame:
 def test_each_label_of_a_list_is_voted_on(tmp_path):
     labels, _ = consensus(votes('["joy", "love"]', "['joy', 'fear']", '["joy", "pride"]', "joy"), tmp_path)
     assert labels.loc["a", "label"] == '["joy"]'
+
+
+def parts(*members: tuple, names: str = "start end label") -> list[dict]:
+    return [dict(zip(names.split(), member, strict=True)) for member in members]
+
+
+@pytest.mark.parametrize("answer", [
+    lambda label: parts((0, 3, "x"), (9, 14, label), (21, 25, "x")),
+    lambda label: parts((0, 60_000, "x"), (61_000, 62_000, label)),
+    lambda label: parts((0, 1, "x"), (1, 2, label), (2, 3, "x"), names="from to label"),
+    lambda label: [label],
+], ids=["spans", "segments", "relations", "labels"])
+def test_what_everybody_marked_gets_the_leading_label_and_does_not_settle(answer, tmp_path):
+    labels, report = consensus(votes(*(json.dumps(answer(label)) for label in "cab")), tmp_path, "--policy", "2/3")
+    assert json.loads(labels.loc["a", "label"]) == answer("a") and labels.loc["a", "support"] == 1
+    assert (report["ties"], report["contested"]) == (1, 1)
+
+    labels, report = consensus(votes(*(json.dumps(answer(label)) for label in "cabdb")), tmp_path)
+    assert json.loads(labels.loc["a", "label"]) == answer("b") and labels.loc["a", "support"] == 2
+    assert report["ties"] == 0
+
+
+def test_paths_that_everybody_chose_differently_are_no_empty_list(tmp_path):
+    labels, _ = consensus(votes('["b/x"]', '["a/x"]', '["c"]'), tmp_path, "--match", "path")
+    assert labels.loc["a", "label"] == '["a"]'
+    labels, _ = consensus(votes('["b/x"]', "[]", "[]"), tmp_path, "--match", "path")
+    assert labels.loc["a", "label"] == "[]"
 
 
 def test_a_damaged_list_is_not_taken_for_a_label(tmp_path):

@@ -72,6 +72,17 @@ def test_speech_without_a_quorum_for_its_speaker_does_not_become_silence(site, q
     assert task["questions"]["turns"]["details"]["undecided"] == said((4000, 5000, "?"))["turns"]
 
 
+@pytest.mark.parametrize("similarity", [0, 0.7])
+def test_a_sound_with_three_labels_does_not_become_silence(site, similarity):
+    team = recording_team(site, [TURNS | {"labels": ["music", "door", "dog", "car"], "similarity": similarity}])
+    answers = [said((0, 9000, "music"), (4000, 5000, name), track="label") for name in ("door", "dog", "car")]
+    task = team.vote(*answers)
+    assert task["questions"]["turns"]["details"]["undecided"] == said((4000, 5000, "?"), track="label")["turns"]
+    assert json.loads(task["agreed"]) == said((0, 9000, "music"), track="label")
+    team.call("lead", "POST", f"/tasks/{task['id']}/adjudication", {"action": "more_votes"})
+    assert label(team.vote(answers[1])) == answers[1]
+
+
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_cut_has_its_time_and_its_words_from_the_same_answer(site, order):
     answers = [

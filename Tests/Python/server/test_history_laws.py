@@ -12,18 +12,19 @@ from support.histories.model import Model
 A, B, C = (json.dumps([{"start": start, "end": start + 3, "label": "cat"}]) for start in (0, 4, 8))
 
 
-def check_open_span_task(answers: list[str], max_answers: int) -> None:
+def check_open_task(answers: list[str], max_answers: int, kind: str = "span") -> None:
     """The quorum is 2."""
     task = Row(
         state="open", label=None, replaced_at=None, has_content=1, gold=0, accepted=[], decisions=[], leases=0,
         extra_agree=0, max_answers=max_answers,
         votes=[Row(annotator=person, answer=answer, pause=None) for person, answer in enumerate(answers)])
-    settings = Row(agree=2, max_answers=max_answers, experts=1, match_rule="overlap", form=None)
-    verdicts.check_state(task, Row(settings=settings, paused=set()), Model("span"))
+    match = "overlap" if kind == "span" else "label"
+    settings = Row(agree=2, max_answers=max_answers, experts=1, match_rule=match, form=None)
+    verdicts.check_state(task, Row(settings=settings, paused=set()), Model(kind))
 
 
 def test_a_span_task_may_wait_if_other_answers_came_before_its_quorum():
-    check_open_span_task([A, B, C, A], max_answers=5)
+    check_open_task([A, B, C, A], max_answers=5)
 
 
 @pytest.mark.parametrize(("answers", "max_answers"), [
@@ -31,7 +32,15 @@ def test_a_span_task_may_wait_if_other_answers_came_before_its_quorum():
 ], ids=["a quorum", "one other", "others afterwards", "one other before", "no answers left"])
 def test_a_span_task_that_is_wrongly_open_is_caught(answers, max_answers):
     with pytest.raises(AssertionError):
-        check_open_span_task(answers, max_answers)
+        check_open_task(answers, max_answers)
+
+
+def test_empty_sets_may_wait_only_if_a_quorum_chose_labels_before():
+    cat, dog = '["cat"]', '["dog"]'
+    check_open_task([cat, dog, "[]", "[]"], 5, "multilabel")
+    for answers in ([cat, "[]", "[]"], [cat, "[]", "[]", dog], [cat, dog, "[]", cat]):
+        with pytest.raises(AssertionError):
+            check_open_task(answers, 5, "multilabel")
 
 
 def exported_row(*answers: dict, soft_label: float = 1.0) -> dict:

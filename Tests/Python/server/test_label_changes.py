@@ -75,10 +75,10 @@ def test_a_large_project_is_relabeled_in_the_background(tmp_path, database):
 
 def test_label_sets_and_spans_are_merged_without_duplicates(site):
     sets = Project.create(site, "Sets", ANIMALS, kind="multilabel")
-    sets.add_answers(both=[["cat", "kitten"]] * 2, split=[["cat"], ["kitten"], ["dog"]])
-    assert sets.outcomes()["split"] == "[]"
+    sets.add_answers(both=[["cat", "kitten"]] * 2, split=[["cat", "dog"], ["dog", "kitten"], ["dog"]])
+    assert sets.outcomes()["split"] == '["dog"]'
     assert sets.change_labels("merge", ["cat", "kitten"], to="feline")["overturned"] == 1
-    assert sets.outcomes() == {"both": '["feline"]', "split": '["feline"]'}
+    assert sets.outcomes() == {"both": '["feline"]', "split": '["dog","feline"]'}
 
     def marked(*labels):
         return [{"start": 0, "end": 4, "label": label} for label in labels]

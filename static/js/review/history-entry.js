@@ -45,6 +45,7 @@ export function describeDecision(project, decision, { chunk, replaces } = {}) {
   const quote = (label) => said(answerText(project, label, chunk));
   const name = element("bdi", {}, decision.expert);
   if (decision.action === "discard") return tNodes("review.history.discarded", { name });
+  if (decision.action === "more_votes" && decision.votes === 0) return tNodes("review.history.reopened", { name });
   if (decision.action === "more_votes") return tNodes("review.history.asked", { name, count: decision.votes });
   const label = quote(decision.label);
   if (replaces) return tNodes("review.history.corrected", { name, label, earlier: quote(replaces.label) });

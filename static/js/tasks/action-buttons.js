@@ -45,6 +45,7 @@ export function actionButtons(page, target, onChange) {
   return {
     setLabel,
     askMore,
+    reopen: button(t("tasks.action.reopen"), (act) => act({ action: "reopen" })),
     serveAgain: button(t("tasks.action.serve-again"), (act) => act({ action: "serve_again" })),
     discard: button(t("adjudicate.discard"), (act) => act({ action: "discard" }), "button quiet danger"),
   };

@@ -9,6 +9,7 @@ const TITLES = {
   discard: "adjudicate.discard",
   label: "tasks.action.label",
   more_votes: "adjudicate.ask-more",
+  reopen: "tasks.action.reopen",
   replace_spelling: "spelling.title",
   serve_again: "tasks.action.serve-again",
 };

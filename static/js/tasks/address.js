@@ -1,9 +1,10 @@
 /** The parameters that filter tasks. All but the two dates go to the server as they are. */
 const FILTERS = [
   "q", "state", "label", "source", "annotator", "group", "min_agreement", "max_agreement", "since", "until", "flagged",
-  "skipped", "differs_from_model", "differs_from_annotator", "tasks", "columns", "question",
+  "skipped", "differs_from_model", "differs_from_annotator", "omits_marks", "tasks", "columns", "question",
 ];
 const ORDER = ["sort", "sort_column", "sort_question", "order"];
+const SWITCHES = new Set(["flagged", "skipped", "omits_marks"]);
 const NUMBERS = new Set(["source", "annotator", "min_agreement", "max_agreement", "differs_from_annotator"]);
 
 /** The page's state, kept in its address: the filter, the order, the columns, the page of results and the open task. */
@@ -56,7 +57,7 @@ export class Address extends EventTarget {
       if (value === "") continue;
       if (name === "since") filter.since = startOfDay(value, 0);
       else if (name === "until") filter.before = startOfDay(value, 1);
-      else if (name === "flagged" || name === "skipped") filter[name] = value === "true";
+      else if (SWITCHES.has(name)) filter[name] = value === "true";
       else if (name === "tasks") filter.tasks = value.split(",").filter(Boolean).map(Number);
       else if (name === "columns") filter.columns = this.columnConditions;
       else filter[name] = NUMBERS.has(name) ? Number(value) : value;

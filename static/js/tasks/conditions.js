@@ -26,6 +26,7 @@ export function furtherConditions({ columns = [], ...filter }, people) {
     before: (value) => t("tasks.chip.until", { value: time(value, -1) }),
     flagged: (isFlagged) => t(isFlagged ? "tasks.flagged" : "tasks.not-flagged"),
     skipped: (isSkipped) => t(isSkipped ? "tasks.skipped" : "tasks.not-skipped"),
+    omits_marks: (omits) => t(omits ? "tasks.omits-marks" : "tasks.omits-no-marks"),
     differs_from_model: (value) => t("tasks.chip.differs-from-model", { value }),
     differs_from_annotator: (id) => t("tasks.chip.differs-from-annotator", { value: personName(people, id) }),
     tasks: (ids) => t("tasks.chip.tasks", { count: ids.length }),

@@ -29,7 +29,7 @@ export class FilterBar {
     byId("state").addEventListener("change", ({ target }) => address.change({ state: target.value }));
     byId("filter").addEventListener("click", () => page.notice.attempt(async () => {
       await this.#loading;
-      openFilterDialog(address, this.choices, this.#picks);
+      openFilterDialog(address, this.choices, this.#picks, page.project.form);
     }));
     this.#search.addEventListener("input", (event) => this.#searchSoon(event.isComposing ? null : TYPING_PAUSE_MS));
     this.#search.addEventListener("compositionend", () => this.#searchSoon(TYPING_PAUSE_MS));

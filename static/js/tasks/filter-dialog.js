@@ -6,12 +6,14 @@ import { COMPARISONS } from "./conditions.js";
 
 const SIMPLE_FIELDS = [
   "group", "flagged", "skipped", "differs_from_model", "differs_from_annotator", "min_agreement", "max_agreement",
-  "since", "until",
+  "since", "until", "omits_marks",
 ];
+/** The kinds of question whose answers mark things and label them. */
+const MARKING_KINDS = ["span", "segments", "relations", "multilabel"];
 const MAX_CONDITIONS = 10;
 
 /** Lets the user set all conditions but the state and the words. */
-export function openFilterDialog(address, choices, picks) {
+export function openFilterDialog(address, choices, picks, form) {
   const input = (name, properties) => {
     const control = element("input", { name, value: address.get(name), ...properties });
     return field(t(`tasks.filter.${name.replace("_", "-")}`), control);
@@ -20,6 +22,7 @@ export function openFilterDialog(address, choices, picks) {
   const date = { type: "date", max: "9999-12-31" };
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
+  const omissions = [["", t("tasks.filter.either")], ["true", t("tasks.omits-marks")], ["false", t("tasks.omits-no-marks")]];
   const picker = ({ name, value, options }) =>
     field(t(`tasks.column.${name}`), select(name, [["", t(`tasks.any.${name}`)], ...options], value));
   const content = [
@@ -29,6 +32,8 @@ export function openFilterDialog(address, choices, picks) {
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
       field(t("tasks.filter.skips"), select("skipped", skips, address.get("skipped"))),
     ),
+    form.questions.some(({ kind }) => MARKING_KINDS.includes(kind)) &&
+      field(t("tasks.filter.omissions"), select("omits_marks", omissions, address.get("omits_marks"))),
     comparedFields("differs_from", address, choices),
     columns(input("min_agreement", percent), input("max_agreement", percent)),
     element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
@@ -40,8 +45,8 @@ export function openFilterDialog(address, choices, picks) {
     title: t("tasks.filter.open"),
     content,
     action: t("tasks.view.submit"),
-    submit(form) {
-      const data = new FormData(form);
+    submit(fields) {
+      const data = new FormData(fields);
       const [names, comparisons, values] = ["name", "comparison", "value"].map((name) => data.getAll(name));
       const conditions = values.flatMap((value, index) =>
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },

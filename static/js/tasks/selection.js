@@ -93,6 +93,7 @@ export class Selection {
     // Spans, turns and list items belong to one task.
     const hasParts = this.#page.project.form.questions.some(({ kind, each }) => kind === "span" || each);
     this.#buttons.setLabel.hidden = hasParts && (isWhole || count > 1);
+    this.#buttons.reopen.hidden = !isWhole && !this.#rows.some(({ id, state }) => this.#chosen.has(id) && state === "settled");
     this.#buttons.serveAgain.hidden = !isWhole && !this.#rows.some((row) => this.#chosen.has(row.id) && isSkipped(row));
     if (chosen === 0 && byId("selection").contains(document.activeElement)) byId("scroll").focus();
     byId("selection").hidden = chosen === 0;

@@ -7,7 +7,7 @@ const POLL_INTERVAL_MS = 1_000;
 
 /**
  * @typedef {object} ActionRequest
- * @property {"discard" | "label" | "more_votes" | "serve_again" | "replace_spelling"} action
+ * @property {"discard" | "label" | "more_votes" | "serve_again" | "replace_spelling" | "reopen"} action
  * @property {number[]} [tasks]
  * @property {object} [filter] instead of `tasks`
  * @property {string} [label]

@@ -18,9 +18,22 @@ struct Ballot {
     /// The value that it settled on.
     var label: KeyedAnswer? {
         guard !isOnAnswering, let key = decision.outcome.key else { return nil }
-        // Inside a form, the members of objects are sorted.
+        return member(decision.label ?? key, key: key)
+    }
+
+    /// The parts that have a quorum, if the question has parts and has not settled.
+    var agreedParts: KeyedAnswer? {
+        guard !isOnAnswering, decision.outcome.key == nil, let policy,
+            let question = settings.question as? any MarkingQuestion,
+            let answer = question.agreedParts(of: votes, policy: policy)
+        else { return nil }
+        return member(answer, key: question.key(of: answer))
+    }
+
+    /// Returns a value as a form stores it, with the members of its objects sorted.
+    private func member(_ answer: String, key: String) -> KeyedAnswer {
         let type = settings.question.valueType
-        return (type.value(of: decision.label ?? key).answer ?? key, type.value(of: key).answer ?? key)
+        return (type.value(of: answer).answer ?? key, type.value(of: key).answer ?? key)
     }
 
     /// - Parameters:

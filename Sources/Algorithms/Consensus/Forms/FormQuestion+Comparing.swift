@@ -59,17 +59,23 @@ extension FormQuestion {
     }
 
     /// For each element that the label has for a question, what the answer says about the same element.
-    package func values(of settings: QuestionSettings, in answer: FormAnswer, along label: FormAnswer)
-        -> [AlignedValue?]
-    {
+    ///
+    /// - Parameter matchesEndsOfAnyLabel: Whether a relation keeps an end to which the answer gives another label.
+    package func values(
+        of settings: QuestionSettings, in answer: FormAnswer, along label: FormAnswer,
+        matchesEndsOfAnyLabel: Bool = false
+    ) -> [AlignedValue?] {
         guard let (parent, regions) = form.regions(of: settings) else {
             let count = settings.each == nil ? 1 : max(answer[settings].count, label[settings].count)
             return (0..<count).map { AlignedValue(position: $0, value: answer[settings, $0]) }
         }
         let marked = [label, answer].map { $0[parent, 0] ?? "[]" }
+        var positions = regions.positions(of: marked[0], in: marked[1])
+        if matchesEndsOfAnyLabel, settings.kind == .relations {
+            positions = regions.ends(of: marked[0], in: marked[1], matches: positions)
+        }
         let alignment = RegionAlignment(
-            regions: regions, label: marked[0], marked: marked,
-            positions: [[], regions.positions(of: marked[0], in: marked[1])], guides: 1)
+            regions: regions, label: marked[0], marked: marked, positions: [[], positions], guides: 1)
         return alignment.values(of: settings, in: [label, answer])[1]
     }
 }

@@ -15,7 +15,12 @@ struct FormQuorum {
     private let form: Form
     private let answers: [Vote]
 
-    init(_ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy, settled: SettledPart? = nil) {
+    /// - Parameter keepsAgreedParts: Whether the parts that have a quorum stand in for the label of an unsettled question,
+    ///   so that the questions about those parts are voted on too.
+    init(
+        _ question: FormQuestion, answers: [KeyedAnswer], policy: QuorumPolicy, settled: SettledPart? = nil,
+        keepsAgreedParts: Bool = false
+    ) {
         let form = question.form
         self.form = form
         self.answers = answers.prefix(policy.max).map {
@@ -36,6 +41,7 @@ struct FormQuorum {
         for var settings in asked where settings.isVoted {
             let name = settings.name
             settings.matching.hasDependents = form.questions.contains { $0.each == name || $0.on == name }
+            settings.matching.votesOnMarks = policy.votesOnMarks
             let agree = max((settings.agree ?? question.agree) + policy.agree - question.agree, 1)
             let voters = form.hasGrown ? self.answers.filter { $0.answer.covers(settings, of: form) } : self.answers
             let own = votes(on: settings, of: voters).enumerated().map { element, values -> Ballot? in
@@ -45,8 +51,9 @@ struct FormQuorum {
                 // A retired question keeps what it has settled on, and holds no task back.
                 return settings.isRetired && ballot.label == nil ? nil : ballot
             }
-            label[settings] = own.map { $0?.label?.answer }
-            key[settings] = own.map { $0?.label?.key }
+            let values = own.map { $0?.label ?? (keepsAgreedParts ? $0?.agreedParts : nil) }
+            label[settings] = values.map { $0?.answer }
+            key[settings] = values.map { $0?.key }
             ballots += own.compactMap { $0 }
         }
         // A label records a follow-up that has settled as blank, so that it is not asked again.
@@ -109,14 +116,20 @@ struct FormQuorum {
     private func votes(
         on settings: QuestionSettings, of answers: [Vote], about parent: QuestionSettings, _ regions: any RegionQuestion
     ) -> [[KeyedAnswer?]] {
-        guard let ballot = ballots.first(where: { $0.settings.name == parent.name }), let settled = ballot.label?.key,
+        guard let ballot = ballots.first(where: { $0.settings.name == parent.name }), let settled = key[parent, 0],
             let policy = ballot.policy
         else { return [] }
         let voters = answers.filter { $0.key.members[parent.name] != nil }
         let marked = voters.compactMap { $0.key[parent, 0] }
+        var positions =
+            ballot.label == nil
+            ? marked.map { regions.positions(of: settled, in: $0) }
+            : regions.supporters(of: settled, among: marked, policy: policy)
+        if settings.kind == .relations, policy.votesOnMarks {
+            positions = zip(marked, positions).map { regions.ends(of: settled, in: $0, matches: $1) }
+        }
         let aligned = RegionAlignment(
-            regions: regions, label: settled, marked: marked,
-            positions: regions.supporters(of: settled, among: marked, policy: policy), guides: ballot.votes.count
+            regions: regions, label: settled, marked: marked, positions: positions, guides: ballot.votes.count
         ).values(of: settings, in: voters.map(\.answer))
         let question = settings.question
         var votes = [[KeyedAnswer?]](repeating: [], count: aligned.first?.count ?? 0)

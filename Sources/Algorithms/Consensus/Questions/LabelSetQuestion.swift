@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// Any number of labels.
-struct LabelSetQuestion: SingleQuestion {
+struct LabelSetQuestion: SetQuestion {
     let settings: QuestionSettings
 
     var valueType: ValueType { .list(.choice(settings.labels)) }
@@ -18,6 +18,10 @@ struct LabelSetQuestion: SingleQuestion {
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String {
         guard policy.match == .label else { return QuorumReason.answers(keys: answers.map(\.key), policy: policy) }
         return LabelQuorum.decide(answers.map(\.answer), policy: policy).reason
+    }
+
+    func count(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> PartCount? {
+        LabelQuorum.count(answers.map(\.answer), policy: policy)
     }
 
     func score(_ key: String, truth: String) -> Double { Self.f1(labels(in: key), labels(in: truth)) }

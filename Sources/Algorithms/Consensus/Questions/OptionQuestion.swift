@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// One or several of the options that each task brings, by their positions.
-struct OptionQuestion: SingleQuestion {
+struct OptionQuestion: SetQuestion {
     let settings: QuestionSettings
 
     private var takesSeveral: Bool { settings.kind == .multilabel }
@@ -31,6 +31,13 @@ struct OptionQuestion: SingleQuestion {
         return quorum(answers, policy).reason(noun: "label") { "#\($0 + 1)" }
     }
 
+    func count(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> PartCount? {
+        guard takesSeveral else { return nil }
+        return SetQuorum.count(
+            answers.map { positions(in: $0.key) }, policy: policy, marks: { MarkVote.marks(ofLabels: $0) }, text: answer
+        )
+    }
+
     func score(_ key: String, truth: String) -> Double { Self.f1(positions(in: key), positions(in: truth)) }
 
     /// Positions mean something else in each task.
@@ -46,6 +53,6 @@ struct OptionQuestion: SingleQuestion {
     }
 
     private func quorum(_ answers: [KeyedAnswer], _ policy: QuorumPolicy) -> SetQuorum<Int> {
-        SetQuorum(answers.map { positions(in: $0.key) }, policy: policy)
+        SetQuorum(answers.map { positions(in: $0.key) }, policy: policy) { MarkVote.marks(ofLabels: $0) }
     }
 }

@@ -4,12 +4,18 @@ package import QuorumCore
 /// Links between spans, segments, turns or items, which are named by their positions.
 ///
 /// Transitive links, as in coreference, form groups. A group is stored as a chain, and votes for all its pairs.
-package struct RelationQuestion: SingleQuestion {
+package struct RelationQuestion: ElementQuestion {
     private struct Link: Hashable, Comparable {
         let from: Int
         let to: Int
         /// Empty if the question has no labels.
         let label: String
+
+        /// The position in a `MarkVote` of the two ends, in either direction. Different pairs never touch.
+        var mark: Range<Int> {
+            let position = (Int(Int32(clamping: min(from, to))) << 31 + Int(Int32(clamping: max(from, to)))) * 2
+            return position..<position + 1
+        }
 
         static func < (a: Link, b: Link) -> Bool { (a.from, a.to, a.label) < (b.from, b.to, b.label) }
     }
@@ -68,6 +74,16 @@ package struct RelationQuestion: SingleQuestion {
             }
     }
 
+    package func count(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> PartCount? {
+        SetQuorum.count(answers.map { pairs(in: $0.key) }, policy: policy, marks: marks) { stored(Array($0)) }
+    }
+
+    package func omitsMarks(_ label: String, of answers: [String], agree: Int) -> Bool {
+        let marked = answers.map { pairs(in: $0).map(\.mark) }
+        return MarkVote.gaps(in: pairs(in: label).map(\.mark), answers: marked, agree: agree).contains(
+            where: \.isMarked)
+    }
+
     package func supports(_ key: String, label: String) -> Bool {
         score(key, truth: label) >= settings.matching.minSimilarity
     }
@@ -108,8 +124,15 @@ package struct RelationQuestion: SingleQuestion {
 
     private func vote(_ answers: [KeyedAnswer], _ policy: QuorumPolicy) -> (quorum: SetQuorum<Link>, test: Resemblance)
     {
-        let quorum = SetQuorum(answers.map { pairs(in: $0.key) }, policy: policy)
+        let quorum = SetQuorum(answers.map { pairs(in: $0.key) }, policy: policy, marks: marks)
         return (quorum, Resemblance(of: answers, to: quorum.outcome { stored(Array($0)) }, by: self, policy: policy))
+    }
+
+    /// Links between the same ends compete if they can differ in their label or direction.
+    private var marks: SetQuorum<Link>.Marks? {
+        let hasDirection = !settings.matching.isSymmetric && !settings.matching.isTransitive
+        guard hasDirection || settings.labels.count > 1 else { return nil }
+        return { $0.map(\.mark) }
     }
 
     private func links(in answer: String) -> [Link]? {

@@ -101,6 +101,29 @@ package struct SegmentQuestion: RegionQuestion {
         ])
     }
 
+    package func agreedParts(of answers: [KeyedAnswer], policy: QuorumPolicy) -> String? {
+        let accepted = quorum(answers, policy).accepted
+        return accepted.isEmpty ? nil : stored(accepted).json
+    }
+
+    package func plurality(of answers: [KeyedAnswer], policy: QuorumPolicy) -> Plurality? {
+        // Empty answers outvote the frames that have no quorum on either side.
+        let padding = [KeyedAnswer](repeating: ("[]", "[]"), count: max(2 * policy.agree - 1 - answers.count, 0))
+        let votes = answers + padding
+        var quorum = quorum(
+            votes, QuorumPolicy(clampingAgree: policy.agree, max: votes.count, matching: Matching(policy)))
+        let (support, isTied) = quorum.acceptLeaders()
+        return Plurality(label: stored(quorum.accepted).json, support: support, isTied: isTied)
+    }
+
+    package func omitsMarks(_ label: String, of answers: [String], agree: Int) -> Bool {
+        func frames(_ answer: String) -> [MarkedFrames] { MarkedFrames.tracks(of: segments(in: answer)) }
+        return UnassignedSound.gaps(
+            in: frames(label).flatMap(\.runs), answers: answers.map(frames), agree: agree,
+            collar: settings.matching.collar / MarkedFrames.milliseconds
+        ).contains(where: \.isMarked)
+    }
+
     package func supports(_ key: String, label: String) -> Bool {
         score(key, truth: label) >= settings.matching.minSimilarity
     }

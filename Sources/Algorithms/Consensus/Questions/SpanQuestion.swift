@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// Labeled ranges of a text.
-struct SpanQuestion: RegionQuestion {
+struct SpanQuestion: RegionQuestion, ElementQuestion {
     let settings: QuestionSettings
 
     var valueType: ValueType {
@@ -27,6 +27,19 @@ struct SpanQuestion: RegionQuestion {
         guard policy.match == .overlap else { return QuorumReason.answers(keys: answers.map(\.key), policy: policy) }
         let quorum = SpanQuorum.decide(answers.map(\.answer), policy: policy)
         return Resemblance(of: answers, to: quorum.outcome, by: self, policy: policy).objection ?? quorum.reason
+    }
+
+    func count(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> PartCount? {
+        var matching = Matching(policy)
+        if matching.match != .overlap { matching.overlap = 1 }
+        return SpanQuorum.count(
+            answers.map(\.answer),
+            policy: QuorumPolicy(clampingAgree: policy.agree, max: policy.max, matching: matching))
+    }
+
+    func omitsMarks(_ label: String, of answers: [String], agree: Int) -> Bool {
+        SpanParts.gaps(in: spans(label), answers: answers.map(spans), agree: agree, overlap: minOverlap)
+            .contains(where: \.isMarked)
     }
 
     func supports(_ key: String, label: String) -> Bool {
@@ -82,9 +95,25 @@ struct SpanQuestion: RegionQuestion {
         }
     }
 
+    /// Whoever gave a span another label has still linked its words.
+    func ends(of label: String, in answer: String, matches: [Int?]) -> [Int?] {
+        guard matches.contains(nil) else { return matches }
+        let (wanted, own, taken) = (spans(label), spans(answer), Set(matches))
+        let (missing, free) = (
+            matches.indices.filter { matches[$0] == nil }, own.indices.filter { !taken.contains($0) }
+        )
+        let partners = SpanPairs.closestOfAnyLabel(
+            missing.map { wanted[$0] }, free.map { own[$0] }, overlap: minOverlap)
+        var ends = matches
+        for (end, partner) in partners { ends[missing[end]] = free[partner] }
+        return ends
+    }
+
+    private var minOverlap: Double { settings.matching.match == .overlap ? settings.matching.overlap : 1 }
+
     private func spans(_ answer: String) -> [LabeledSpan] { CanonicalAnswer.spans(answer) ?? [] }
 
     private func pairs(_ spans: [LabeledSpan], _ others: [LabeledSpan]) -> [Int: Int] {
-        SpanPairs.closest(spans, others, overlap: settings.matching.match == .overlap ? settings.matching.overlap : 1)
+        SpanPairs.closest(spans, others, overlap: minOverlap)
     }
 }

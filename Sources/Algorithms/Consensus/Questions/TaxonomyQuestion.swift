@@ -1,7 +1,7 @@
 internal import QuorumCore
 
 /// One or several labels of a tree. An answer also votes for their ancestors, and the deepest nodes with a quorum win.
-struct TaxonomyQuestion: SingleQuestion {
+struct TaxonomyQuestion: SetQuestion {
     let settings: QuestionSettings
 
     private var takesSeveral: Bool { settings.kind == .multilabel }
@@ -30,6 +30,11 @@ struct TaxonomyQuestion: SingleQuestion {
 
     func reason(for answers: [KeyedAnswer], policy: QuorumPolicy) -> String { vote(answers, policy).reason }
 
+    func count(_ answers: [KeyedAnswer], policy: QuorumPolicy) -> PartCount? {
+        guard takesSeveral else { return nil }
+        return SetQuorum.count(answers.map { nodes(in: $0.key) }, policy: policy, marks: marks, text: answer)
+    }
+
     /// An answer may be more specific than the label.
     func supports(_ key: String, label: String) -> Bool {
         let correct = labels(in: label)
@@ -50,6 +55,12 @@ struct TaxonomyQuestion: SingleQuestion {
         return renamed == answer ? answer : self.answer(of: labels(in: renamed))
     }
 
+    /// A single choice needs no vote on marks, because it never settles without a label.
+    private var marks: SetQuorum<String>.Marks? {
+        guard takesSeveral else { return nil }
+        return { MarkVote.marks(ofLabels: $0) }
+    }
+
     private func nodes(in answer: String) -> Set<String> { Set(labels(in: answer).flatMap(LabelPath.nodes)) }
 
     private func answer(of nodes: Set<String>) -> String {
@@ -67,14 +78,14 @@ struct TaxonomyQuestion: SingleQuestion {
 
     private func vote(_ answers: [KeyedAnswer], _ policy: QuorumPolicy) -> (outcome: QuorumOutcome, reason: String) {
         let given = answers.prefix(policy.max).map { nodes(in: $0.key) }
-        var quorum = SetQuorum(given, policy: policy)
+        var quorum = SetQuorum(given, policy: policy, marks: marks)
         if quorum.state == .contested {
             // Under a policy such as 2/2, a node can miss the quorum both ways. Below the top, its parent then stands.
             let remaining = policy.max - given.count
             let hopeless = Set(given.joined()).filter { node in
                 LabelPath.components(of: node).count > 1 && given.count { $0.contains(node) } + remaining < policy.agree
             }
-            quorum = SetQuorum(given.map { $0.subtracting(hopeless) }, policy: policy)
+            quorum = SetQuorum(given.map { $0.subtracting(hopeless) }, policy: policy, marks: marks)
         }
         guard takesSeveral || quorum.state != .settled || LabelPath.deepest(of: quorum.accepted).count == 1 else {
             return (.contested, "No single branch of the tree has reached the quorum.")

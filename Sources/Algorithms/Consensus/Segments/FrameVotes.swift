@@ -74,6 +74,33 @@ struct FrameVotes {
         return sum
     }
 
+    /// The outvoted frames of a run: the sum of their votes, and the most votes that one of them has.
+    func outvoted(in run: Range<Int>) -> (sum: Int, most: Int) {
+        var (sum, most) = (0, 0)
+        forEachPiece(cutBy: [run]) { piece, isInside in
+            guard isInside, piece.isIn == false else { return }
+            sum += piece.votes * piece.frames.count
+            most = max(most, piece.votes)
+        }
+        return (sum, most)
+    }
+
+    /// Accepts the outvoted frames of these runs that have `minVotes`, and returns whether there were any.
+    mutating func reinstate(_ runs: [Range<Int>], minVotes: Int) -> Bool {
+        var updated: [Piece] = []
+        var isChanged = false
+        forEachPiece(cutBy: runs) { piece, isInside in
+            var piece = piece
+            if isInside, piece.isIn == false, piece.votes >= minVotes {
+                piece.isIn = true
+                isChanged = true
+            }
+            updated.append(piece)
+        }
+        pieces = updated
+        return isChanged
+    }
+
     /// The runs that are in, and those that are still undecided.
     ///
     /// An undecided run of at most `collar` frames beside one that is in is forgiven: each half follows its neighbour.

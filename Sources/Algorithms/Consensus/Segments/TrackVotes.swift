@@ -42,6 +42,11 @@ struct TrackVotes {
         return numbers
     }
 
+    /// Accepts the outvoted frames of these runs that have `minVotes` on a track, and returns whether there were any.
+    mutating func reinstate(_ runs: [Range<Int>], on track: Int, minVotes: Int) -> Bool {
+        tracks[track].reinstate(runs, minVotes: minVotes)
+    }
+
     /// The F1 score of an answer's frames against those of the reference.
     func similarity(of answer: [MarkedFrames]) -> Double {
         var shared = 0

@@ -7,9 +7,12 @@ public typealias LabelQuorum = PartQuorum<LabelParts>
 public struct LabelParts: AnswerParts {
     public static let noun = "label"
 
+    private let agree: Int
     private var labels: [String] = []
 
-    public init(_ policy: QuorumPolicy) {}
+    public init(_ policy: QuorumPolicy) {
+        agree = policy.agree
+    }
 
     /// Returns the elements of an answer, which is a JSON array of labels, and registers any new labels.
     public mutating func elements(of answer: String) -> Set<Int> {
@@ -28,4 +31,11 @@ public struct LabelParts: AnswerParts {
     public func name(of element: Int) -> String { "“\(labels[element])”" }
 
     public func answer(of elements: [Int]) -> String { CanonicalAnswer.text(labels: elements.map { labels[$0] }) }
+
+    /// Returns a dispute if no label is accepted, although the answers have not voted that none applies.
+    public func disputes(accepting accepted: [Int], in answers: [Set<Int>]) -> [MarkDispute] {
+        let marks = answers.map { MarkVote.marks(ofLabels: $0) }
+        let gaps = MarkVote.gaps(in: MarkVote.marks(ofLabels: accepted), answers: marks, agree: agree)
+        return MarkDispute.all(at: gaps, extents: labels.flatMap { MarkVote.marks(ofLabels: [$0]) }, accepted: accepted)
+    }
 }

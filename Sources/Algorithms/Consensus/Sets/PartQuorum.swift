@@ -8,10 +8,14 @@ public import QuorumCore
 ///     let policy = try QuorumPolicy(agree: 2, max: 3, match: .label)
 ///     let answers = [["a", "b"], ["a", "c"], ["b"]].map { CanonicalAnswer.text(labels: $0) }
 ///     LabelQuorum.decide(answers, policy: policy).label  // ["a","b"]
+///
+/// What a quorum has marked is never left out because its labels or edges differ. It stays undecided instead.
 public struct PartQuorum<Parts: AnswerParts>: Sendable {
     public let policy: QuorumPolicy
     private var parts: Parts
     private var votes: ElementVotes
+    /// The elements of each answer that was counted.
+    private var ballots: [Set<Int>] = []
     public private(set) var outcome: QuorumOutcome
 
     public init(_ policy: QuorumPolicy) {
@@ -31,10 +35,26 @@ public struct PartQuorum<Parts: AnswerParts>: Sendable {
     /// Counts one more answer. Does nothing if the task is already settled or contested.
     public mutating func add(_ answer: String) {
         guard case .open = outcome else { return }
-        votes.add(parts.elements(of: answer))
-        outcome = votes.outcome {
-            parts.answer(of: votes.elements.indices.filter { votes.elements[$0].verdict == true })
-        }
+        count(answer)
+        outcome = votes.outcome { parts.answer(of: votes.accepted) }
+    }
+
+    /// Counts all answers, without stopping at the one that settles or contests the task.
+    static func count(_ answers: [String], policy: QuorumPolicy) -> PartCount {
+        var quorum = PartQuorum(policy.counting(answers.count))
+        for answer in answers { quorum.count(answer) }
+        return PartCount(votes: quorum.votes, findDisputes: quorum.findDisputes, answer: quorum.parts.answer)
+    }
+
+    private mutating func count(_ answer: String) {
+        let elements = parts.elements(of: answer)
+        ballots.append(elements)
+        let findDisputes = findDisputes
+        votes.add(elements, findDisputes: findDisputes)
+    }
+
+    private var findDisputes: ([Int]) -> [MarkDispute] {
+        { [parts, ballots] accepted in parts.disputes(accepting: accepted, in: ballots) }
     }
 
     /// The label in the stored form of an answer, or nil unless the task is settled.
@@ -49,9 +69,7 @@ public struct PartQuorum<Parts: AnswerParts>: Sendable {
     public var reason: String {
         QuorumReason.elements(
             outcome, noun: Parts.noun, votes: votes,
-            undecided: votes.elements.indices.filter { votes.elements[$0].verdict == nil }.map {
-                (parts.name(of: $0), votes.elements[$0].support)
-            })
+            undecided: votes.undecided.map { (parts.name(of: $0), votes.elements[$0].support) })
     }
 }
 
@@ -69,4 +87,13 @@ public protocol AnswerParts: Sendable {
 
     /// Returns the answer that consists of these elements.
     func answer(of elements: [Int]) -> String
+
+    /// Returns the places that the answers have marked and the accepted elements leave out. By default there are none.
+    ///
+    /// - Parameter answers: The elements of each answer so far.
+    func disputes(accepting accepted: [Int], in answers: [Set<Int>]) -> [MarkDispute]
+}
+
+extension AnswerParts {
+    public func disputes(accepting accepted: [Int], in answers: [Set<Int>]) -> [MarkDispute] { [] }
 }

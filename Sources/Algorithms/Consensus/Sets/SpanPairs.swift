@@ -34,6 +34,12 @@ enum SpanPairs {
         }
         return partners
     }
+
+    /// Pairs spans as `closest` does, but whatever their labels.
+    static func closestOfAnyLabel(_ spans: [LabeledSpan], _ others: [LabeledSpan], overlap: Double) -> [Int: Int] {
+        func unlabeled(_ span: LabeledSpan) -> LabeledSpan { LabeledSpan(start: span.start, end: span.end, label: "") }
+        return closest(spans.map(unlabeled), others.map(unlabeled), overlap: overlap)
+    }
 }
 
 /// One answer's spans, sorted by label and start.

@@ -18,10 +18,14 @@ public struct SpanParts: AnswerParts {
         var spans: [LabeledSpan]
     }
 
+    private let agree: Int
     private let overlap: Double
     private var elements: [Element] = []
+    /// The spans of each answer.
+    private var answers: [[LabeledSpan]] = []
 
     public init(_ policy: QuorumPolicy) {
+        agree = policy.agree
         overlap = policy.overlap
     }
 
@@ -29,6 +33,7 @@ public struct SpanParts: AnswerParts {
 
     mutating func elementOfEachSpan(in answer: String) -> [Int] {
         let spans = CanonicalAnswer.spans(answer) ?? []
+        answers.append(spans)
         let matches = SpanPairs.closest(spans, elements.map(\.anchor), overlap: overlap)
         var included: [Int] = []
         for (index, span) in spans.enumerated() {
@@ -53,6 +58,31 @@ public struct SpanParts: AnswerParts {
         CanonicalAnswer.text(spans: Array(Set(chosen.map(span))))
     }
 
+    /// Returns the text that the answers have marked and the accepted spans leave out.
+    public func disputes(accepting accepted: [Int], in _: [Set<Int>]) -> [MarkDispute] {
+        func extent(of element: Element) -> Range<Int> {
+            element.spans.reduce(element.anchor.range) { min($0.lowerBound, $1.start)..<max($0.upperBound, $1.end) }
+        }
+        let gaps = Self.gaps(in: Set(accepted.map(span)).sorted(), answers: answers, agree: agree, overlap: overlap)
+        return MarkDispute.all(at: gaps, extents: elements.map(extent), accepted: accepted)
+    }
+
+    /// Votes on whether each character is marked.
+    ///
+    /// A span that matches one of the label's spans by `overlap` votes with the edges of that span, whatever their labels.
+    /// A character that every answer marks is a gap even then.
+    static func gaps(in label: [LabeledSpan], answers: [[LabeledSpan]], agree: Int, overlap: Double) -> [MarkVote.Gap] {
+        let result = label.map(\.range)
+        let matched = answers.map { spans in
+            let partners = SpanPairs.closestOfAnyLabel(spans, label, overlap: overlap)
+            return spans.indices.map { index in partners[index].map { result[$0] } ?? spans[index].range }
+        }
+        let gaps = MarkVote.gaps(in: result, answers: matched, agree: agree)
+        guard gaps.isEmpty else { return gaps }
+        return MarkVote.gaps(in: result, answers: answers.map { $0.map(\.range) }, agree: answers.count)
+            .filter(\.isMarked)
+    }
+
     /// The element that each span of a label stands for. Of merged ones, it is the one with the most votes.
     func elements(behind label: [LabeledSpan]) -> [Int?] {
         let numbers = Dictionary(elements.indices.map { (span(of: $0), $0) }) {
@@ -70,4 +100,9 @@ public struct SpanParts: AnswerParts {
 
     /// Returns the lower median.
     private static func median(_ values: [Int]) -> Int { values.sorted()[(values.count - 1) / 2] }
+}
+
+extension LabeledSpan {
+    /// The characters that the span covers. The range of a malformed span is empty.
+    fileprivate var range: Range<Int> { start..<max(start, end) }
 }

@@ -17,6 +17,9 @@ package struct Matching: Sendable, Hashable {
     package var isTransitive = false
     /// Whether later questions are about its segments, so that each of them matters. It is not stored, but follows from the form.
     package var hasDependents = false
+    /// Whether answers with parts vote on what is marked before they vote on its label. This is false only in versions
+    /// that were frozen before release 1.3.0, whose exports replay the vote and must not change.
+    package var votesOnMarks = true
 
     package var hasSimilarity: Bool { [.overlap, .frame, .pair, .link].contains(match) }
 
@@ -31,6 +34,7 @@ package struct Matching: Sendable, Hashable {
         tolerance = policy.tolerance
         overlap = policy.overlap
         similarity = policy.similarity
+        votesOnMarks = policy.votesOnMarks
     }
 }
 
@@ -44,5 +48,6 @@ extension QuorumPolicy {
         tolerance = matching.tolerance
         overlap = matching.overlap
         similarity = matching.similarity
+        votesOnMarks = matching.votesOnMarks
     }
 }

@@ -43,6 +43,8 @@ public struct QuorumPolicy: Hashable, Sendable, CustomStringConvertible {
     public let overlap: Double
     /// See `Matching.similarity`.
     package var similarity = 0.0
+    /// See `Matching.votesOnMarks`.
+    package var votesOnMarks = true
 
     public static let defaultOverlap = 0.5
     public static let answerLimit = 101

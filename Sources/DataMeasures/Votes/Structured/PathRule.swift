@@ -39,13 +39,14 @@ struct PathRule: StructureRule {
         }
         let accepted = votes.filter { 2 * $0.value > answers.count }
         let most = votes.values.max() ?? 0
-        guard accepted.isEmpty, !takesSeveral else {
+        let needsLabel = !takesSeveral || 2 * answers.count { !question.labels(in: $0).isEmpty } > answers.count
+        guard accepted.isEmpty, needsLabel else {
             let isTied = takesSeveral && votes.values.contains { 2 * $0 == answers.count }
             return (text(of: Set(accepted.keys)), accepted.values.min() ?? answers.count - most, isTied)
         }
-        // One label is needed, so the top node with the most votes has to do.
+        // A majority has chosen some label, so the top node with the most votes has to do.
         let leaders = votes.filter { $0.value == most && LabelPath.components(of: $0.key).count == 1 }.keys
-        return (leaders.min() ?? "", most, leaders.count > 1)
+        return (text(of: [leaders.min() ?? ""]), most, leaders.count > 1)
     }
 
     func outcome(of answers: [String], policy: QuorumPolicy) -> QuorumOutcome {

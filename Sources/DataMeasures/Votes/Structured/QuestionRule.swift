@@ -48,6 +48,8 @@ struct QuestionRule: StructureRule {
     }
 
     /// The label is what a majority has voted for, or the median of ratings. A part with half of the votes is left out.
+    ///
+    /// What a majority has marked without agreeing on its label gets the label with the most votes.
     func label(of answers: [String]) -> (text: String, support: Int, isTied: Bool) {
         if settings.kind == .rating {
             let sorted = answers.sorted { Int($0) ?? 0 < Int($1) ?? 0 }
@@ -65,7 +67,13 @@ struct QuestionRule: StructureRule {
                 return (spelled(label), min(support, answers.count), votes.count > answers.count)
             }
         }
-        return ("[]", 0, true)
+        // Sorting breaks ties in the same way for any order of the rows.
+        let votes = answers.sorted().map { (answer: $0, key: voter.key(of: $0)) }
+        let policy = QuorumPolicy(clampingAgree: votes.count / 2 + 1, max: votes.count, matching: majority)
+        guard let plurality = (voter as? any MarkingQuestion)?.plurality(of: votes, policy: policy) else {
+            return ("[]", 0, true)
+        }
+        return (spelled(plurality.label), plurality.support, plurality.isTied)
     }
 
     func outcome(of answers: [String], policy: QuorumPolicy) -> QuorumOutcome {

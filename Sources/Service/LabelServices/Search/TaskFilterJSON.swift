@@ -58,6 +58,8 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var differsFromModel: String?
     /// Settled tasks whose label is not this person's answer.
     package var differsFromAnnotator: UserID?
+    /// Whether the task is settled and its label leaves out something that a quorum of its answers has marked.
+    package var omitsMarks: Bool?
     /// At most 1,000 task IDs. In a query, they are separated by commas.
     package var tasks: [TaskID]?
     package var columns: [Column]?
@@ -85,6 +87,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         filter.isSkipped = skipped
         filter.differingModel = try Self.text(differsFromModel, field: "differs_from_model")
         filter.differingAnnotator = differsFromAnnotator
+        filter.omitsMarks = omitsMarks
         guard tasks?.count ?? 0 <= Self.maxTasks else {
             throw DomainError.invalid("tasks", "A filter can list at most \(Self.maxTasks) tasks.")
         }

@@ -47,6 +47,8 @@ enum Schema {
         sql(v91TrainingSnapshots),
         sql(v92FormerSpellings),
         sql(v93TaskCounters),
+        sql(v94VoteOnMarks),
+        Migration { (db) throws(StoreError) in try v95ReopenedTasks(db) },
     ]
 
     /// A migration that only runs statements.

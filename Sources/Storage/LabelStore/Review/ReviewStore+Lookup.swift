@@ -15,7 +15,7 @@ extension ReviewStore {
         in project: Project, matching filter: TaskFilter, after: TaskID?, limit: Int
     ) async throws(StoreError) -> (texts: [(task: TaskID, text: String)], last: TaskID)? {
         try await read { (db) throws(StoreError) in
-            var query = try TaskQuery(filter, in: project, db: db)
+            var query = try TaskQuery(filter, in: project, window: TaskQuery.Window(after: after, limit: limit), db: db)
             query.require("t.id > \(query.bind(after?.value ?? 0))", joining: .chunk)
             query.join(.consensus)
             var texts: [(task: TaskID, text: String)] = []

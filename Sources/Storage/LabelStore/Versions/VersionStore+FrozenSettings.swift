@@ -6,11 +6,15 @@ extension VersionStore {
     package func project(of version: VersionID) async throws(StoreError) -> Project {
         try await read { (db) throws(StoreError) in
             let row = try db.one(
-                "SELECT \(Project.columns) FROM version_project p WHERE p.version = $1", version,
+                "SELECT \(Project.columns), p.votes_on_marks FROM version_project p WHERE p.version = $1", version,
                 or: StoreError(.notFound, "There is no version \(version)."))
             let labels: [String] = try db.fetchAll(
                 "SELECT label FROM version_label WHERE version = $1 ORDER BY ordinal", version)
-            return try row.decode { (row) throws(StoreError) in try Project(row: &row, frozenLabels: labels, in: db) }
+            return try row.decode { (row) throws(StoreError) in
+                var project = try Project(row: &row, frozenLabels: labels, in: db)
+                project.policy.votesOnMarks = try row.next()
+                return project
+            }
         }
     }
 }
@@ -31,7 +35,9 @@ extension VersionStore.Transaction {
     }
 
     func insert(_ settings: FrozenSettings, of version: VersionID) throws(StoreError) {
-        try insert([[version.sql] + settings.values], into: "version_project", ["version"] + Project.settings)
+        try insert(
+            [[version.sql, true.sql] + settings.values], into: "version_project",
+            ["version", "votes_on_marks"] + Project.settings)
         try insert(
             settings.labels.enumerated().map { [version.sql, $0.sql, $1.sql] }, into: "version_label",
             ["version", "ordinal", "label"])

@@ -225,7 +225,7 @@ class AdjudicationAPI(Resource):
         return cast(ListTaskActionsResponse, response.body)
 
     def act_on_tasks(self, project: int, body: ActOnTasksRequest) -> TaskAction:
-        """Discard or label tasks, replace a spelling, ask for more answers, or serve skipped ones again.
+        """Discard, label or reopen tasks, replace a spelling, ask for more answers, or serve skipped ones again.
 
         `POST /api/v1/projects/{project}/task-actions`
         Project members with one of these roles: reviewer, manager, owner. API tokens need the scope annotate.

@@ -388,6 +388,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a recording or a part of it, with their versions and splits.
 
@@ -417,6 +418,7 @@ class LabelingAPI(Resource):
                 "tasks": tasks,
                 "question": question,
                 "by_number": by_number,
+                "omits_marks": omits_marks,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -445,6 +447,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a text or a near copy, with their versions and splits.
 
@@ -474,6 +477,7 @@ class LabelingAPI(Resource):
                 "tasks": tasks,
                 "question": question,
                 "by_number": by_number,
+                "omits_marks": omits_marks,
             },
         )
         return cast(Lookup, response.body)
@@ -518,6 +522,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
@@ -556,6 +561,7 @@ class LabelingAPI(Resource):
                 "tasks": tasks,
                 "question": question,
                 "by_number": by_number,
+                "omits_marks": omits_marks,
                 "sort": sort,
                 "sort_column": sort_column,
                 "order": order,
@@ -600,6 +606,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
     ) -> CountTasksResponse:
         """Count the tasks that match a filter, by state.
 
@@ -628,6 +635,7 @@ class LabelingAPI(Resource):
                 "tasks": tasks,
                 "question": question,
                 "by_number": by_number,
+                "omits_marks": omits_marks,
             },
         )
         return cast(CountTasksResponse, response.body)
@@ -654,6 +662,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
         format: Literal["csv", "jsonl", "table", "xlsx"] | None = None,
         separator: Literal["comma", "semicolon"] | None = None,
         reveal: Literal["true", "false"] | None = None,
@@ -685,6 +694,7 @@ class LabelingAPI(Resource):
                 "tasks": tasks,
                 "question": question,
                 "by_number": by_number,
+                "omits_marks": omits_marks,
                 "format": format,
                 "separator": separator,
                 "reveal": reveal,
@@ -870,6 +880,7 @@ class LabelingAPI(Resource):
         tasks: str | None = None,
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
+        omits_marks: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
@@ -902,6 +913,7 @@ class LabelingAPI(Resource):
                 tasks=tasks,
                 question=question,
                 by_number=by_number,
+                omits_marks=omits_marks,
                 sort=sort,
                 sort_column=sort_column,
                 order=order,

@@ -116,7 +116,7 @@ SampleGapReason = Literal["undecided", "withheld", "discarded", "replaced", "exp
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
 SourceState = Literal["queued", "chunking", "ready", "failed"]
-TaskActionAction = Literal["discard", "label", "more_votes", "serve_again", "replace_spelling"]
+TaskActionAction = Literal["discard", "label", "more_votes", "serve_again", "replace_spelling", "reopen"]
 TaskActionState = Literal["selecting", "applying", "applied", "undoing", "undone"]
 TrainingResultOutcome = Literal["better", "worse", "unclear"]
 UnchangedTasksReason = Literal[
@@ -137,6 +137,7 @@ UnchangedTasksReason = Literal[
     "changed_since",
     "no_match",
     "labeled_by_model",
+    "not_voted",
 ]
 UncountedAnswerReason = Literal["late", "corrected", "withdrawn", "returned"]
 UserRole = Literal["admin", "member"]
@@ -1050,7 +1051,7 @@ class TaskWordsItem(TypedDict):
     settled: bool
 
 
-class QuestionStandingElementsItem(TypedDict):
+class _QuestionStandingElementsItemRequired(TypedDict):
     label: str | None
     method: str | None
     position: int
@@ -1058,6 +1059,10 @@ class QuestionStandingElementsItem(TypedDict):
     state: TaskState
     support: int
     votes: int
+
+
+class QuestionStandingElementsItem(_QuestionStandingElementsItemRequired, total=False):
+    details: Any | None
 
 
 class _QuestionStandingRequired(TypedDict):
@@ -1086,6 +1091,8 @@ class _TaskRequired(TypedDict):
 
 
 class Task(_TaskRequired, total=False):
+    agreed: str | None
+    details: Any | None
     questions: dict[str, QuestionStanding] | None
 
 
@@ -1952,6 +1959,7 @@ class TaskFilter(TypedDict, total=False):
     label: str | None
     max_agreement: int | None
     min_agreement: int | None
+    omits_marks: bool | None
     q: str | None
     question: str | None
     since: str | None

@@ -47,7 +47,7 @@ extension ReviewStore.Transaction {
         if task.isGold {
             return StoreError(.conflict, "The task has become gold in the meantime; its gold answer cannot be undone.")
         }
-        if action == .moreVotes, task.state != .open, task.state != .contested {
+        if action == .moreVotes, task.state != .open, task.state != .contested, try !isRecounted(task.id, by: id) {
             return StoreError(
                 .conflict, "More people have been asked in the meantime, and the task is \(task.state.rawValue).")
         }

@@ -41,12 +41,7 @@ extension ReviewStore.Transaction {
         _ votes: Int?, for task: LockedTask, in project: Project
     ) throws(StoreError) -> Result<ExtraVotes, ExtraVotes.Refusal> {
         guard votes ?? 0 <= QuorumPolicy.answerLimit else { return .failure(.overLimit) }
-        // These count once the task is open, whichever counted when it settled.
-        let answers = try joinedAnswers(
-            where: """
-                a.task = $1 AND NOT EXISTS (
-                    SELECT 1 FROM pause z WHERE z.project = $2 AND z.annotator = a.annotator AND z.lifted_at IS NULL)
-                """, task.id, project.id)
+        let answers = try answersOnceOpen(to: task.id, in: project.id)
         // The request replaces a label and decisions, and with them their settled part (see `supersede`).
         let hasDecisions = try exists(
             "SELECT 1 FROM adjudication WHERE task = $1 AND undone_at IS NULL AND action <> 'more_votes'", task.id)
@@ -91,6 +86,15 @@ extension ReviewStore.Transaction {
         }
         guard limit <= QuorumPolicy.answerLimit else { return .failure(.overLimit) }
         return .success(ExtraVotes(agree: agree, limit: limit - allowed, answers: current.wanted))
+    }
+
+    /// Returns the answers that count once a task is open, whichever counted when it settled.
+    func answersOnceOpen(to task: TaskID, in project: ProjectID) throws(StoreError) -> [KeyedAnswer] {
+        try joinedAnswers(
+            where: """
+                a.task = $1 AND NOT EXISTS (
+                    SELECT 1 FROM pause z WHERE z.project = $2 AND z.annotator = a.annotator AND z.lifted_at IS NULL)
+                """, task, project)
     }
 
     /// Records a request for more votes in place of the task's decisions and label. The caller must then decide it.

@@ -30,7 +30,9 @@ extension ReviewStore {
         revealing: Bool, model: String?, for viewer: Viewer
     ) async throws(StoreError) -> TaskPage {
         try await read(for: viewer) { (db) throws(StoreError) in
-            var query = try TaskQuery(listing: filter, in: project, db: db)
+            let isByID = order.key == .id && !order.isDescending
+            let window = isByID ? TaskQuery.Window(after: cursor?.task, limit: limit + 1) : nil
+            var query = try TaskQuery(listing: filter, in: project, window: window, db: db)
             if let indexed = try db.indexedMatches(of: filter, in: project) { query.require(among: indexed) }
             let matches = try query.page(in: order, after: cursor, limit: limit + 1, db: db)
             var tasks = try db.foundTasks(

@@ -53,6 +53,8 @@ package struct TaskFilter: Sendable, Hashable {
     /// compared, without the tolerance of ratings and spans.
     package var differingModel: String?
     package var differingAnnotator: UserID?
+    /// Whether the task is settled and its label leaves out something that a quorum of its answers has marked.
+    package var omitsMarks: Bool?
     package var tasks: Set<TaskID>?
     package var columns: [Column] = []
 

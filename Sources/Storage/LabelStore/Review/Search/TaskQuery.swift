@@ -21,7 +21,8 @@ struct TaskQuery {
     /// The tasks whose number or item ID is the filter's text.
     private(set) var namedTasks: [TaskID] = []
 
-    init(_ filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
+    /// - Parameter window: The page that will be read, if it is known. It saves work for `TaskFilter.omitsMarks`.
+    init(_ filter: TaskFilter, in project: Project, window: Window? = nil, db: any Connection) throws(StoreError) {
         self.project = project
         dialect = db.dialect
         require("t.project = \(bind(project.id))")
@@ -62,11 +63,13 @@ struct TaskQuery {
         if try db.exists("SELECT 1 FROM operation WHERE project = $1 AND kind = 'erasure'", project.id) {
             require("NOT \(Privacy.awaitsErasure)")
         }
+        if let omitsMarks = filter.omitsMarks { try require(omittedMarks: omitsMarks, in: window, db: db) }
     }
 
     /// The tasks that people see in lists and counts. One that a moved cut has replaced is only found by its number.
-    init(listing filter: TaskFilter, in project: Project, db: any Connection) throws(StoreError) {
-        try self.init(filter, in: project, db: db)
+    init(listing filter: TaskFilter, in project: Project, window: Window? = nil, db: any Connection) throws(StoreError)
+    {
+        try self.init(filter, in: project, window: window, db: db)
         guard filter.state == nil || filter.state == .discarded, filter.text?.hasPrefix("#") != true,
             filter.tasks == nil
         else { return }

@@ -146,7 +146,8 @@ extension ReviewStore {
         var cursor: TaskCursor?
         repeat {
             let page = try await read { [cursor] (db) throws(StoreError) in
-                try TaskQuery(listing: filter, in: project, db: db)
+                let window = TaskQuery.Window(after: cursor?.task, limit: selectionSize)
+                return try TaskQuery(listing: filter, in: project, window: window, db: db)
                     .page(in: TaskOrder(), after: cursor, limit: selectionSize, db: db)
             }
             try await body(page.map(\.task))

@@ -11,6 +11,8 @@ package struct TaskAction: Sendable {
         case serveAgain = "serve_again"
         /// Changes a spelling in settled transcripts, and in the answers behind them.
         case replaceSpelling = "replace_spelling"
+        /// Withdraws labels that their answers no longer give, and counts those answers again.
+        case reopen
     }
 
     package enum State: String, Sendable, Codable, CaseIterable {
@@ -56,6 +58,8 @@ package struct TaskAction: Sendable {
         case noMatch = "no_match"
         /// Its label is a model's. It has to stay equal to the prediction that was accepted.
         case labeledByModel = "labeled_by_model"
+        /// The task has no label, or a reviewer or a model gave the label.
+        case notVoted = "not_voted"
     }
 
     package struct Unchanged: Sendable {

@@ -38,6 +38,8 @@ extension ReviewStore.Transaction {
         case .serveAgain: return try serveAgain(task, with: action.id)
         case .moreVotes: return try sendBack(task, action, in: project, at: at)
         case .replaceSpelling: return try replaceSpelling(in: task, action, in: project, at: at)
+        case .reopen:
+            return try reopen(task, by: action.actor, note: action.note, in: project, at: at).map { (.changed, $0) }
         case .discard, .label:
             if task.state != .settled, try hasOpinion(action.actor, on: task.id) { return .failure(.alreadyDecided) }
             if action.kind == .label { return try label(task, as: action.label, action, in: project, at: at) }

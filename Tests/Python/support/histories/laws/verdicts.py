@@ -88,8 +88,10 @@ def _check_undecided(task: Row, state: Snapshot, model: Model) -> None:
         return
     best = max(Counter(answers).values(), default=0)
     agree = settings.agree + task.extra_agree
-    if settings.match_rule == "overlap" and len(answers) - best >= agree:
+    is_empty_set_ahead = settings.match_rule == "label" and answers.count(frozenset()) == best
+    if (settings.match_rule == "overlap" or is_empty_set_ahead) and len(answers) - best >= agree:
         # The other answers can vote a span in or out, so even a quorum of equal ones may not resemble the result.
+        # Likewise they can vote that some label applies, and then a quorum of empty sets does not settle the task.
         # But equal answers that reached their quorum before that many others had come must have settled the task.
         assert _first_to_reach(agree, answers[: 2 * agree - 1]) is None, (task, settings)
         assert task.state == "contested" or len(answers) < task.max_answers, (task, settings)
