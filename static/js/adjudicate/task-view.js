@@ -86,7 +86,7 @@ export class TaskView {
     const historyEntry = (decision) => recordEntry(project, describeDecision(project, decision, task), decision);
     byId("history").replaceChildren(...history.toReversed().map(historyEntry));
     this.#reasons.value = draft;
-    this.#take("");
+    this.#take(task.agreed ?? "");
     this.#untouched = this.#input.draft;
     if (draft.label) this.#take(draft.label);
     scrollTo(0, 0);

@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { voteCount } from "../review/answer-groups.js";
+import { voteCount } from "../review/vote-count.js";
 
 /** With more candidates than this, they stand side by side, so that they do not push the answers out of view. */
 const MAX_STACKED = 6;

@@ -185,6 +185,7 @@ export class FormSlot {
     if (this.#isReadOnly) return this.#voteList.replaceChildren(...this.#votes.comments(part));
     const hint = this.#texts.length > 0 ? digitHint : undefined;
     this.#voteList.replaceChildren(...this.#votes.votes(part, { reference: value, onChoose, hint }));
+    this.#voteList.append(this.#votes.disputed(part) ?? "");
     if (hint) this.#voteList.append(element("p", { class: "note muted digits-hint" }, t("review.form.digits")));
   }
 }

@@ -14,6 +14,7 @@ export class MarkedText {
   });
   #text = new TextUnits("");
   #spans = [];
+  #disputed = [];
   #brackets = bracketsOf([]);
   #mark = null;
   /** Whether the mark is the browser's native selection, which needs no highlight from us. */
@@ -65,9 +66,13 @@ export class MarkedText {
     [this.#anchor, this.#head] = [-1, -1];
   }
 
-  /** @param {{start: number, end: number, label: string, color: number}[]} spans */
-  draw(spans) {
+  /**
+   * @param {{start: number, end: number, label: string, color: number}[]} spans
+   * @param {{start: number, end: number}[]} disputed are highlighted, and a click or an arrow key marks one as a whole
+   */
+  draw(spans, disputed = []) {
     this.#spans = spans;
+    this.#disputed = disputed;
     this.#brackets = bracketsOf(spans);
     this.#highlight(null);
   }
@@ -82,7 +87,7 @@ export class MarkedText {
     [this.#mark, this.#isSelected] = [mark, false];
     // Cutting the text at every edge lets spans overlap without nested elements.
     const edges = new Set([0, this.#text.length]);
-    for (const { start, end } of [...this.#spans, ...(mark ? [mark] : [])]) edges.add(start).add(end);
+    for (const { start, end } of [...this.#spans, ...this.#disputed, ...(mark ? [mark] : [])]) edges.add(start).add(end);
     const offsets = [...edges].sort((a, b) => a - b);
     this.element.replaceChildren(...offsets.slice(1).map((end, index) => this.#piece(offsets[index], end)));
   }
@@ -92,7 +97,11 @@ export class MarkedText {
     const spans = this.#spans.filter(overlaps);
     const names = spans.filter((span) => span.end === end).map((span) => span.label);
     const isMarked = this.#mark !== null && overlaps(this.#mark);
-    const classes = [spans.length > 0 && `tagged color-${spans.at(-1).color}`, isMarked && "marked"];
+    const classes = [
+      spans.length > 0 && `tagged color-${spans.at(-1).color}`,
+      this.#disputed.some(overlaps) && "disputed",
+      isMarked && "marked",
+    ];
     const dataset = { start: String(start), depth: spans.length, ...this.#brackets({ start, end }) };
     return element(
       "span",
@@ -125,9 +134,9 @@ export class MarkedText {
     this.#onSelect(range.start === range.end);
   }
 
-  /** The range of the innermost span that contains a range, or null. */
+  /** The range of the innermost span or dispute that contains a range, or null. */
   #spanAround(range) {
-    const [span] = this.#spans.filter(({ start, end }) => start <= range.start && range.end <= end)
+    const [span] = [...this.#spans, ...this.#disputed].filter(({ start, end }) => start <= range.start && range.end <= end)
       .sort((a, b) => a.end - a.start - (b.end - b.start));
     return span ? { start: span.start, end: span.end } : null;
   }

@@ -8,6 +8,7 @@ import { EditHistory } from "./edit-history.js";
 import { LabelList } from "./label-list.js";
 import { MarkedText } from "./marked-text.js";
 import { colorAt, labelButton, option, question } from "./option.js";
+import { SpanDisputes } from "./span-disputes.js";
 
 /** The input for spans: pick a label and mark many parts of the text, or mark one and then choose its label. */
 export class SpanAnswer {
@@ -54,6 +55,13 @@ export class SpanAnswer {
   #list;
   #chips = element("div", { class: "chips", role: "group", "aria-label": t("answers.spans.list") });
   #status = element("p", { class: "muted span-status", role: "status" });
+  #disputes = new SpanDisputes({
+    describe: (span) => this.#describe(span),
+    onChange: (spans) => {
+      this.#commit(spans.length > 0 ? spans : null);
+      this.focus();
+    },
+  });
   #none;
   #onChange;
   #buttons = new Map();
@@ -94,7 +102,8 @@ export class SpanAnswer {
     const tools = element("div", { class: "row span-tools" }, none, markAll);
     const bar = element("div", { class: "span-bar" }, this.#list.element, tools, keyHints(this.#list.hasDigits));
     bindKey("mark-all", () => this.#markAll(), { within: root });
-    this.parts = [question(project, t("answers.question.spans"), bar, this.text, this.#status, this.#chips)];
+    const below = [this.#disputes.element, this.#status, this.#chips];
+    this.parts = [question(project, t("answers.question.spans"), bar, this.text, ...below)];
     bindKey("undo-span", () => this.#travel(-1), { within: root, when: () => this.#history.isEdited, repeats: true });
     bindKey("redo-span", () => this.#travel(1), { within: root, repeats: true });
     addToShortcuts(root, spanKeys);
@@ -110,7 +119,8 @@ export class SpanAnswer {
     return spans === null ? "" : JSON.stringify(spans.map(({ start, end, label }) => ({ start, end, label })));
   }
 
-  show({ chunk, language }, value) {
+  show({ chunk, language, details }, value) {
+    this.#disputes.show(details);
     this.#text.show(chunk.text ?? "", language);
     this.#list.reset();
     this.#history = new EditHistory(value === "" ? null : JSON.parse(value));
@@ -223,15 +233,17 @@ export class SpanAnswer {
     return colorAt(this.#labels.indexOf(label));
   }
 
+  #describe(span) {
+    return t("answers.span", { text: this.#text.textOf(span), label: span.label });
+  }
+
   #draw() {
     this.#none.checked = this.#history.current?.length === 0;
-    this.#text.draw(this.#spans.map((span) => ({ ...span, color: this.#colorOf(span.label) })));
+    const colored = this.#spans.map((span) => ({ ...span, color: this.#colorOf(span.label) }));
+    this.#text.draw(colored, this.#disputes.remaining(this.#spans));
+    this.#disputes.draw(this.#spans);
     const spanChip = (span) =>
-      chip(
-        t("answers.span", { text: this.#text.textOf(span), label: span.label }),
-        () => this.#remove(span),
-        `span-chip color-${this.#colorOf(span.label)}`,
-      );
+      chip(this.#describe(span), () => this.#remove(span), `span-chip color-${this.#colorOf(span.label)}`);
     this.#chips.replaceChildren(...this.#spans.map(spanChip));
   }
 }

@@ -1,9 +1,9 @@
 import { answerText, shapeOf } from "../answers/question-shapes.js";
 import { element } from "../dom.js";
-import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { markAgainst, markDisagreements } from "./differences.js";
+import { voteCount } from "./vote-count.js";
 
 /**
  * Lists a task's answers. Equal answers are one row with their count, and the words that differ are marked.
@@ -53,12 +53,6 @@ export function groupAnswers(annotations) {
       isSetAside: equal[0].set_aside,
     }))
     .sort((a, b) => a.isSetAside - b.isSetAside);
-}
-
-/** A number of votes as in "2 ×". */
-export function voteCount(count) {
-  const name = { role: "img", "aria-label": t("tasks.answer-count", { count }) };
-  return element("span", { class: "vote-count number", ...name }, `${formatCount(count)} ×`);
 }
 
 function largestFirst(items, keyOf) {

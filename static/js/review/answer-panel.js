@@ -5,6 +5,7 @@ import { actionButton, element, flexRow } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { bindDigits } from "../keys/keys.js";
 import { answerGroups, groupAnswers } from "./answer-groups.js";
+import { disputedParts } from "./disputed-parts.js";
 
 const SHOWS_NAMES = "quorum.review.shows-names";
 
@@ -75,6 +76,7 @@ export class AnswerPanel {
         onChoose: this.#onChoose,
         hint,
       }),
+      disputedParts(this.#project, this.#task.details, this.#task.chunk) ?? "",
     );
   }
 

@@ -9,6 +9,7 @@ import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
 import { answerGroups, groupAnswers } from "./answer-groups.js";
+import { disputedParts } from "./disputed-parts.js";
 
 /**
  * @typedef {import("../answers/forms.js").Part} Part
@@ -65,6 +66,11 @@ export class FormVotes {
     return this.#settled;
   }
 
+  /** The values that have settled, and in a contested task also the parts that have a quorum. */
+  get agreedValues() {
+    return this.#task.agreed ? readValues(this.#form, this.#task.agreed) : this.#settled;
+  }
+
   /** The answers that count. */
   get counted() {
     return this.#answers;
@@ -101,6 +107,20 @@ export class FormVotes {
       annotations.length > 0 && answerGroups(questionAsProject(this.#project, question), task, options),
       blanks > 0 && element("p", { class: "note muted" }, t("review.form.blanks", { number: blanks })),
     ].filter(Boolean);
+  }
+
+  /**
+   * What is disputed within a part, or null.
+   *
+   * @param {Part} part
+   */
+  disputed(part) {
+    const { question } = part;
+    // The votes are on the ends that have settled, and the reviewer may have changed those since.
+    const options = linkedQuestion(this.#form, question)
+      ? partOptions(this.#form, question, new Map(), this.#settled)
+      : part.options;
+    return disputedParts(questionAsProject(this.#project, question), this.standing(part)?.details, { ...part, options });
   }
 
   /**

@@ -84,8 +84,7 @@ export class SegmentQuestions {
     if (!votes) return;
     // With a thousand segments, opening a task in one go would hold the page for too long.
     answerLanes.show([]);
-    const agree = parseInt(this.#project.policy);
-    setTimeout(() => answerLanes.show(versionsOf(votes, this.#parent.part, this.#questions, agree)));
+    setTimeout(() => answerLanes.show(versionsOf(votes, this.#parent.part, this.#questions)));
     this.#parent.element.open ||= this.#questions.some(({ name }) => task.questions?.[name]?.state === "contested");
   }
 
