@@ -163,3 +163,12 @@ def test_json_keys_and_fractions_that_only_a_later_split_has_are_loaded(tmp_path
     test = [row | {"score": 0.5, "note": "checked"} for row in ROWS[20:]]
     assert not clean(tmp_path, {"train.jsonl": json_lines(*train), "test.jsonl": json_lines(*test)})
     assert load(tmp_path) == {"train": [row | {"note": None} for row in train], "test": test}
+
+
+@pytest.mark.parametrize("options", [[], ["--clean-format", "standard"]])
+def test_splits_with_other_nested_columns_load(tmp_path, options):
+    train = [row | {"turns": [{"role": "user", "1, 2": [0.5, 1.0]}]} for row in ROWS[:20]]
+    test = [{"text": row["text"], "keywords": ["oak", "fir"]} for row in ROWS[20:]]
+    clean(tmp_path, {"train.jsonl": json_lines(*train), "test.jsonl": json_lines(*test)}, *options)
+    nulls = dict.fromkeys(["label", "turns", "keywords"])
+    assert load(tmp_path) == {"train": [nulls | row for row in train], "test": [nulls | row for row in test]}

@@ -8,12 +8,7 @@ enum NestedParquetFile {
     /// - Returns: Notes on the columns that are stored as JSON text, wholly or in part.
     static func write(_ table: Table, to path: String) throws -> [String] {
         let texts = table.columns.map { $0.isNested ? json(of: $0) : nil }
-        let types = try texts.map { cells -> NestedType? in
-            guard let cells else { return nil }
-            var type = NestedType.unknown
-            for row in 0..<cells.count { try read(cells, row: row) { try type.include(&$0) } }
-            return type
-        }
+        let types = try texts.map { try $0.map { try type(ofJSON: [$0]) } }
         try Data().write(to: URL(filePath: path))
         let file = try FileHandle(forWritingTo: URL(filePath: path))
         let fields = zip(table.columns, types).map { $1?.field($0.name) ?? RowField($0.name, fieldType(of: $0)) }
@@ -36,6 +31,17 @@ enum NestedParquetFile {
             "values of mixed types in '\(column.name)' are stored as JSON text; \(option: .cleanFormat, "input") "
                 + "keeps JSON files as they are"
         }
+    }
+
+    /// The type that holds all cells of these columns of lists or objects.
+    static func type(of columns: [Column]) throws -> NestedType { try type(ofJSON: columns.map(json)) }
+
+    private static func type(ofJSON columns: [UTF8Column]) throws -> NestedType {
+        var type = NestedType.unknown
+        for cells in columns {
+            for row in 0..<cells.count { try read(cells, row: row) { try type.include(&$0) } }
+        }
+        return type
     }
 
     /// Every cell as JSON, including those that are plain texts among lists.

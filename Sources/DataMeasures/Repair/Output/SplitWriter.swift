@@ -203,7 +203,11 @@ struct SplitWriter {
         let hidden = Set([0, first]).flatMap {
             JSONLoading.hiddenColumns(of: whole, firstFile: plan.rows[$0], length: contents[$0].count)
         }
-        guard let name = hidden.min() else { return }
+        if let name = hidden.min() { declareTypes(because: name) }
+    }
+
+    /// - Parameter name: A column whose type `datasets` cannot infer.
+    private mutating func declareTypes(because name: String) {
         if let types = JSONLoading.types(of: whole) {
             loaderOptions += CleanCard.features(types)
         } else {
@@ -216,14 +220,27 @@ struct SplitWriter {
 
     private mutating func writeParquet(isFromJSONLines: Bool) throws {
         let copies = isFromJSONLines ? try RecordCopy(input, relocated: whole).flatMap(contents) : nil
+        var hasCopiedRows = false
         for output in outputs {
             if let sources = try sources(output) {
                 try RowCopy.write(sources, to: path(of: output))
+                hasCopiedRows = true
                 continue
             }
             let table = table(output, columnsOf: contributors(output))
             notes.formUnion(try NestedParquetFile.write(table, to: path(of: output)))
             if let copies { notes.formUnion(Self.conversionNotes(table, from: copies[output])) }
+        }
+        // `datasets` takes the columns from the first file, and refuses a later file that has others.
+        let columns = outputs.map { Set(contributors($0).flatMap { whole[$0].columnNames }) }
+        let first = [0, plan.splits.firstIndex(of: "train") ?? 0].map { columns[$0] }
+        guard isForLoader, let name = columns.joined().filter({ name in first.contains { !$0.contains(name) } }).min()
+        else { return }
+        // Copied rows keep types that Quorum does not know, such as class labels, so those cannot be declared.
+        if hasCopiedRows {
+            notes.insert("only some splits have '\(name)', so load_dataset may need the argument features")
+        } else {
+            declareTypes(because: name)
         }
     }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import TableIO
+internal import YAMLFiles
 
 /// Prepares JSON for `load_dataset`, which is stricter than Quorum and takes the types from the first rows.
 enum JSONLoading {
@@ -61,16 +62,41 @@ enum JSONLoading {
         }
     }
 
-    /// The type of each column in `datasets`, or nil if a column has lists, objects or values of several types.
+    /// The type of each column in `datasets`, as YAML. Nil if a column has values of several types.
     static func types(of input: [Dataset.Split]) -> [(name: String, type: String)]? {
         var declared: [(name: String, type: String)] = []
         for name in names(in: input) {
-            var types = Set(input.compactMap { $0.original(name) }.filter(\.hasValues).map(type))
-            if types == ["int64", "float64"] { types = ["float64"] }
-            guard types.count <= 1, let type = types.first ?? "string" else { return nil }
+            let columns = input.compactMap { $0.original(name) }.filter(\.hasValues)
+            guard let type = columns.contains(where: \.isNested) ? nestedType(of: columns) : plainType(of: columns)
+            else { return nil }
             declared.append((name, type))
         }
         return declared
+    }
+
+    private static func plainType(of columns: [Column]) -> String? {
+        var types = Set(columns.map(type))
+        if types == ["int64", "float64"] { types = ["float64"] }
+        return types.count <= 1 ? types.first ?? "string" : nil
+    }
+
+    private static func nestedType(of columns: [Column]) -> String? {
+        (try? NestedParquetFile.type(of: columns)).flatMap { $0.hasText ? nil : yaml(of: $0) }
+    }
+
+    private static func yaml(of type: NestedType) -> String {
+        switch type {
+        case .bool: return "bool"
+        case .integer, .wideInteger: return "int64"
+        case .real: return "float64"
+        case .unknown, .string, .mixed: return "string"
+        case .list(let element): return "{list: {dtype: \(yaml(of: element))}}"
+        case .structure(let members):
+            let fields = members.map { key, type in
+                "{name: \(YAMLNode.quoted(String(decoding: key, as: UTF8.self))), dtype: \(yaml(of: type))}"
+            }
+            return "{struct: [\(fields.joined(separator: ", "))]}"
+        }
     }
 
     private static func names(in input: [Dataset.Split]) -> [String] {
