@@ -93,6 +93,8 @@ public struct CleanPlan: Sendable {
             {
                 warnings.append(warning)
             }
+            warnings += warnings(ofCopiesIn: data, rules)
+            if let note = note(onIdentifierOf: data) { notes.append(note) }
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.
             throw error as! DatasetError

@@ -14,6 +14,8 @@ struct CleanRules {
     let keepsDuplicates: [Bool]
     /// The input is not among them if chance explains the equal inputs.
     let relations: [RowRelation]
+    /// The comparisons by which `leakage.exact_overlap` finds copies, without those whose matches chance explains.
+    let suspectedCopies: [RowRelation]
     /// Whether rows with similar texts are related.
     let comparesTexts: Bool
     /// The items to drop from training; nil if there is no reference.
@@ -83,9 +85,11 @@ struct CleanRules {
         // A split by time is meant to share the groups that were only detected.
         let hasDetectedGroups = data.roles.groups.contains { $0.choice != .given }
         let isByTime = try periods != nil || hasDetectedGroups && data.splitDesigns().contains(where: \.kind.isByTime)
+        let variants = [chance.explainsInputs ? nil : data.inputEquality, chance.explainsRows ? nil : data.rowEquality]
+        suspectedCopies = chance.needsIdentifier ? [] : variants.compactMap(\.self).distinct.map(RowRelation.input)
         let relatesInputs = data.inputEquality != nil && (chance.needsIdentifier || !chance.explainsInputs)
-        relations = RowRelation.all(data, input: relatesInputs ? .storedInput(copyRule) : nil)
-            .filter { $0.dropsRows || !isByTime }
+        let inputs = (relatesInputs ? [.storedInput(copyRule)] : []) + suspectedCopies
+        relations = RowRelation.all(data, inputs: inputs).filter { $0.dropsRows || !isByTime }
         splitNames = names
         self.accepted = accepted
         self.chance = chance

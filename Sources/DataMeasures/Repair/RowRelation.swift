@@ -5,7 +5,7 @@ internal import TextSimilarity
 
 /// Something other than similar text that forces rows into the same split if they have it in common.
 enum RowRelation {
-    /// The input as the checks compare it.
+    /// The input or the whole row, as the checks compare it.
     case input(RowEquality)
     /// The input as cleaning compares it.
     case storedInput(CopyRule)
@@ -14,17 +14,23 @@ enum RowRelation {
     /// The column of a part that ties rows together, such as a passage.
     case part(column: String)
 
-    static func all(_ data: some MeasurementContext, input: RowRelation?) -> [RowRelation] {
+    static func all(_ data: some MeasurementContext, inputs: [RowRelation]) -> [RowRelation] {
         let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(RowRelation.group)
         if data.roles.textIsAnswer || data.variants.isEmpty, let audio = data.roles.audio?.column {
             return [.recording(column: audio)] + groups
         }
         let parts = data.schema.parts.filter(\.tiesRows).map { RowRelation.part(column: $0.column) }
-        return [input].compactMap(\.self) + parts + groups
+        return inputs + parts + groups
     }
 
-    /// Whether the relatives of preserved rows are dropped. A group column that was only detected drops none.
-    var dropsRows: Bool { if case .group(let role) = self { role.choice == .given } else { true } }
+    /// Whether the relatives of preserved rows are dropped. A relation that rests on a guess only moves rows.
+    var dropsRows: Bool {
+        switch self {
+        case .input: false
+        case .group(let role): role.choice == .given
+        case .storedInput, .recording, .part: true
+        }
+    }
 
     /// For each split, the scopes in which this relation connects its rows.
     func scopes(_ rules: CleanRules) -> [[Int]] {
@@ -82,7 +88,7 @@ enum RowRelation {
 extension MeasuredData {
     /// The codes of every relation, and those of the clusters of similar texts.
     func relationCodes(inputEquality: RowEquality?) -> [[[Int32]]] {
-        let codes = RowRelation.all(self, input: inputEquality.map(RowRelation.input)).map { $0.codes(in: self) }
+        let codes = RowRelation.all(self, inputs: inputEquality.map { [.input($0)] } ?? []).map { $0.codes(in: self) }
         guard !roles.textIsAnswer, let similar = similarRows else { return codes }
         var classes = UnionFind(count: similar.classCount)
         for pair in similar.near + similar.contained { classes.union(pair.a, pair.b) }

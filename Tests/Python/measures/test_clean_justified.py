@@ -115,6 +115,47 @@ def test_numbers_that_two_files_spell_differently_still_end_in_one_split(tmp_pat
     assert [(line["split"], line["to"]) for line in changes] == [("test", "train")] * 5
 
 
+def queries():
+    random = Random(1)
+    return [{"query": sentence(random, 2).lower(), "label": number % 2} for number in range(200)]
+
+
+def capitals(rows):
+    return [row | {"query": row["query"].upper()} for row in rows]
+
+
+@pytest.mark.parametrize("divides", [True, False])
+def test_rows_that_only_the_checks_call_equal_end_in_one_split(tmp_path, divides):
+    rows = list({row["query"]: row for row in queries()}.values())
+    splits = {"train": rows + capitals(rows)} if divides else {"train": rows[:140], "test": rows[140:] + capitals(rows[:20])}
+    for name, own in splits.items():
+        save(own, tmp_path / "data" / f"{name}.csv")
+    subprocess.run([quorum_binary(), "clean", "data"], cwd=tmp_path, check=True, capture_output=True)
+    written = [[row["query"].lower() for row in csv.DictReader(path.read_text().splitlines())]
+               for path in (tmp_path / "clean").glob("*.csv") if path.name != "changes.csv"]
+    assert sum(map(len, written)) == sum(map(len, splits.values()))
+    assert len(written) > 1 and sum(len(set(own)) for own in written) == len(rows)
+
+
+def test_copies_of_a_kept_split_that_differ_as_stored_go_only_on_request(tmp_path):
+    rows = list({row["query"]: row for row in queries()}.values())
+    splits = {"train": rows[:140], "test": rows[140:] + capitals(rows[:20])}
+    for name in ("kept", "dropped"):
+        (tmp_path / name).mkdir()
+    changes, done = clean(tmp_path / "kept", splits, "--keep", "test")
+    assert not changes and "kept 20 rows of train" in done.stderr and "--drop leakage.exact_overlap" in done.stderr
+    changes, done = clean(tmp_path / "dropped", splits, "--keep", "test", "--drop", "leakage.exact_overlap")
+    assert [line["split"] for line in changes] == ["train"] * 20 and "kept 20 rows" not in done.stderr
+
+
+@pytest.mark.parametrize("options, dropped, is_noted", [([], 30, True), (["--id", "image_id"], 30, False), (["--id", "none"], 0, False)])
+def test_the_summary_says_what_a_guessed_identifier_has_cost(tmp_path, options, dropped, is_noted):
+    rows = [{"image_id": f"IMG_{number:05}", "caption": sentence(Random(number % 70))} for number in range(100)]
+    changes, done = clean(tmp_path, {"train": rows}, *options)
+    assert len(changes) == dropped
+    assert ("30 of the dropped rows differ from a kept row in 'image_id'" in done.stdout + done.stderr) == is_noted
+
+
 def calls():
     random = Random(1)
     rows = [{"question": sentence(random), "answer": sentence(random), "tools": [{"name": sentence(random, 1)}]}

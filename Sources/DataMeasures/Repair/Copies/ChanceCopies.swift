@@ -11,6 +11,8 @@ struct ChanceCopies {
     private(set) var explainsOverlap: [Bool]
     /// Whether chance explains all rows with equal inputs.
     let explainsInputs: Bool
+    /// Whether chance explains all equal rows.
+    let explainsRows: Bool
 
     init(_ data: PartitionedData) throws {
         let splits = data.splits.indices
@@ -19,16 +21,17 @@ struct ChanceCopies {
         explainsDuplicates = splits.map { _ in false }
         explainsOverlap = explainsDuplicates
         explainsInputs = inputs?.joined().allSatisfy { !$0.exceedsChance } ?? false
+        explainsRows = rows?.joined().allSatisfy { !$0.exceedsChance } ?? false
         guard let rows else { return }
-        let explainsAll = rows.joined().allSatisfy { !$0.exceedsChance }
         let hasRecords = try splits.mapTogether { split in
             try splits.mapTogether { try data.repeatedRecords(.raw, in: split, and: $0) != nil }
         }
         // A code that was taken for an identifier may be the input. It is ignored only if no match can be a coincidence.
         let mayBeInput = data.roles.recordIdentifier.map(data.roles.codeColumns.contains) ?? false
         needsIdentifier =
-            explainsAll ? hasRecords.joined().contains(true) : mayBeInput && rows.joined().contains { $0.expected >= 1 }
-        guard explainsAll || needsIdentifier else {
+            explainsRows
+            ? hasRecords.joined().contains(true) : mayBeInput && rows.joined().contains { $0.expected >= 1 }
+        guard explainsRows || needsIdentifier else {
             let areFew = try Self.haveFewDuplicates(data)
             explainsDuplicates = splits.map { (areFew[$0] || !rows[$0][$0].exceedsChance) && !hasRecords[$0][$0] }
             return
