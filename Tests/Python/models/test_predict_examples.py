@@ -61,7 +61,8 @@ def test_all_parts_of_an_example_are_sent_and_named(predict, columns, count):
     lambda n: {"question": sentence(n), "model_answer": f"In {1990 + n}"},
     lambda n: {"prompt": sentence(n), "response": sentence("refusal")},
     lambda n: {"article": sentence(n), "summary": sentence(("summary", n))},
-], ids=["number", "phrase", "constant", "summary"])
+    lambda n: {"prompt": sentence(n), "response": ["Yes, go ahead.", "I cannot help with that."][n % 2]},
+], ids=["number", "phrase", "constant", "summary", "canned"])
 def test_short_and_constant_responses_are_sent_beside_a_label(predict, row):
     predict(table(predict, [row(n) | {"label": n % 2} for n in range(6)]), VERDICTS)
 
@@ -86,8 +87,10 @@ def test_a_chat_is_sent_whole_unless_its_last_reply_is_the_label(predict):
     lambda n: {"target": ["PASS", "Fail"][n % 2]},
     lambda n: {"answer": ["good", "bad"][n % 2], "score": n / 7, "helpfulness": n % 5},
     lambda n: {"verdict": sentence(n)},
+    lambda n: {"completion": ["acceptable", "not acceptable"][n % 2]},
     lambda n: {"output": sentence(n % 2), "outcome": sentence(n % 3)},
-], ids=["label and its reason", "asked answers", "classes and scores", "named verdict", "sentences as classes"])
+], ids=["label and its reason", "asked answers", "classes and scores", "named verdict", "classes as completions",
+        "sentences as classes"])
 def test_labels_are_not_sent(predict, labels):
     rows = examples("prompt", "response")
     summary = predict(table(predict, [row | labels(n) for n, row in enumerate(rows)]), VERDICTS)

@@ -10,7 +10,11 @@ package struct DetectedExample {
         package let isChat: Bool
     }
 
-    private static let answerWords: Set<Substring> = ["answer", "response", "reply", "output", "completion"]
+    /// Sentences under these names are responses, however often they recur.
+    private static let replyWords: Set<Substring> = ["response", "reply", "completion"]
+    /// The names of classes are shorter than this on average, in bytes.
+    private static let minReplyLength = 16
+    private static let answerWords = replyWords.union(["answer", "output"])
 
     /// One for each column with words, the input first. Empty if an example is a plain text or a row of a table.
     package private(set) var parts: [Part] = []
@@ -58,7 +62,10 @@ package struct DetectedExample {
     private static func promptsAndResponses(in columns: [ShapeDetection.Candidate]) -> ([String], [String])? {
         var prompts = columns.filter { PartNames.prompts.contains($0.word) && $0.forms.isText }.map(\.name)
         let responses = columns.filter { column in
-            let isAnswer = column.word.split(separator: "_").last.map(answerWords.contains) == true
+            let noun = column.word.split(separator: "_").last ?? ""
+            let isAnswer = answerWords.contains(noun)
+            let isWorded = column.form == .prose || column.form == .phrase && column.forms.meanLength >= minReplyLength
+            if replyWords.contains(noun), isWorded { return true }
             guard column.form == .prose else { return isAnswer && !prompts.isEmpty && column.forms.isMostlyDistinct }
             return (isAnswer || PartNames.responses.contains(column.word)) && !column.forms.areClasses
         }.map(\.name).filter { !prompts.contains($0) }
