@@ -45,6 +45,15 @@ def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
     assert decide(page, team) == {"names": THREE_LABELS[1], "known": ["yes", "yes", "no"], "links": [link(0, 2)]}
 
 
+def test_a_disputed_name_brings_its_relations_that_have_a_quorum(site, new_page):
+    team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}])
+    extra = [[link(1, 2)], [], []]
+    team.vote(*({"names": own, "links": [link(0, 1), link(0, 2), *more]} for own, more in zip(THREE_LABELS, extra)))
+    page = review(new_page, team)
+    page.get_by_role("group", name="Disputed").get_by_role("button", name="firm").click()
+    assert decide(page, team)["links"] == [link(0, 1), link(0, 2)]
+
+
 @pytest.mark.slow
 def test_a_disputed_name_is_labeled_by_keyboard_without_a_form(site, new_page):
     team = bare_team(site, "span", THREE_LABELS)

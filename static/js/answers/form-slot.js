@@ -131,8 +131,8 @@ export class FormSlot {
 
   /** Tells relations about the spans or segments that there are now. */
   followEnds() {
-    const { options } = this.part;
-    if (!this.widget.followEnds?.(options)) return;
+    const [{ options }, votes] = [this.part, this.#votes];
+    if (!this.widget.followEnds?.(options, votes && (() => votes.given(this.part)))) return;
     this.#task = { ...this.#task, options };
     this.#showValue();
   }

@@ -161,6 +161,16 @@ export class FormVotes {
   }
 
   /**
+   * Each answer to a part, with relations moved to the part's ends.
+   *
+   * @param {Part} part
+   * @returns {string[]}
+   */
+  given(part) {
+    return this.#asked(part).map(({ answer }) => answer).filter((answer) => answer !== "");
+  }
+
+  /**
    * The answers that `votes` lists, in its order.
    *
    * @param {Part} part

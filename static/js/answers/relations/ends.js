@@ -6,7 +6,8 @@
  */
 
 /**
- * Pairs regions of the same label one to one, starting with those that overlap most.
+ * Pairs regions one to one, starting with those of the same label that overlap most. Whoever gave a span another label
+ * has still linked its words.
  *
  * @param {End[]} ends
  * @param {End[]} others
@@ -17,12 +18,12 @@ export function matchEnds(ends, others, minOverlap) {
   const pairs = [];
   for (const end of ends) {
     for (const other of others) {
-      const share = end.region?.label === other.region?.label ? overlap(end, other) : 0;
-      if (share > 0 && share >= minOverlap) pairs.push({ end, other, share });
+      const [share, isAlike] = [overlap(end, other), end.region?.label === other.region?.label];
+      if (share > 0 && share >= minOverlap) pairs.push({ end, other, rank: share + Number(isAlike) });
     }
   }
   const [matches, taken] = [new Map(), new Set()];
-  for (const { end, other } of pairs.sort((a, b) => b.share - a.share)) {
+  for (const { end, other } of pairs.sort((a, b) => b.rank - a.rank)) {
     if (matches.has(end) || taken.has(other)) continue;
     matches.set(end, other);
     taken.add(other);

@@ -34,6 +34,25 @@ export function renumbered(groups, number) {
 }
 
 /**
+ * The relations of these ends that enough answers have, as pairs.
+ *
+ * @type {(ends: number[], votes: {answers: string[], agree: number}, rules: Rules) => Group[]}
+ */
+export function agreedPairs(ends, { answers, agree }, rules) {
+  const pairsOf = (/** @type {Group} */ { label, members }) => members.flatMap((end, index) => {
+    if (!ends.includes(end)) return [];
+    return members.flatMap((other, at) => at === index ? [] : [{ label, members: at < index ? [other, end] : [end, other] }]);
+  });
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const answer of answers) {
+    const pairs = new Set(readGroups(answer, rules).flatMap(pairsOf).map((pair) => JSON.stringify(pair)));
+    for (const pair of pairs) counts.set(pair, (counts.get(pair) ?? 0) + 1);
+  }
+  return [...counts].filter(([, count]) => count >= agree).map(([pair]) => JSON.parse(pair));
+}
+
+/**
  * Joins the groups that belong together, and drops repeated ones.
  *
  * @type {(groups: Group[], rules: Rules) => Group[]}

@@ -8,7 +8,7 @@ import { LabelList } from "../label-list.js";
 import { colorAt, labelButton, option, question } from "../option.js";
 import { Board } from "./board.js";
 import { EndIDs, matchEnds } from "./ends.js";
-import { readGroups, renumbered, tidied, writeGroups } from "./links.js";
+import { agreedPairs, readGroups, renumbered, tidied, writeGroups } from "./links.js";
 import { endNames, groupChips, groupText } from "./relation-text.js";
 
 /**
@@ -116,10 +116,13 @@ export class RelationAnswer {
    * Takes the ends as they are now. Returns whether they have changed.
    *
    * @param {End[]} ends
+   * @param {() => string[]} [votes] for a reviewer, the answers; a new end gets its relations that have a quorum
    */
-  followEnds(ends) {
+  followEnds(ends, votes) {
     if (JSON.stringify(ends) === JSON.stringify(this.#ends)) return false;
+    const before = this.#ids;
     this.#setEnds(ends);
+    if (votes) this.#addAgreed(new Set(before.map((id) => this.#tracker.latest(id))), votes());
     this.#draw();
     return true;
   }
@@ -159,6 +162,13 @@ export class RelationAnswer {
     this.#ids = this.#tracker.follow(ends, this.#text !== "");
     [this.#ends, this.#names, this.#current] = [ends, endNames(ends, this.#text), -1];
     this.#board.show(ends, this.#text);
+  }
+
+  /** @type {(known: Set<number>, answers: string[]) => void} `known` has the ids of the ends that are not new */
+  #addAgreed(known, answers) {
+    const added = this.#ids.flatMap((id, position) => (known.has(id) ? [] : position));
+    const pairs = agreedPairs(added, { answers, agree: Number.parseInt(this.#project.policy) }, this.#project);
+    if (pairs.length > 0) this.#history.push([...this.#held, ...renumbered(pairs, (end) => this.#ids[end])]);
   }
 
   /** @param {KeyboardEvent} event */
