@@ -87,9 +87,10 @@ public struct CleanPlan: Sendable {
             }
             self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
             let deduplicated = data.splits.indices.filter { !rules.isPreserved[$0] && !rules.keepsDuplicates[$0] }
+            let dropped = Set(changes.lazy.filter { $0.to == nil }.map { RowAddress(table: $0.split, ordinal: $0.row) })
             // Equal transcripts are no duplicates, and neither are the matches that only an identifier tells apart.
             if !data.roles.textIsAnswer, !data.roles.rowsAreAnswers, !rules.chance.needsIdentifier,
-                let warning = UnequalDuplicates(in: deduplicated, of: data, rules.copyRule).warning
+                let warning = UnequalDuplicates(in: deduplicated, of: data, rules.copyRule, without: dropped).warning
             {
                 warnings.append(warning)
             }

@@ -88,7 +88,8 @@ struct CleanRules {
         let variants = [chance.explainsInputs ? nil : data.inputEquality, chance.explainsRows ? nil : data.rowEquality]
         suspectedCopies = chance.needsIdentifier ? [] : variants.compactMap(\.self).distinct.map(RowRelation.input)
         let relatesInputs = data.inputEquality != nil && (chance.needsIdentifier || !chance.explainsInputs)
-        let inputs = (relatesInputs ? [.storedInput(copyRule)] : []) + suspectedCopies
+        let isTooLoose = try !comparesTexts && !suspectedCopies.isEmpty && Self.equatesMostRows(data)
+        let inputs = (relatesInputs ? [.storedInput(copyRule)] : []) + (isTooLoose ? [] : suspectedCopies)
         relations = RowRelation.all(data, inputs: inputs).filter { $0.dropsRows || !isByTime }
         splitNames = names
         self.accepted = accepted
@@ -97,6 +98,16 @@ struct CleanRules {
         self.benchmark = benchmark
         self.strata = strata
         self.comparesTexts = comparesTexts
+    }
+
+    /// Whether the checks' loosest comparison leaves too few distinct rows to divide, as in a table of genotypes.
+    private static func equatesMostRows(_ data: PartitionedData) throws -> Bool {
+        guard data.rowEquality == .normalised else { return false }
+        let bySplits = try data.equalPairs(.normalised).get()
+        let pairs = bySplits.indices.reduce(0) { $0 + bySplits[$1][$1...].reduce(0, +) }
+        // An average row equals more than 20 others, and more than 2 % of all rows.
+        let rows = Double(data.rowCount)
+        return 2 * pairs / rows > max(20, 0.02 * rows)
     }
 
     /// A cleaned copy would lack the files that were not read, unless the settings accept that.

@@ -3,6 +3,7 @@
 import csv
 import json
 import subprocess
+from itertools import product
 from random import Random
 
 import pyarrow
@@ -97,6 +98,11 @@ def test_codes_that_differ_in_case_stay_whatever_their_role(tmp_path, options):
     assert "kept 39 rows" in done.stderr and "'structure'" in done.stderr
 
 
+def test_no_warning_is_given_for_unequal_duplicates_that_were_dropped_on_request(tmp_path):
+    changes, done = clean(tmp_path, {"train": calls()}, "--drop", "duplicates.near", suffix=".jsonl")
+    assert len(changes) == 7 and "kept" not in done.stderr
+
+
 def test_a_kept_split_costs_train_no_string_that_only_looks_like_its_number(tmp_path):
     def releases(minor):
         return [{"package": f"package number {number}", "release": f"{number}.{minor}"} for number in range(60)]
@@ -135,6 +141,13 @@ def test_rows_that_only_the_checks_call_equal_end_in_one_split(tmp_path, divides
                for path in (tmp_path / "clean").glob("*.csv") if path.name != "changes.csv"]
     assert sum(map(len, written)) == sum(map(len, splits.values()))
     assert len(written) > 1 and sum(len(set(own)) for own in written) == len(rows)
+
+
+def test_a_table_of_genotypes_is_divided_although_the_checks_call_all_its_rows_equal(tmp_path):
+    save([dict(zip("vwxyz", row)) for row in product(["AA", "Aa", "aa"], repeat=5)], tmp_path / "genes.csv")
+    done = subprocess.run([quorum_binary(), "clean", "genes.csv", "--label", "none"], cwd=tmp_path, capture_output=True,
+                          text=True, check=True)
+    assert "train 193, validation 25, test 25; 0 rows dropped" in done.stdout
 
 
 def test_copies_of_a_kept_split_that_differ_as_stored_go_only_on_request(tmp_path):

@@ -129,7 +129,8 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     page.get_by_text("Cleaning options").click()
     page.get_by_label("Also remove the rows that break a rule").check()
     page.get_by_role("button", name="Check with these choices").click()
-    expect(page.get_by_text("Cleaning removed 4 rows.")).to_be_visible()
+    # The two accepted copies stay.
+    expect(page.get_by_text("Cleaning removed 2 rows.")).to_be_visible()
 
 
 def test_wrong_labels_go_to_people_without_probabilities(site, new_page):

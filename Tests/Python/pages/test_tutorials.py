@@ -224,7 +224,7 @@ def test_cleaning(tmp_path, new_page):
     report.goto((tmp_path / "report.html").as_uri())
     report.locator("article summary").first.click()
     tutorial.picture(report, "cleaning-report", height=800)
-    tutorial.run("quorum measure")
+    tutorial.run("quorum clean")
     tutorial.run("cat")
     tutorial.run("quorum measure clean")
     with tutorial.serve() as (visitor, link):

@@ -106,7 +106,7 @@ def test_copying_a_terminal_session_gives_only_its_commands(built, page):
     page.evaluate("document.addEventListener('copy', (event) => window.copied = event.target.value)")
     page.get_by_role("button", name="Copy to clipboard").nth(1).click()
     lines = [line.split()[0] for line in page.evaluate("window.copied").splitlines() if line]
-    assert lines == ["quorum", "--checks", "cat"]
+    assert lines == ["quorum", "--drop", "cat"]
 
 
 @pytest.mark.slow

@@ -50,7 +50,9 @@ struct ChanceCopies {
         let byChance = try data.chanceShare(variant) * allPairs
         return data.splits.enumerated().map { index, split in
             let share = Double(split.rowCount) / Double(data.rowCount)
-            return !ChanceMatches.exceeds(Int(pairs[index][index]), expected: byChance * share * share)
+            let (own, expected) = (pairs[index][index], byChance * share * share)
+            // A handful of copies is never significant, so the estimate must explain a fair part of them too.
+            return own <= 2 * expected && !ChanceMatches.exceeds(Int(own), expected: expected)
         }
     }
 

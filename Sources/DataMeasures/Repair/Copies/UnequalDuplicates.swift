@@ -15,8 +15,10 @@ struct UnequalDuplicates {
     private(set) var equalCounts: [Int]
     private var differingColumns: [String] = []
 
-    /// - Parameter splits: The splits to examine. The others count as having no duplicates.
-    init(in splits: [Int], of whole: MeasuredData, _ rule: CopyRule) {
+    /// - Parameters:
+    ///   - splits: The splits to examine. The others count as having no duplicates.
+    ///   - dropped: The rows to leave out.
+    init(in splits: [Int], of whole: MeasuredData, _ rule: CopyRule, without dropped: Set<RowAddress> = []) {
         counts = whole.splits.map { _ in 0 }
         equalCounts = counts
         guard let groups = whole.rowEquality.map(whole.rowGroups),
@@ -27,6 +29,7 @@ struct UnequalDuplicates {
             var firstRows = KeyTable<Int>()
             var storedRows = KeyTable<Int>()
             for (row, group) in groups.groupOfRow[split].enumerated() where groups.sizes[split][Int(group)] > 1 {
+                guard !dropped.contains(RowAddress(table: split, ordinal: row)) else { continue }
                 var isCopy = false
                 storedRows.add(row, for: keys[split][row].adding(details[split][row])) { _, _ in isCopy = true }
                 if isCopy { equalCounts[split] += 1 }
