@@ -87,9 +87,11 @@ def test_a_chat_is_sent_whole_unless_its_last_reply_is_the_label(predict):
     lambda n: {"target": ["PASS", "Fail"][n % 2]},
     lambda n: {"answer": ["good", "bad"][n % 2], "score": n / 7, "helpfulness": n % 5},
     lambda n: {"verdict": sentence(n)},
+    lambda n: {"reply": f"This example is a clear {['pass', 'fail'][n % 2]}."},
     lambda n: {"completion": ["acceptable", "not acceptable"][n % 2]},
     lambda n: {"output": sentence(n % 2), "outcome": sentence(n % 3)},
-], ids=["label and its reason", "asked answers", "classes and scores", "named verdict", "classes as completions",
+], ids=["label and its reason", "asked answers", "classes and scores", "named verdict", "answers in sentences",
+        "classes as completions",
         "sentences as classes"])
 def test_labels_are_not_sent(predict, labels):
     rows = examples("prompt", "response")

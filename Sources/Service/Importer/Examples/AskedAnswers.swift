@@ -4,6 +4,9 @@ internal import QuorumCore
 /// The answers that a question allows, for recognising the columns that already hold them.
 struct AskedAnswers {
     private static let sampleSize = 200
+    /// A longer text says more than its label.
+    private static let maxSentenceBytes = 120
+    private static let maxLabelWords = 3
     private static let labelWords: Set<Substring> = [
         "label", "labels", "verdict", "judgment", "judgement", "grade", "annotation", "annotations",
     ]
@@ -23,10 +26,21 @@ struct AskedAnswers {
         ColumnName.snakeCased(column).split(separator: "_").contains(where: labelWords.contains)
     }
 
-    /// Returns whether at least half of the filled cells are such answers, judging by a sample.
+    /// Returns whether at least half of the filled cells are such answers, judging by a sample. If the cells recur, a
+    /// sentence that names an answer counts too, such as "The sentiment is positive."
     func fill(rows: Int, cell: (Int) -> String?) -> Bool {
         let cells = stride(from: 0, to: rows, by: rows / Self.sampleSize + 1).compactMap(cell).filter { !$0.isEmpty }
-        return !cells.isEmpty && 2 * cells.count(where: contains) >= cells.count
+        let recur = 2 * Set(cells).count <= cells.count
+        return !cells.isEmpty && 2 * cells.count { contains($0) || recur && isNamed(in: $0) } >= cells.count
+    }
+
+    /// A single letter is no sign of an answer, because `a` and `I` are words.
+    private func isNamed(in sentence: String) -> Bool {
+        guard sentence.utf8.count <= Self.maxSentenceBytes, !namesChoices else { return false }
+        let words = sentence.split { !$0.isLetter && !$0.isNumber }
+        return words.indices.contains { start in
+            (1...Self.maxLabelWords).contains { contains(words[start...].prefix($0).joined(separator: " ")) }
+        }
     }
 
     /// Returns whether a text is a label, a list of labels, or a number on the scale.
