@@ -27,9 +27,11 @@ await openProjectPage("versions", (page) => {
   }
 
   async function load() {
-    const [{ versions }, { jobs }, choices, { tasks }] = await Promise.all(
-      ["versions", "version-jobs", "export-options", "counts"].map((resource) => api.get(`${path}/${resource}`)),
+    const resources = ["versions?include=snapshots", "version-jobs", "export-options", "counts"];
+    const [{ versions: frozen }, { jobs }, choices, { tasks }] = await Promise.all(
+      resources.map((resource) => api.get(`${path}/${resource}`)),
     );
+    const versions = frozen.filter((version) => !version.is_snapshot);
     const latest = versions.at(-1);
     const jobsOf = (version) => jobs.filter((job) => job.version === version?.name);
     for (const version of versions) {
@@ -41,7 +43,9 @@ await openProjectPage("versions", (page) => {
     renderIfChanged(byId("version-list"), versions.map(({ name }) => name), (names) =>
       names.toReversed().map((name) => rows.get(name).element),
     );
-    byId("versions").hidden = byId("lineage-section").hidden = latest === undefined;
+    byId("versions").hidden = latest === undefined;
+    // A model can be traced through the snapshot of its training.
+    byId("lineage-section").hidden = frozen.length === 0;
     byId("blindness").hidden = latest === undefined || !may("label");
     showNextStep(page, { latest, jobs: jobsOf(latest), row: rows.get(latest?.name), settled: tasks.settled, dialog });
     return jobs.some(isActive);
