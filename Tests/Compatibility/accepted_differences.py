@@ -1,6 +1,7 @@
 """A pytest plugin that runs a release's tests, and excuses the assertions that differences.py has marked in them."""
 
 import contextlib
+import subprocess
 from pathlib import Path
 from typing import get_type_hints, is_typeddict
 
@@ -22,7 +23,7 @@ has_failed: dict[int, bool] = {}
 def excused(number: int):
     try:
         yield
-    except (AssertionError, pytest.fail.Exception):
+    except (AssertionError, subprocess.CalledProcessError, pytest.fail.Exception):
         if number in has_failed:
             has_failed[number] = True
         elif not ACCEPTED[number].helper:

@@ -79,6 +79,15 @@ def test_a_shared_assertion_is_narrowed_and_has_to_fail_in_the_named_test(tmp_pa
     assert passed(run(tmp_path, SHARED_ENTRY.replace("test_added", witness), SHARING).stdout) == passing
 
 
+def test_a_command_that_had_to_succeed_is_replaced_by_one_that_does(tmp_path):
+    tests = "import subprocess\n\ndef test_command():\n    subprocess.run(['false'], check=True)\n"
+    entry = "wording\ntest_released.py::test_command\nsubprocess.run(['false'], check=True)\nIt has another name.\n"
+    for command, passing in [("true", ["test_command"]), ("false", [])]:
+        (tmp_path / command).mkdir()
+        instead = f"instead: subprocess.run(['{command}'], check=True)\n"
+        assert passed(run(tmp_path / command, entry + instead, tests).stdout) == passing
+
+
 @pytest.mark.parametrize("entry, problem", [
     (ENTRY.replace("wording", "released-change"), "expected one of"),
     (ENTRY.replace("assert message == (\n", ""), "expected one of"),
