@@ -47,8 +47,9 @@ def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
 
 def test_a_disputed_name_brings_its_relations_that_have_a_quorum(site, new_page):
     team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}])
-    extra = [[link(1, 2)], [], []]
-    team.vote(*({"names": own, "links": [link(0, 1), link(0, 2), *more]} for own, more in zip(THREE_LABELS, extra)))
+    answers = [{"names": own, "links": [link(0, 1), link(0, 2)]} for own in THREE_LABELS]
+    answers[0]["links"].append(link(1, 2))
+    team.vote(*answers)
     page = review(new_page, team)
     page.get_by_role("group", name="Disputed").get_by_role("button", name="firm").click()
     assert decide(page, team)["links"] == [link(0, 1), link(0, 2)]
