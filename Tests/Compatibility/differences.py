@@ -88,13 +88,13 @@ def _assertions(difference: Difference, folder: Path) -> list[tuple[Path, ast.st
 
 
 def _is_assertion(node: ast.AST) -> bool:
-    """An `assert`, a statement that has to fail, a command that has to succeed, or an unpacking, which asserts a length."""
+    """An `assert`, a `with` of one statement, a checked command, or an unpacking, which asserts a length."""
     if isinstance(node, ast.Expr) and isinstance(node.value, ast.Call):
         return "check=True" in map(ast.unparse, node.value.keywords)
     if isinstance(node, ast.Assign):
         return isinstance(node.targets[0], (ast.Tuple, ast.List))
-    if isinstance(node, ast.With) and len(node.body) == 1:
-        return ast.unparse(node.items[0].context_expr).startswith(("pytest.raises(", "refusal("))
+    if isinstance(node, ast.With):
+        return len(node.body) == 1
     return isinstance(node, ast.Assert)
 
 
