@@ -154,6 +154,22 @@ def test_a_model_is_blind_to_the_names_of_compared_fields(site, kind):
         assert json.loads(served["task"]["suggestion"]) == expected
 
 
+@pytest.mark.parametrize(("names", "shown"), [
+    (["reply_a", "reply_b"], ["reply_a", "reply_b"]),
+    (["tuned_a", "base_b"], ["A", "B"]), (["v_1", "v_2"], ["A", "B"])])
+def test_only_names_that_differ_in_a_letter_stay(site, names, shown):
+    fields = [{"name": "prompt"}, {"name": names[0], "title": "Tuned"}, {"name": names[1], "title": "Baseline"}]
+    rows = [{"prompt": f"Task {n}", names[0]: "good", names[1]: "bad"} for n in range(10)]
+    team = FormTeam(site, [{"name": "better", "kind": "pairwise", "options": names}], rows, fields)
+    with chat(lambda message: {"better": place(json.loads(message), "good")}) as server:
+        suggestions(team, server)
+    for request in server.requests:
+        assert set(json.loads(request.json["messages"][-1]["content"])) == {"prompt", *shown}
+        assert not re.search("Tuned|Baseline", json.dumps(request.json))
+    team.release("lead")
+    assert {json.loads(served["task"]["suggestion"])["better"] for served in team.take("ann", 10)} == {"a"}
+
+
 @pytest.mark.parametrize(("title", "name"), [
     ("Is chosen polite?", "chosen"), ("Is Tuned polite?", "A"), ("Is A polite?", "A")])
 def test_a_compared_field_that_another_question_names_stays_recognisable(site, title, name):

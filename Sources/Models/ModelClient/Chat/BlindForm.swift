@@ -4,7 +4,8 @@ import QuorumCore
 ///
 /// Names such as `chosen` or `gpt4` would give a comparison away. So compared and ranked fields lose their titles, and
 /// get the letters of the places in which they are shown. If another question refers to one of them by its title or
-/// letter, each field keeps its title and a fixed letter. If it does so by name, each keeps its name.
+/// letter, each field keeps its title and a fixed letter. If it does so by name, each keeps its name. So do
+/// fields whose names are only lettered.
 struct BlindForm {
     /// Its answers differ from those of the original only in the names of the questions.
     let form: Form
@@ -25,8 +26,9 @@ struct BlindForm {
         if !keepsNames, !sides.isEmpty {
             let taken = Set(original.fields.filter { !sides.contains($0) }.map(\.name) + original.questions.map(\.name))
             func free(_ name: String) -> String { taken.contains(name) ? free(name + "_") : name }
+            let areLettered = Self.areLettered(sides.map(\.name))
             for (place, field) in (isSwapped && !keepsTitles ? sides.reversed() : sides).enumerated() {
-                aliases[field.name] = free(Self.letter(at: place))
+                aliases[field.name] = areLettered ? field.name : free(Self.letter(at: place))
             }
             // People see a question's title instead of a name such as `chosen_score`.
             for (index, question) in original.questions.enumerated()
@@ -58,6 +60,12 @@ struct BlindForm {
         var answer: [String: JSONTree] = [:]
         for (shown, question) in zip(form.questions, original.questions) { answer[question.name] = members[shown.name] }
         return .object(answer)
+    }
+
+    /// Whether the names differ only in a last letter, as `reply_a` and `reply_b` do. Numbers may be a model's versions.
+    private static func areLettered(_ names: [String]) -> Bool {
+        let stem = names[0].dropLast(2)
+        return Set(names) == Set(names.indices.map { stem + "_" + letter(at: $0).lowercased() })
     }
 
     private static func letter(at place: Int) -> String {
