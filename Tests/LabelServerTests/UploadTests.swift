@@ -72,7 +72,8 @@ import Testing
                 #expect(reply.status == 413)
                 #expect(reply.detail.contains("1000"))
                 #expect(try files(in: admin.data + "/blobs").isEmpty)
-                #expect(try files(in: admin.data + "/tmp").isEmpty)
+                // The server may be renewing its ownership marker, which it also writes there first.
+                #expect(try files(in: admin.data + "/tmp").filter { !$0.hasPrefix("owner-") }.isEmpty)
             })
     }
 
