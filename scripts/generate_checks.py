@@ -14,7 +14,7 @@ CATALOGUE, MANUAL = ROOT / "static/locales/en.json", ROOT / "docs/reference/chec
 def generate(quorum: str) -> dict[Path, str]:
     lines = subprocess.check_output([quorum, "measure", "--print-checks"], text=True).splitlines()
     catalogue, manual = json.loads(CATALOGUE.read_text()), MANUAL.read_text()
-    for check, title, advice in (line.split("\t") for line in lines):
+    for check, title, advice, _ in (line.split("\t") for line in lines):
         catalogue[f"finding.{check}.name"] = title
         # The checks of rules and changes have no row, and share their family's advice.
         if row := re.search(rf"^(\| \[?`{re.escape(check)}`.* \| ).* \|$", manual, flags=re.MULTILINE):

@@ -42,10 +42,10 @@ public enum Measures {
     /// The ids of all checks that need no settings file or earlier report, in report order.
     public static var checkIDs: [String] { checks.map(\.id) }
 
-    /// A line for each check, with its ID, title and advice between tabs.
+    /// A line for each check, with its ID, title, advice and `CheckApproach` between tabs.
     package static var declarations: [String] {
-        (checks + conditional).map { "\($0.id)\t\($0.title)\t\($0.advice)" }
-            + DataChange.allCases.map { "\($0.id)\t\($0.title)\t\($0.advice)" }
+        (checks + conditional).map { "\($0.id)\t\($0.title)\t\($0.advice)\t\($0.approach)" }
+            + DataChange.allCases.map { "\($0.id)\t\($0.title)\t\($0.advice)\t\(CheckApproach.estimate)" }
     }
 
     /// The ids that match `pattern`, which names one check or a family such as `leakage`.

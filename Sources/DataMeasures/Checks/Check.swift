@@ -13,6 +13,7 @@ protocol Check: NamedCheck {
     var advice: String { get }
     /// What is wrong if it finds something. Most titles say that already.
     var problemTitle: String { get }
+    var approach: CheckApproach { get }
     /// Without these the check is skipped, so `measure` can rely on them.
     var needs: [MissingInput] { get }
     var traits: Set<CheckTrait> { get }
@@ -40,7 +41,9 @@ protocol InMemoryCheck: Check {
 extension InMemoryCheck {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let whole = try data.inMemory { return measure(whole) }
-        return .skipped("this check runs only on one machine, in quorum measure")
+        let reason = "this check runs only on one machine, in quorum measure"
+        guard approach == .search else { return .skipped(reason) }
+        return .omitted(reason, SearchGap(subject: title.lowercased(), cause: .distributedJob))
     }
 }
 
@@ -48,9 +51,19 @@ extension InMemoryCheck {
 enum CheckOutcome: Codable {
     /// The check does not apply to the dataset, for the stated reason.
     case skipped(String)
+    /// The search applies to the dataset, but did not run, for the stated reason.
+    case omitted(String, SearchGap)
     case measured(Measurement)
     /// The check threw this error, so nothing is known about the data.
     case aborted(String)
+
+    var gaps: [SearchGap] {
+        switch self {
+        case .omitted(_, let gap): [gap]
+        case .measured(let measurement): measurement.gaps
+        case .skipped, .aborted: []
+        }
+    }
 }
 
 /// What a check found. `values` goes into the JSON report, and `advice` is shown only for a warning or failure.
@@ -87,10 +100,12 @@ struct Measurement: Codable {
     var findings: [Finding] = []
     /// Empty unless the summary is made of symptoms.
     var clauses: [Clause] = []
+    /// What a search has left out.
+    var gaps: [SearchGap] = []
 
     private enum CodingKeys: CodingKey {
         case verdict, isMinor, summary, statement, advice, problemTitle, values, examples, figures, extent,
-            possibleCauses, columns, isRepairable, findings, clauses
+            possibleCauses, columns, isRepairable, findings, clauses, gaps
     }
 }
 
@@ -129,6 +144,10 @@ extension NamedCheck {
             CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
                 examples: [], figures: [])
+        case .omitted(let reason, let gap):
+            CheckResult(
+                id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
+                examples: [], figures: [], gaps: [gap])
         case .aborted(let error):
             // It has no findings, so nothing can accept it.
             CheckResult(
@@ -145,7 +164,7 @@ extension NamedCheck {
                 repair: measurement.isRepairable && measurement.verdict > .pass ? .solves : .leaves,
                 findings: measurement.findings.completed(for: measurement.verdict), clauses: measurement.clauses,
                 isMinor: measurement.isMinor,
-                statement: measurement.statement)
+                statement: measurement.statement, gaps: measurement.gaps)
         }
     }
 }

@@ -56,6 +56,7 @@ struct FormOutcomes {
         var merged = worst.result
         merged.statement = nil
         merged.clauses = []
+        merged.gaps = outcomes.flatMap(\.outcome.gaps)
         merged.isMinor = all.allSatisfy { $0.result.verdict == .pass || $0.result.isMinor }
         merged.summary = "question '\(worst.name)': \(merged.summary)"
         if !others.isEmpty { merged.summary += "; see also " + others.joined(separator: ", ") }

@@ -8,11 +8,16 @@ extension Report {
             return "Look at this before you train."
         }
         if skippedOverlapChecks { return "No check found a problem, but leakage was not checked." }
-        return acceptedCount > 0 ? "Every problem is accepted." : "No check found a problem."
+        if acceptedCount > 0 { return "Every problem is accepted." }
+        return sentencesOnGaps.isEmpty ? "No check found a problem." : "No problem was found in what was searched."
     }
 
-    /// The sentence after the conclusion, which says what the first problem is and how large.
+    /// The sentences after the conclusion: the first problem and its size, and what was not searched.
     func reason(_ problems: [Problem]) -> String {
+        ([firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(separator: " ")
+    }
+
+    private func firstProblem(of problems: [Problem]) -> String {
         guard let first = problems.first, first.severity > .minor else {
             if skippedOverlapChecks, inputs.count > 1 { return "No rows were compared between splits." }
             return problems.isEmpty
@@ -25,10 +30,9 @@ extension Report {
 
     private func headline(of first: Problem) -> String {
         if first.id == ProblemFamily.copies.rawValue, let extent = first.extent {
-            if checks.filter({ first.checks.contains($0.id) }).allSatisfy(EditedCopies.foundOnlySome) {
-                return "At least \(extent.phrase) has a copy in \(first.splits[1])."
+            guard extent.share < 0.01, !hasGapInLeakSearch else {
+                return "\(extent.phrase) has a copy in \(first.splits[1])."
             }
-            guard extent.share < 0.01 else { return "\(extent.phrase) has a copy in \(first.splits[1])." }
             return
                 "The leak is small: \(Wording.count(extent.rows)) of \(Wording.count(extent.total)) \(first.splits[0]) rows."
         }

@@ -114,6 +114,7 @@ public struct CheckResult: Equatable, Sendable {
     var clauses: [Clause] = []
     var isMinor = false
     var statement: String?
+    var gaps: [SearchGap] = []
     var problemTitle: String?
     var traits: Set<CheckTrait> = []
     var likeness: Likeness?

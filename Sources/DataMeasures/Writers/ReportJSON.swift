@@ -104,7 +104,7 @@ extension CheckResult {
             "advice": ReportValue(advice), "missing": ReportValue(missingInput?.rawValue),
             "cause": ReportValue(cause), "values": values, "examples": .list(examples),
             "traits": .list(CheckTrait.allCases.filter(traits.contains).map { .text($0.rawValue) }),
-            "findings": .list(findings.map { $0.reported(check: id) }),
+            "findings": .list(findings.map { $0.reported(check: id) }), "not_searched": .list(gaps.map(\.value)),
         ]
     }
 }

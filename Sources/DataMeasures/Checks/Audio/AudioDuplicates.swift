@@ -6,6 +6,7 @@ internal import TableIO
 struct AudioDuplicates: InMemoryCheck {
     let id = "duplicates.audio"
     let title = "Duplicate recordings"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.recordings]
     let traits: Set<CheckTrait> = [.readsRecordings, .findsDuplicates]
     let likeness: Likeness? = .sameSound

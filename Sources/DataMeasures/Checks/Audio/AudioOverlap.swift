@@ -9,6 +9,7 @@ internal import TableIO
 struct AudioOverlap: InMemoryCheck {
     let id = "leakage.audio"
     let title = "Duplicate recordings across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits, .recordings]
     let traits: Set<CheckTrait> = [.readsRecordings, .comparesSplits, .findsCopies]
     let likeness: Likeness? = .sameSound

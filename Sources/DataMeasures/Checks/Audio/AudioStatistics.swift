@@ -9,6 +9,7 @@ internal import TableIO
 struct AudioStatistics: InMemoryCheck {
     let id = "stats.audio"
     let title = "Audio quality"
+    let approach = CheckApproach.search
     let problemTitle = "Faulty recordings"
     let needs: [MissingInput] = [.recordings]
     let traits: Set<CheckTrait> = [.readsRecordings]

@@ -16,6 +16,7 @@ internal import Statistics
 struct LabelRate: Check {
     let id = "bias.label_rate"
     let title = "Label rates by group"
+    let approach = CheckApproach.estimate
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels]
     let advice =

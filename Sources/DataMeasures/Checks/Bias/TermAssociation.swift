@@ -18,6 +18,7 @@ internal import TableIO
 struct TermAssociation: Check {
     let id = "bias.npmi"
     let title = "Identity term associations (nPMI)"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = []
     let advice =
         "Read texts that contain these words, since a model will learn the associations. Add counterexamples, or "

@@ -16,6 +16,7 @@ internal import TableIO
 struct PersonalData: Check {
     let id = "privacy.pii"
     let title = "Personal data"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
     let advice =
         "Remove or redact this data before sharing the dataset, or make sure that you have consent. A model may "

@@ -10,6 +10,7 @@ internal import TableIO
 struct UnsafeContent: Check {
     let id = "content.unsafe"
     let title = "Unsafe content"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
     let advice = "Review these rows. Drop or label them if the model must not produce such language."
 

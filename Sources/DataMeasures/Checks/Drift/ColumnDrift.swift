@@ -19,6 +19,7 @@ internal import Statistics
 struct ColumnDrift: Check {
     let id = "drift.columns"
     let title = "Feature drift"
+    let approach = CheckApproach.estimate
     let problemTitle = "Columns that differ between splits"
     let traits: Set<CheckTrait> = [.findsDrift]
     let advice = "Look for a change of source, period or unit. If it is not intended, split at random."

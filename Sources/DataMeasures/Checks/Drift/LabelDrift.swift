@@ -9,6 +9,7 @@ internal import Statistics
 struct LabelDrift: Check {
     let id = "drift.labels"
     let title = "Label drift"
+    let approach = CheckApproach.estimate
     let problemTitle = "Label shares that differ between splits"
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.countsLabels, .judgesLabels]

@@ -16,6 +16,7 @@ internal import TableIO
 struct MultivariateDrift: Check {
     let id = "drift.multivariate"
     let title = "Distribution shift"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.findsDrift]
     let advice = "Look at the columns that differ most. If that is not intended, split at random."
 

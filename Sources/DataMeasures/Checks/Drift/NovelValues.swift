@@ -13,6 +13,7 @@ internal import TableIO
 struct NovelValues: Check {
     let id = "splits.novel"
     let title = "Unseen labels and categories"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.judgesLabels]
     let advice =

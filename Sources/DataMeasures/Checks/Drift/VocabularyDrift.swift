@@ -18,6 +18,7 @@ internal import TableIO
 struct VocabularyDrift: Check {
     let id = "drift.vocabulary"
     let title = "Vocabulary drift"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.findsDrift]
     let advice =
         "Read texts with these words and look for a change of topic, source, language or period. Train on texts "

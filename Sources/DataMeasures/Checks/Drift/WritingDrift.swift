@@ -5,6 +5,7 @@ internal import RowAnalysis
 struct WritingDrift: InMemoryCheck {
     let id = "drift.writing"
     let title = "Splits prepared differently"
+    let approach = CheckApproach.estimate
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.advisory, .findsDrift]
     let advice = "Prepare all splits with the same steps, or the scores will not show what the model has learned."

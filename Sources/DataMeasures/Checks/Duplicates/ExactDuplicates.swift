@@ -11,6 +11,7 @@ internal import MapReduce
 struct ExactDuplicates: Check {
     let id = "duplicates.exact"
     let title = "Exact duplicates"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.comparesTexts, .findsDuplicates, .notesFewRows]
     let likeness: Likeness? = .identical
     let advice = "Keep one of each, and remove the copies."

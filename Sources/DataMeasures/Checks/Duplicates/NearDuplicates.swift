@@ -14,6 +14,7 @@ internal import TextSimilarity
 struct NearDuplicates: Check {
     let id = "duplicates.near"
     let title = "Near duplicates"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.comparesTexts, .findsDuplicates]
     let likeness: Likeness? = .edited
     let advice = "Compare them. If their differences do not matter, keep one of each."

@@ -6,6 +6,7 @@ internal import QuorumCore
 struct RepeatedIdentifiers: Check {
     let id = "duplicates.identifiers"
     let title = "Repeated identifiers"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.advisory]
     let advice =
         "Keep one row for each identifier. If it names a person or thing with several rows, use it as the group."

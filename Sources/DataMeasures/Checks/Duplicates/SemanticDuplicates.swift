@@ -5,6 +5,7 @@ internal import SemanticSimilarity
 struct SemanticDuplicates: InMemoryCheck {
     let id = "duplicates.semantic"
     let title = "Paraphrases"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.texts]
     let traits: Set<CheckTrait> = [.advisory, .findsDuplicates]
     let likeness: Likeness? = .reworded

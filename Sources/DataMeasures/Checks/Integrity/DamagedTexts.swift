@@ -9,6 +9,7 @@ internal import TableIO
 struct DamagedTexts: Check {
     let id = "integrity.texts"
     let title = "Cut-off and repeated texts"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
     let advice = "Get the whole texts or the real answers, or remove these examples."
 

@@ -8,6 +8,7 @@ internal import TableIO
 struct ImpossibleNumbers: Check {
     let id = "integrity.numbers"
     let title = "Impossible numbers"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
     let advice = "Correct these cells, or mark them as missing."
 

@@ -19,6 +19,7 @@ internal import TableIO
 struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.notesFewRows]
     let advice = "Correct them, and use one spelling for each value."
 

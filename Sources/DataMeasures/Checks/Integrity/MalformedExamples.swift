@@ -8,6 +8,7 @@ internal import TableIO
 struct MalformedExamples: Check {
     let id = "integrity.examples"
     let title = "Malformed examples"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.repairedByDropping]
     let advice = "Correct or remove them, and check the program that wrote them."
 

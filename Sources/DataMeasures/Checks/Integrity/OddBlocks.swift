@@ -5,6 +5,7 @@ internal import RowAnalysis
 struct OddBlocks: InMemoryCheck {
     let id = "integrity.blocks"
     let title = "A batch of rows unlike the rest"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.advisory]
     let advice =
         "Find out where this batch came from, and whether it has other units, columns, labels or preprocessing."

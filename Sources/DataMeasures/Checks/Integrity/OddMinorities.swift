@@ -6,6 +6,7 @@ internal import RowAnalysis
 struct OddMinorities: InMemoryCheck {
     let id = "integrity.minority"
     let title = "Texts unlike the rest"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.advisory]
     let advice = "Read these texts. If a program has damaged them, repair or drop them."
 

@@ -17,6 +17,7 @@ internal import TableIO
 struct Outliers: Check {
     let id = "integrity.outliers"
     let title = "Outliers"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.fitsModel]
     let advice =
         "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values that are"

@@ -12,6 +12,7 @@ internal import TableIO
 struct StuckSeries: Check {
     let id = "integrity.series"
     let title = "Stuck values and gaps"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
     let advice = "If the values were not measured, treat them as missing. Merge rows with the same time."
 

@@ -8,6 +8,7 @@ internal import TableIO
 struct AnnotatorReliability: InMemoryCheck {
     let id = "labels.workers"
     let title = "Annotator reliability"
+    let approach = CheckApproach.estimate
     let problemTitle = "Annotators who seem to guess"
     let needs: [MissingInput] = [.votes]
     let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]

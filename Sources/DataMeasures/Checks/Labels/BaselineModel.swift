@@ -7,6 +7,7 @@ internal import RowAnalysis
 struct BaselineModel: Check {
     let id = "labels.baseline"
     let title = "Baseline model"
+    let approach = CheckApproach.estimate
     let problemTitle = "Labels that do not fit the inputs"
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels, .flagsDoubts, .judgesLabels]

@@ -10,6 +10,7 @@ internal import TableIO
 struct LabelAgreement: InMemoryCheck {
     let id = "labels.agreement"
     let title = "Inter-annotator agreement"
+    let approach = CheckApproach.estimate
     let problemTitle = "Annotators who disagree"
     let needs: [MissingInput] = [.votes]
     let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]

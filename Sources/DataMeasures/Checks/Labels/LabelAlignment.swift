@@ -8,6 +8,7 @@ internal import TableIO
 struct LabelAlignment: Check {
     let id = "labels.alignment"
     let title = "Targets shifted against their inputs"
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.readsLabels, .judgesLabels]
     let advice = "Find the lost or extra line where the stretch begins, and move the answers back."
 

@@ -10,6 +10,7 @@ internal import TableIO
 struct LabelConflicts: Check {
     let id = "labels.conflicts"
     let title = "Conflicting labels"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels, .comparesAnswers, .doubtsLabels, .judgesLabels]
     let advice = "Review each group. Correct the wrong label, or add the feature that distinguishes the rows."

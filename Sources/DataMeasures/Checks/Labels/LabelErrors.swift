@@ -17,6 +17,7 @@ internal import TableIO
 struct LabelErrors: Check {
     let id = "labels.errors"
     let title = "Likely wrong labels"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels, .doubtsLabels, .flagsDoubts, .fitsModel, .judgesLabels]
     let advice = "Review these rows in the order listed and correct the wrong labels, starting with test splits."

@@ -8,6 +8,7 @@ internal import RowAnalysis
 struct EditedCopies: Check {
     let id = "leakage.neighbours"
     let title = "Edited copies across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.findsCopies]
     let likeness: Likeness? = .close

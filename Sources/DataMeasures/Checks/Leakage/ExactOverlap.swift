@@ -9,6 +9,7 @@ internal import MapReduce
 struct ExactOverlap: Check {
     let id = "leakage.exact_overlap"
     let title = "Copies across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.comparesSplits, .comparesTexts, .findsCopies]
     let likeness: Likeness? = .sameInput

@@ -12,6 +12,7 @@ internal import RowAnalysis
 struct GroupLeakage: Check {
     let id = "leakage.group"
     let title = "Group leakage"
+    let approach = CheckApproach.search
     let problemTitle = "Groups in several splits"
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = []

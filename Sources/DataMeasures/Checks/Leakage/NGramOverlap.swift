@@ -16,6 +16,7 @@ internal import TextSimilarity
 struct NGramOverlap: Check {
     let id = "leakage.ngram"
     let title = "N-gram contamination"
+    let approach = CheckApproach.search
     let problemTitle = "Shared passages"
     let traits: Set<CheckTrait> = [.comparesTexts, .findsCopies]
     let advice =

@@ -10,6 +10,7 @@ internal import TextSimilarity
 struct NearOverlap: Check {
     let id = "leakage.near_overlap"
     let title = "Near duplicates across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.comparesSplits, .comparesTexts, .findsCopies]
     let likeness: Likeness? = .edited

@@ -9,6 +9,7 @@ internal import MapReduce
 struct OrderLeakage: Check {
     let id = "leakage.order"
     let title = "Row order leakage"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Shuffle the rows before splitting and training; do not let a model see row numbers."
 

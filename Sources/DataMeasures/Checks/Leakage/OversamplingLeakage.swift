@@ -16,6 +16,7 @@ internal import Statistics
 struct OversamplingLeakage: Check {
     let id = "leakage.oversampling"
     let title = "Oversampling before splitting"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.label, .splits]
     let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Split first and oversample only the training split, or use class weights instead."

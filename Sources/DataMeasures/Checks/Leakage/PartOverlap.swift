@@ -10,6 +10,7 @@ internal import TextSimilarity
 struct PartOverlap: Check {
     let id = "leakage.parts"
     let title = "Prompts and passages across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.findsCopies]
     let advice =

@@ -11,6 +11,7 @@ internal import TableIO
 struct PreprocessingLeakage: Check {
     let id = "leakage.preprocessing"
     let title = "Preprocessing leakage"
+    let approach = CheckApproach.estimate
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = []
     let advice = "Split first, then fit the scaler on the training rows alone and apply it to the others."

@@ -9,6 +9,7 @@ internal import TextSimilarity
 struct ReferenceOverlap: Check {
     let id = "leakage.reference"
     let title = "Benchmark contamination"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.reference]
     let traits: Set<CheckTrait> = []
     let advice = "Remove these examples from training."

@@ -10,6 +10,7 @@ internal import TextSimilarity
 struct SemanticOverlap: InMemoryCheck {
     let id = "leakage.semantic"
     let title = "Paraphrases across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splitsOrReference, .texts]
     let traits: Set<CheckTrait> = [.advisory, .findsCopies, .repairedByJoining]
     let likeness: Likeness? = .reworded

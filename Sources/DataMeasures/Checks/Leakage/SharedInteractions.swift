@@ -9,6 +9,7 @@ internal import TableIO
 struct SharedInteractions: InMemoryCheck {
     let id = "leakage.interactions"
     let title = "The same user and item in two splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.advisory, .findsCopies]
     let likeness: Likeness? = .samePair

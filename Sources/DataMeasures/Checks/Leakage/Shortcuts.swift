@@ -7,6 +7,7 @@ internal import Statistics
 struct Shortcuts: Check {
     let id = "leakage.shortcuts"
     let title = "Shortcuts to the target"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Remove what gives the answer away, unless the model will have it in use too."
 

@@ -21,6 +21,7 @@ internal import TableIO
 struct TargetLeakage: Check {
     let id = "leakage.target"
     let title = "Label leakage"
+    let approach = CheckApproach.estimate
     let problemTitle = "A column that gives the label away"
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels]

@@ -10,6 +10,7 @@ internal import TableIO
 struct TestLabels: InMemoryCheck {
     let id = "leakage.test_labels"
     let title = "Origin of the test labels"
+    let approach = CheckApproach.estimate
     let problemTitle = "Test labels that depend on a model"
     let traits: Set<CheckTrait> = []
     let advice = "Have people label a random sample, and take validation and test from it."

@@ -11,6 +11,7 @@ internal import TableIO
 struct TimeLeakage: Check {
     let id = "leakage.time"
     let title = "Temporal leakage"
+    let approach = CheckApproach.search
     let problemTitle = "Training on later rows than the test"
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = []

@@ -9,6 +9,7 @@ internal import TableIO
 struct WindowOverlap: Check {
     let id = "leakage.windows"
     let title = "Overlapping windows across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits, .windows]
     let traits: Set<CheckTrait> = []
     let advice = "Split the series in time first, with a gap of one window, and cut the windows afterwards."

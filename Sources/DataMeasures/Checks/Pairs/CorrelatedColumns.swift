@@ -17,6 +17,7 @@ internal import TableIO
 struct CorrelatedColumns: Check {
     let id = "pairs.correlation"
     let title = "Correlated columns"
+    let approach = CheckApproach.estimate
     let problemTitle = "A column that repeats the target or another column"
     let traits: Set<CheckTrait> = []
     let advice = "Keep one column of each pair."

@@ -6,6 +6,7 @@ struct PictureDuplicates: InMemoryCheck {
 
     let id = "duplicates.pictures"
     let title = "Similar images"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.pictures]
     let traits: Set<CheckTrait> = [.advisory, .findsDuplicates]
     let likeness: Likeness? = .alteredImage

@@ -6,6 +6,7 @@ struct PictureOverlap: InMemoryCheck {
 
     let id = "leakage.pictures"
     let title = "Similar images across splits"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.pictures, .splits]
     let traits: Set<CheckTrait> = [.findsCopies, .repairedByJoining]
     let likeness: Likeness? = .alteredImage

@@ -7,6 +7,7 @@ struct PictureStatistics: InMemoryCheck {
 
     let id = "stats.pictures"
     let title = "Image quality"
+    let approach = CheckApproach.search
     let problemTitle = "Faulty images"
     let needs: [MissingInput] = [.pictures]
     let traits: Set<CheckTrait> = [.advisory]

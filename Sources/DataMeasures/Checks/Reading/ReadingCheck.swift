@@ -21,6 +21,7 @@ enum ReadingCheck: String, CaseIterable, Check {
     var traits: Set<CheckTrait> { [] }
 
     var id: String { "reading." + rawValue }
+    var approach: CheckApproach { .search }
     var advice: String { "Check what was read. Name the files, or correct them, and measure again." }
 
     var title: String {

@@ -28,6 +28,7 @@ enum RuleCheck: String, CaseIterable, Check {
     var traits: Set<CheckTrait> { [] }
 
     var id: String { "rules." + rawValue }
+    var approach: CheckApproach { .search }
 
     var advice: String { "Correct the data at its source. If it is right, change the rule." }
 

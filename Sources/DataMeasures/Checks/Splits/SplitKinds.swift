@@ -6,6 +6,7 @@ struct SplitKinds: Check {
     static let id = "splits.kind"
     var id: String { Self.id }
     let title = "Kind of split"
+    let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.advisory]
     let advice = "Nothing needs to be done."
 

@@ -6,6 +6,7 @@ internal import TableIO
 struct ColumnStatistics: Check {
     let id = "stats.columns"
     let title = "Column statistics"
+    let approach = CheckApproach.estimate
     let problemTitle = "Missing values"
     let traits: Set<CheckTrait> = []
     let advice = "Drop empty columns. Find out why values are missing before imputing them."

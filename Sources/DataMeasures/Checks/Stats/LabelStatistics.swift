@@ -5,6 +5,7 @@ internal import MapReduce
 struct LabelStatistics: Check {
     let id = "stats.labels"
     let title = "Label distribution"
+    let approach = CheckApproach.estimate
     let problemTitle = "Missing or rare labels"
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.countsLabels, .judgesLabels]

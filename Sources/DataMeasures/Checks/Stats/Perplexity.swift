@@ -17,6 +17,7 @@ internal import TableIO
 struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
+    let approach = CheckApproach.search
     let problemTitle = "Texts that may be gibberish"
     let traits: Set<CheckTrait> = []
     let advice = "Review these texts, and drop gibberish, tables, markup and texts in the wrong language."

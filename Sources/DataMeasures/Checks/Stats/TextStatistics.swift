@@ -8,6 +8,7 @@ internal import TableIO
 struct TextStatistics: Check {
     let id = "stats.text"
     let title = "Text statistics"
+    let approach = CheckApproach.estimate
     let problemTitle = "Empty texts or a change of language"
     let traits: Set<CheckTrait> = []
     let advice = "Remove the empty texts, and make sure that every language is meant to be there."

@@ -14,6 +14,7 @@ internal import TableIO
 struct WordFrequencies: Check {
     let id = "stats.zipf"
     let title = "Word frequencies (Zipf's law)"
+    let approach = CheckApproach.estimate
     let problemTitle = "Unnatural word frequencies"
     let traits: Set<CheckTrait> = []
     let advice = "Read a random sample and check for templated, generated, shuffled or non-text content."

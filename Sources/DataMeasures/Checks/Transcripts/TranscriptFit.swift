@@ -7,6 +7,7 @@ internal import QuorumCore
 struct TranscriptFit: InMemoryCheck {
     let id = "labels.transcripts"
     let title = "Transcripts that do not fit"
+    let approach = CheckApproach.search
     let needs: [MissingInput] = [.recordings, .texts]
     let traits: Set<CheckTrait> = [.advisory, .readsTranscripts]
     let advice = "Listen to them. Move shifted transcripts back, and correct the others."

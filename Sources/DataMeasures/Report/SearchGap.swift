@@ -1,0 +1,55 @@
+internal import DatasetReader
+internal import QuorumCore
+
+/// The part of the data that a search did not look at. A report's headline names every gap.
+struct SearchGap: Codable, Equatable, Sendable {
+    enum Cause: String, Codable, CaseIterable {
+        /// A `SearchLimit`.
+        case size
+        /// The search needs all rows in one process, or more rows than the plan of a distributed job can hold.
+        case distributedJob = "distributed_job"
+    }
+
+    /// What was not looked for, as a plural noun in lower case, such as "wrong labels".
+    let subject: String
+    var cause = Cause.size
+    /// The number of rows that were not searched, and the number of all rows. Nil if the search did not run.
+    var rows: Rows?
+
+    struct Rows: Codable, Equatable {
+        let count: Int
+        let total: Int
+    }
+
+    /// Such as `paraphrases in 900,000 of 1,000,000 rows`.
+    var phrase: String {
+        subject + (rows.map { " in \(Wording.count($0.count)) of \(Wording.count($0.total, "row"))" } ?? "")
+    }
+
+    var value: ReportValue {
+        [
+            "subject": .text(subject), "cause": .text(cause.rawValue), "rows": ReportValue(rows?.count),
+            "of_rows": ReportValue(rows?.total),
+        ]
+    }
+}
+
+extension Report {
+    /// Whether a search for copies across splits has left rows out, so that a leak may be larger than was found.
+    var hasGapInLeakSearch: Bool { checks.contains { $0.traits.contains(.findsCopies) && !$0.gaps.isEmpty } }
+
+    /// Returns a sentence for each cause of gaps, which says what was not searched and how to search it.
+    var sentencesOnGaps: [String] {
+        SearchGap.Cause.allCases.compactMap { cause in
+            var seen: Set<String> = []
+            let phrases = checks.flatMap(\.gaps).filter { $0.cause == cause }.map(\.phrase)
+                .filter { seen.insert($0).inserted }
+            guard !phrases.isEmpty else { return nil }
+            let list = phrases.joined(separator: "; ")
+            return switch cause {
+            case .size: "Not searched, to save time: \(list). Add \(option: .thorough) to search everything."
+            case .distributedJob: "Not searched in a distributed job: \(list)."
+            }
+        }
+    }
+}
