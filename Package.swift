@@ -230,8 +230,8 @@ let package = Package(
         .module(
             "Algorithms/RowAnalysis",
             uses: [
-                "Consensus", "CoreAlgorithms", "LabelModels", "QuorumCore", "SemanticSimilarity", "Statistics",
-                "TextSimilarity",
+                "CByteScans", "Consensus", "CoreAlgorithms", "LabelModels", "MapReduce", "QuorumCore",
+                "SemanticSimilarity", "Statistics", "TextSimilarity",
             ],
             isComputeHeavy: true),
         .module(

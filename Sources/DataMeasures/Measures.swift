@@ -10,7 +10,8 @@ public enum Measures {
     static let checks: [any Check] = [
         ColumnStatistics(), TextStatistics(), WordFrequencies(), Perplexity(), LabelStatistics(), AudioStatistics(),
         PictureStatistics(),
-        ExactDuplicates(), NearDuplicates(), SemanticDuplicates(), AudioDuplicates(), PictureDuplicates(),
+        ExactDuplicates(), NearDuplicates(), EditedDuplicates(), SemanticDuplicates(), AudioDuplicates(),
+        PictureDuplicates(),
         RepeatedIdentifiers(),
         ExactOverlap(), NearOverlap(), SharedInteractions(), EditedCopies(), SemanticOverlap(), AudioOverlap(),
         PictureOverlap(),
@@ -179,7 +180,8 @@ public enum Measures {
             self =
                 switch check {
                 case is ExactDuplicates, is ExactOverlap: isWatched ? .urgent : .exactCopies
-                case is NearDuplicates, is NearOverlap, is SemanticDuplicates, is SemanticOverlap, is LabelAlignment:
+                case is NearDuplicates, is NearOverlap, is EditedDuplicates, is SemanticDuplicates, is SemanticOverlap,
+                    is LabelAlignment:
                     .largest
                 case is TextStatistics, is UnsafeContent: .words
                 case is WordFrequencies, is Perplexity: .sampledWords

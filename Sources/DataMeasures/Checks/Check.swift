@@ -74,6 +74,10 @@ struct Measurement: Codable {
     var summary: String
     /// What is wrong, if the summary says more than that.
     var statement: String?
+    /// A sentence that a problem keeps when it joins this finding with those of other checks.
+    var detail: String?
+    /// Sentences for the report's notes, which readers see even if the check passes.
+    var notes: [String] = []
     /// Replaces the check's advice, where the finding allows a more specific one.
     var advice: String?
     /// Likewise replaces its `problemTitle`.
@@ -104,7 +108,8 @@ struct Measurement: Codable {
     var gaps: [SearchGap] = []
 
     private enum CodingKeys: CodingKey {
-        case verdict, isMinor, summary, statement, advice, problemTitle, values, examples, figures, extent,
+        case verdict, isMinor, summary, statement, detail, notes, advice, problemTitle, values, examples, figures,
+            extent,
             possibleCauses, columns, isRepairable, findings, clauses, gaps
     }
 }
@@ -164,7 +169,8 @@ extension NamedCheck {
                 repair: measurement.isRepairable && measurement.verdict > .pass ? .solves : .leaves,
                 findings: measurement.findings.completed(for: measurement.verdict), clauses: measurement.clauses,
                 isMinor: measurement.isMinor,
-                statement: measurement.statement, gaps: measurement.gaps)
+                statement: measurement.statement, detail: measurement.detail, notes: measurement.notes,
+                gaps: measurement.gaps)
         }
     }
 }

@@ -95,6 +95,7 @@ public struct CleanPlan: Sendable {
                 warnings.append(warning)
             }
             warnings += warnings(ofCopiesIn: data, rules)
+            warnings += try warnings(ofAlteredCopiesIn: partitioned)
             if let note = note(onIdentifierOf: data) { notes.append(note) }
         } catch {
             // Nothing else can be thrown, because a local job has no summary to wait for.

@@ -26,7 +26,7 @@ struct FlaggedDrops {
         var listed: Set<String> = []
         func collect(_ check: CheckResult, _ rows: () -> [FlaggedRow]) {
             listed.insert(check.id)
-            guard check.id != ExactDuplicates().id, !EditedCopies.foundOnlySome(check) else { return }
+            guard check.id != ExactDuplicates().id else { return }
             for row in rows() {
                 let leaksIntoKept = row.reason.otherSplit.map(kept.contains) ?? false
                 guard row.isSurplus || leaksIntoKept || check.traits.contains(.flagsDoubts) else { continue }
@@ -49,13 +49,8 @@ struct FlaggedDrops {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
             }
-            if EditedCopies.foundOnlySome(check) {
-                warnings.append(
-                    "--drop: \(check.id) drops nothing, because it has compared only a sample. To compare all rows, "
-                        + "use --ignore for the edited columns of a table, or --join-similar for texts")
-            } else if check.id == EditedCopies().id, check.verdict > .pass {
-                warnings.append(
-                    "--drop: \(check.id) cannot tell copies from rows that are close by chance: \(check.summary)")
+            warnings += check.gaps.map {
+                "--drop: \(check.id) did not look for \($0.phrase); add \(option: .thorough) to search everything"
             }
             guard !listed.contains(check.id), names.contains(check.id) else { continue }
             warnings.append(

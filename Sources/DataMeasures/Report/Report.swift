@@ -114,6 +114,8 @@ public struct CheckResult: Equatable, Sendable {
     var clauses: [Clause] = []
     var isMinor = false
     var statement: String?
+    var detail: String?
+    var notes: [String] = []
     var gaps: [SearchGap] = []
     var problemTitle: String?
     var traits: Set<CheckTrait> = []

@@ -17,7 +17,7 @@ enum ReportNotes {
         }
         return (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + leftOut(data.outline)
             + (comparesRows ? ComparisonNotes.sentences(data) : [])
-            + label(data) + kindOfSplit(checks) + reference(data)
+            + label(data) + kindOfSplit(checks) + checks.flatMap(\.notes) + reference(data)
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
     }
 

@@ -17,8 +17,8 @@ final class ModelSample {
     let ranges: [Range<Int>]
     /// The number of rows that each split has in all.
     let available: [Int]
+    let layout: ModelColumns
     private let rows: [[Int]]
-    private let layout: ModelColumns
     private var weighed: [[String]: SampleWords] = [:]
 
     /// - Parameter rows: The rows of each split of `data`.

@@ -143,25 +143,21 @@ def test_copies_that_differ_in_one_column_are_found(copies, verdict, tmp_path):
 
     cleaning = (data, "--checks", "none", "--write-clean", tmp_path / "clean", "--keep", "test", "--drop")
     assert "several checks can find" in run(*cleaning, "leakage.copies", expect=(2,)).stderr
-    assert ("close by chance" in run(*cleaning, "leakage.neighbours").stderr) == bool(copies)
+    run(*cleaning, "leakage.neighbours")
     assert list(pandas.read_csv(tmp_path / "clean/train.csv")["origin"]) == ["crm"] * 1600
     assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
 
 
-def test_copies_in_a_sample_are_not_dropped_but_lead_to_all_of_them(tmp_path):
+def test_copies_that_differ_in_one_column_name_it(tmp_path):
     chance = Random(5)
     rows = pandas.DataFrame({name: [round(chance.random(), 4) for _ in range(16_000)] for name in "abcdefg"})
     copies = rows[:600].assign(g=rows["g"] + 0.001)
     data = write_splits(tmp_path / "data", train=rows[:13_000], test=pandas.concat([rows[13_000:], copies]))
     only = ("--checks", "leakage.neighbours")
     said = " ".join(run(data, *only, "--rows", tmp_path / "rows").stdout.split())
-    assert "At least 1" in said and "differ only in 'g'" in said and "--ignore for that column" in said
+    assert "differ only in 'g'" in said and "--ignore for that column" in said
     listed = pandas.read_csv(tmp_path / "rows/leakage.neighbours.csv")
-    assert len(listed) > 100 and not listed["surplus"].any()
-
-    dropping = run(data, "--checks", "none", "--write-clean", tmp_path / "partly", "--drop", "leakage")
-    assert "leakage.neighbours drops nothing" in dropping.stderr
-    assert len(pandas.read_csv(tmp_path / "partly/test.csv")) == 3600
+    assert set(listed[listed["surplus"]]["position"]) >= set(range(3000, 3600))
 
     run(data, "--checks", "none", "--write-clean", tmp_path / "clean", "--ignore", "g")
     train, test = (pandas.read_csv(tmp_path / f"clean/{split}.csv") for split in ("train", "test"))

@@ -8,7 +8,6 @@ package struct TablePoints: Sendable {
     static let maxComparisons = 1_000_000_000
     /// More columns could overflow a distance.
     private static let maxColumns = 200
-    private static let minColumnsToAgree = 6
     private static let categoryDistance: UInt8 = 64
 
     private let numbers: [[UInt8]]
@@ -21,12 +20,6 @@ package struct TablePoints: Sendable {
         numbers = used.filter { $0.numbers != nil }.map { $0.ranks.map { $0.isNaN ? 0 : UInt8(1 + $0 * 254) } }
         // Categories beyond the 255th share a byte with others, which rarely matters.
         categories = used.filter { $0.numbers == nil }.map { $0.codes.map { $0 < 0 ? 255 : UInt8($0 % 255) } }
-    }
-
-    /// Whether two rows agree in all columns but at most one, and those are enough for that to mean something.
-    func areNearlyEqual(_ a: Int, _ b: Int) -> Bool {
-        func differences(_ columns: [[UInt8]]) -> Int { columns.count { $0[a] != $0[b] } }
-        return width >= Self.minColumnsToAgree && differences(numbers) + differences(categories) <= 1
     }
 
     /// - Complexity: O(queries · candidates · columns).

@@ -5,9 +5,6 @@ internal import MapReduce
 ///
 /// Each check states its own ties, by the rule that it measures with. A set lists rows by their index.
 package struct TiedRows {
-    /// The checks that compare a split with training, so that only a given division tells what they find.
-    private static let trialChecks: [any Check] = [NGramOverlap(), EditedCopies()]
-
     /// The sets that `leakage.near_overlap` would find.
     package let nearDuplicates: [[Int]]
     /// The other sets that can fail a check: equal inputs, shared prompts and long shared spans.
@@ -33,16 +30,16 @@ package struct TiedRows {
         warning = parts.warning
     }
 
-    /// Returns the further sets that the checks find between these splits.
+    /// Returns the further sets that the checks find between these splits. Checks that compare a split with training
+    /// cannot tell those before the dataset is divided.
     package func leaks(between splits: [(name: String, rows: [Int])]) -> [[Int]] {
         guard splits.count > 1 else { return [] }
         let divided = Dataset(
             splits: splits.map { dataset.splits[0].taking($0.rows, name: $0.name) }, roles: dataset.roles)
         let data = PartitionedData(PartitionedDataset(divided), settings: MeasureSettings())
-        return Self.trialChecks.flatMap { check -> [[Int]] in
-            guard case .measured(let measurement) = check.outcomeOrError(on: data) else { return [] }
-            return measurement.ties.map { tie in tie.map { splits[$0.table].rows[$0.ordinal] }.sorted() }
-        }
+        var ties = (try? EditedCopies().ties(in: data)) ?? []
+        if case .measured(let passages) = NGramOverlap().outcomeOrError(on: data) { ties += passages.ties }
+        return ties.map { tie in tie.map { splits[$0.table].rows[$0.ordinal] }.sorted() }
     }
 
     /// Returns a pair for each row whose class an earlier row has, and the first row of each class.

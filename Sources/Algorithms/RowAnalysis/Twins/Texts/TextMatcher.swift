@@ -1,0 +1,124 @@
+internal import CoreAlgorithms
+
+/// Finds the indexed texts that share many word pairs with a streamed text.
+///
+/// The *similarity* of two texts is twice their shared pairs over the pairs of both. With a similarity of a half, they
+/// share at least a third of the indexed text's pairs. So that text's commonest pairs need not be indexed, as long as
+/// they are too few to make up that third (prefix filtering; Bayardo, Ma and Srikant 2007). A text is *covered* if that
+/// holds. Pairs that too many texts would need are not indexed either, which bounds the work for templated data.
+struct TextMatcher: TwinMatcher {
+    /// The distance is this many times one minus the similarity.
+    static let maxDistance = 1000
+    private static let minSharedPairs = 4
+    /// Less similar texts are not reported. Those from here to a half show whether a twin stands alone.
+    private static let maxReportedDistance = 667
+    /// A pair in so few texts is always indexed, which saves comparing it later.
+    private static let maxRareTexts = 2
+
+    private struct Text {
+        var size: UInt32 = 0
+        /// Where the text's pairs that are not indexed lie in `unindexedPairs`.
+        var unindexedStart: UInt32 = 0
+        var unindexedCount: UInt32 = 0
+    }
+
+    let isCovered: [Bool]
+    private let index: PostingIndex
+    private let texts: [Text]
+    private let unindexedPairs: [UInt32]
+
+    /// - Parameter rows: The rows of `queries` to index.
+    init(_ queries: EncodedRows, rows: [Int], options: TwinSearch.Options) {
+        var texts = [Text](repeating: Text(), count: queries.count)
+        // For each text, how many more of its pairs may stay out of the index.
+        var slack = [Int32](repeating: -1, count: queries.count)
+        var entries: [UInt64] = []
+        entries.reserveLargeCapacity(queries.codes.count)
+        for row in rows where queries.range(of: row).count >= Self.minSharedPairs {
+            let size = queries.range(of: row).count
+            texts[row].size = UInt32(size)
+            slack[row] = Int32(max(Self.minSharedPairs, (size + 2) / 3) - Self.minIndexedHits(size: size))
+            entries += queries.codes[queries.range(of: row)].lazy.map { UInt64(key: $0, row: row) }
+        }
+        RadixSort.sort(&entries)
+        if options.indexesAllRows { PostingIndex.removeUniqueKeys(from: &entries) }
+        let isUnindexed = Self.chooseUnindexed(entries, slack: &slack, maxPostings: options.maxPostings)
+
+        for index in entries.indices where isUnindexed[index] { texts[entries[index].row].unindexedCount += 1 }
+        var end: UInt32 = 0
+        for row in texts.indices {
+            end += texts[row].unindexedCount
+            texts[row].unindexedStart = end
+        }
+        var unindexed = [UInt32](repeating: 0, count: Int(end))
+        var kept = 0
+        for index in entries.indices {
+            let entry = entries[index]
+            if isUnindexed[index] {
+                texts[entry.row].unindexedStart -= 1
+                unindexed[Int(texts[entry.row].unindexedStart)] = entry.key
+            } else {
+                entries[kept] = entry
+                kept += 1
+            }
+        }
+        index = PostingIndex(Array(entries[..<kept]))
+        (self.texts, unindexedPairs, isCovered) = (texts, unindexed, slack.map { $0 >= 0 })
+    }
+
+    /// The number of indexed pairs that a candidate must share. Long texts share a few by chance.
+    @inline(__always)
+    private static func minIndexedHits(size: Int) -> Int { max(2, size / 16) }
+
+    /// Goes through the pairs from the commonest down, and leaves each out for the texts that have slack.
+    private static func chooseUnindexed(_ entries: [UInt64], slack: inout [Int32], maxPostings: Int) -> [Bool] {
+        var isUnindexed = [Bool](repeating: false, count: entries.count)
+        let runs = PostingIndex.runs(in: entries, longerThan: maxRareTexts)
+        for number in RadixSort.sortedIndices(runs.map { UInt64(Int.max - $0.count) }) {
+            let run = runs[Int(number)]
+            let isCrowded = run.count > maxPostings && entries[run].count { slack[$0.row] <= 0 } > maxPostings
+            for index in run where isCrowded || slack[entries[index].row] > 0 {
+                isUnindexed[index] = true
+                slack[entries[index].row] -= 1
+            }
+        }
+        return isUnindexed
+    }
+
+    func match(_ block: EncodedRows, scratch hits: UnsafeMutableBufferPointer<UInt32>, into sink: inout MatchSink) {
+        var pairs = CodeSet()
+        index.forEachRow(keys: block.codes, starts: block.starts) { row, postings in
+            guard !sink.isRedundant[row] else { return }
+            for query in postings { hits[Int(query)] &+= 1 }
+            let range = block.range(of: row)
+            var hasPairs = false
+            for query in postings.lazy.map({ Int($0) }) {
+                var shared = Int(exchange(&hits[query], with: 0))
+                guard shared >= 2, case let text = texts[query], shared >= Self.minIndexedHits(size: Int(text.size))
+                else { continue }
+                let total = Int(text.size) + range.count
+                let maxShared = min(range.count, shared + Int(text.unindexedCount))
+                guard Self.distance(shared: maxShared, total: total) <= Self.maxReportedDistance,
+                    Self.distance(shared: maxShared, total: total) <= sink.bounds.distance(of: query)
+                else { continue }
+                if !hasPairs {
+                    pairs.reset(capacity: range.count)
+                    for index in range { pairs.insert(block.codes[index]) }
+                    hasPairs = true
+                }
+                for index in Int(text.unindexedStart)..<Int(text.unindexedStart + text.unindexedCount) {
+                    shared &+= pairs.contains(unindexedPairs[index]) ? 1 : 0
+                }
+                let distance = Self.distance(shared: shared, total: total)
+                guard shared >= Self.minSharedPairs, distance <= Self.maxReportedDistance else { continue }
+                sink.add(TwinMatch(query: query, row: row, content: block.contents[row], distance: distance))
+            }
+        }
+    }
+
+    /// Rounds up, so that a limit on the distance is exactly one on the similarity.
+    @inline(__always)
+    private static func distance(shared: Int, total: Int) -> Int {
+        (maxDistance * (total - 2 * shared) + total - 1) / total
+    }
+}

@@ -1,0 +1,80 @@
+/// One definition of a twin. A leak is tested at several levels, because nobody knows how its copies were altered.
+package struct TwinLevel: Sendable {
+    /// Half a step stands for the rounding of distances, and keeps their ratios finite.
+    private static let rounding = 0.5
+
+    private var ranking = TwinRanking.distance
+    private var maxRank = 1 << TwinRanking.distanceBits - 1
+    private var maxCloseness = Double.infinity
+    /// The twin is compared with the row that is nearest but so many.
+    private var skippedNeighbours = 4
+    /// The least distance of that row, as a share of the distance of two unrelated rows.
+    private var minIsolation = 0.0
+    private var minSharedPairs = 0
+    private var countsEqualRows = false
+
+    /// Texts with at least this similarity.
+    static func similarity(_ similarity: Double, sharedPairs: Int = 0) -> TwinLevel {
+        TwinLevel(
+            maxRank: Int(((1 - similarity) * Double(TextMatcher.maxDistance)).rounded()), minSharedPairs: sharedPairs)
+    }
+
+    /// Table rows for which a ranking counts at most so much.
+    static func atMost(_ count: Int, _ ranking: TwinRanking) -> TwinLevel {
+        TwinLevel(ranking: ranking, maxRank: (count + 1) << TwinRanking.distanceBits - 1)
+    }
+
+    /// The nearest table row, however far.
+    static var nearest: TwinLevel { TwinLevel() }
+
+    func within(closeness: Double) -> TwinLevel {
+        var level = self
+        level.maxCloseness = closeness
+        return level
+    }
+
+    /// The same, but against the second nearest row instead of the fifth.
+    func alone(withinCloseness closeness: Double) -> TwinLevel {
+        var level = within(closeness: closeness)
+        level.skippedNeighbours = 1
+        return level
+    }
+
+    /// The same, for rows whose fifth nearest row is at least a quarter as far as an unrelated one.
+    var outsideClusters: TwinLevel {
+        var level = self
+        level.minIsolation = 0.25
+        return level
+    }
+
+    var countingEqualRows: TwinLevel {
+        var level = self
+        level.countsEqualRows = true
+        return level
+    }
+
+    func twin(of row: SearchedRows.Row, farDistance: Int) -> Twin? {
+        let neighbour = row.neighbourhood[ranking]
+        let yardstick =
+            Double(row.neighbourhood.distance(afterNearest: skippedNeighbours) ?? farDistance) + Self.rounding
+        let closeness = (Double(neighbour.distance) + Self.rounding) / yardstick
+        // For texts of the same length, this is the number of their shared pairs.
+        let sharedPairs = row.size * (TextMatcher.maxDistance - neighbour.distance) / TextMatcher.maxDistance
+        let isTwin =
+            neighbour.exists && neighbour.rank <= maxRank && closeness <= maxCloseness
+            && yardstick >= minIsolation * Double(farDistance) && (minSharedPairs == 0 || sharedPairs >= minSharedPairs)
+        let isEqual = countsEqualRows && row.neighbourhood.equalCount > 0
+        guard isTwin || isEqual else { return nil }
+        var radius = TwinRadius()
+        if isTwin {
+            radius[ranking] = ranking == .distance ? Int(min(Double(maxRank), maxCloseness * yardstick)) : maxRank
+        }
+        let content = Neighbourhood.Neighbour(rank: 0, content: row.content, row: 0).content
+        let exact = row.neighbourhood[.exactDifferences]
+        let hasOneEdit = !isEqual && exact.exists && exact.rank >> TwinRanking.distanceBits == 1
+        return Twin(
+            row: row.ordinal, twinRow: isEqual ? row.neighbourhood.equalRow : neighbour.row, content: content,
+            twinContent: isEqual ? content : neighbour.content, closeness: isEqual ? 0 : closeness,
+            editedColumn: hasOneEdit ? row.neighbourhood.editedColumn : nil, radius: radius)
+    }
+}

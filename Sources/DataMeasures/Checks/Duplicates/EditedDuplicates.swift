@@ -1,0 +1,103 @@
+internal import CoreAlgorithms
+internal import DatasetReader
+internal import MapReduce
+internal import RowAnalysis
+
+/// `duplicates.neighbours`: searches each split for texts or table rows that are altered copies of each other.
+struct EditedDuplicates: Check {
+    let id = "duplicates.neighbours"
+    let title = "Edited duplicates"
+    let approach = CheckApproach.search
+    let traits: Set<CheckTrait> = [.advisory, .findsDuplicates]
+    let likeness: Likeness? = .close
+    let advice =
+        "Compare the pairs. If they are one record or text with small changes, keep one of each, or keep them together "
+        + "whenever you split the data."
+
+    static let warnSurplus = Threshold(
+        "duplicates.neighbours.surplus_warn", 0.02,
+        "share of rows that are edited copies of another at which the check warns; most datasets have a few",
+        within: 0...1)
+    var thresholds: [Threshold] { [Self.warnSurplus, TwinsWithinSplit.limit.threshold] }
+
+    func measure(_ data: PartitionedData) throws -> CheckOutcome {
+        if let reason = try data.reasonForNoTwins() { return .skipped(reason) }
+        let splits = try TwinsWithinSplit.all(in: data)
+        guard let worst = splits.max(by: { share($0) < share($1) }) else {
+            return .skipped("it takes texts or feature columns, and \(TwinSpace.minRows) rows in a split")
+        }
+        let findings = splits.map {
+            data.finding(
+                Verdict(warns: $0.copies.count > 2 && share($0) >= data[Self.warnSurplus]),
+                .init(rows: $0.copies.count, of: $0.searchedCount), in: [$0.split])
+        }
+        let table = table(data)
+        return .measured(
+            Measurement(
+                verdict: findings.map(\.verdict).max()!,
+                // A few variants of one row are further examples, not copies.
+                isMinor: findings.affect(lessThan: 0.1),
+                summary: ([summary(worst, data)] + coverage(splits, data)).joined(separator: "; "),
+                statement: summary(worst, data),
+                notes: coverage(splits.filter { 2 * $0.uncoveredCount > $0.searchedCount }, data),
+                values: ["splits": table.values(splits)],
+                examples: try data.examples("\(id).examples", of: worst.copies, in: worst.split, other: worst.split),
+                figures: [table.figure("Edited duplicates by split", splits)],
+                extent: data.splits.indices.map { split in splits.first { $0.split == split }?.copies.count ?? 0 },
+                possibleCauses: ["duplicates.near"],
+                rows: try data.flaggedRows { whole in splits.flatMap { flaggedRows($0, whole) } },
+                findings: findings, gaps: splits.compactMap(\.gap)))
+    }
+
+    private func share(_ twins: TwinsWithinSplit) -> Double {
+        Double(twins.copies.count) / Double(max(1, twins.searchedCount))
+    }
+
+    private func summary(_ worst: TwinsWithinSplit, _ data: PartitionedData) -> String {
+        guard !worst.copies.isEmpty else { return "no edited duplicates were found within a split" }
+        return
+            "\(Wording.count(worst.copies.count)) of \(Wording.count(worst.searchedCount, "row")) in \(data.splits[worst.split].name) "
+            + (worst.copies.count == 1 ? "is an edited copy" : "are edited copies") + " of another"
+    }
+
+    private func coverage(_ splits: [TwinsWithinSplit], _ data: PartitionedData) -> [String] {
+        data.sentences(
+            onUncovered: splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited duplicates")
+    }
+
+    /// Lists every row with a twin. Only the copies that chance does not explain can be surplus.
+    private func flaggedRows(_ found: TwinsWithinSplit, _ data: MeasuredData) -> [FlaggedRow] {
+        // The first row with a content names the class of all rows with that content.
+        var firstRows: [UInt64: Int32] = [:]
+        for twin in found.twins {
+            firstRows[twin.content] = min(firstRows[twin.content] ?? .max, Int32(twin.row))
+            firstRows[twin.twinContent] = min(firstRows[twin.twinContent] ?? .max, Int32(twin.twinRow))
+        }
+        var classOfRow = [Int32](repeating: -1, count: data.splits[found.split].rowCount)
+        var clusters = UnionFind(count: classOfRow.count)
+        for twin in found.twins {
+            (classOfRow[twin.row], classOfRow[twin.twinRow]) = (firstRows[twin.content]!, firstRows[twin.twinContent]!)
+            clusters.union(classOfRow[twin.row], classOfRow[twin.twinRow])
+        }
+        let reason = FlaggedRow.Reason("close")
+        let rows = classOfRow.indices.filter { classOfRow[$0] >= 0 }.map {
+            FlaggedRow(
+                split: found.split, row: $0, reason: reason,
+                group: .init(clusters.find(classOfRow[$0]), scope: found.split))
+        }
+        // Equal rows are no concern of this check, so each row is a class of its own here.
+        let pairs = found.copies.map { (classOfRow[$0.row], classOfRow[$0.twinRow]) }
+        let ownClasses = classOfRow.enumerated().map { $1 < 0 ? -1 : Int32($0) }
+        return Representatives(classOfRow: ownClasses, near: pairs, prefersHubs: true).marking(rows)
+    }
+
+    private func table(_ data: PartitionedData) -> FindingTable<TwinsWithinSplit> {
+        [
+            .text("split", heading: "Split") { data.splits[$0.split].name },
+            .count("rows", heading: "Rows with a twin") { $0.twins.count },
+            .count("surplus_rows", heading: "Redundant rows") { $0.copies.count },
+            .count("of_rows", heading: "Rows compared") { $0.searchedCount },
+            .count("uncovered_rows", heading: "Not covered") { $0.uncoveredCount },
+        ]
+    }
+}
