@@ -14,8 +14,9 @@ struct LeakedTwins {
         "leakage.neighbours.rows_warn", 0.01,
         "share of a split's rows that the excess must reach; unless this is set, a smaller excess warns at z_fail",
         within: 0...1)
-    /// So many of a split's rows may be listed by chance, for the sake of the copies that are altered most.
-    private static let maxChanceShare = 0.01
+    /// So many of a split's rows may be listed by chance, for the sake of the copies that are altered most. Texts that
+    /// stand alone may be more, because those of training are often copies too.
+    private static let maxChanceShare = (any: 0.01, loneTexts: 0.035)
 
     let split: Int
     let searchedCount: Int
@@ -62,7 +63,9 @@ struct LeakedTwins {
         var listed = (exceedsChance ? strongest.levels : []) + (trustsLoneTwins ? telling : [])
         if verdict > .pass {
             let significant = tests.filter { $0.z >= data[Self.warnZ] }.sorted { $0.z > $1.z }.flatMap(\.levels)
-            listed = Self.widening(listed, by: significant + levels.lone(minSimilarity: 0.5), rows, controls: controls)
+            listed = Self.widening(listed, by: significant, upTo: Self.maxChanceShare.any, rows, controls: controls)
+            let lone = exceedsChance ? [0.6, 0.5].flatMap(levels.lone) : []
+            listed = Self.widening(listed, by: lone, upTo: Self.maxChanceShare.loneTexts, rows, controls: controls)
         }
         let summary = TwinExcess(of: rows, over: controls, at: verdict > .pass ? listed : [levels.guaranteed])
         (found, expected) = (summary.found, summary.expected)
@@ -74,7 +77,8 @@ struct LeakedTwins {
 
     /// Adds each further level whose new twins are mostly in excess, or that lists few rows by chance.
     private static func widening(
-        _ levels: [TwinLevel], by further: [TwinLevel], _ rows: SearchedRows, controls: SearchedRows
+        _ levels: [TwinLevel], by further: [TwinLevel], upTo maxChanceShare: Double, _ rows: SearchedRows,
+        controls: SearchedRows
     ) -> [TwinLevel] {
         var listed = TwinExcess(of: rows, over: controls, at: levels)
         for level in further {
