@@ -115,9 +115,11 @@ bench-pages: ## Load times of every page and of the task searches, in a project 
 	@.venv/bin/python Benchmarks/pages.py --tasks $(or $(TASKS),1000000)
 	@.venv/bin/python Benchmarks/search.py --tasks $(or $(TASKS),1000000)
 
-bench-scale: ## The default report on four shapes of data, and on 10 GB in a 4 GB container
+bench-scale: ## The search for leaks by size, the default report on four shapes of data, and 10 GB in a 4 GB container
 	@scripts/setup.sh
+	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
 	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/leak_search.py
 	@.venv/bin/python Benchmarks/scale.py shapes
 	@.venv/bin/python Benchmarks/scale.py container
 
