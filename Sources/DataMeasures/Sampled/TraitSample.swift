@@ -22,7 +22,7 @@ struct TraitSample {
     }
 
     /// The thresholds of the comparisons were chosen for this size.
-    private static let maxCells = 3000
+    static let maxCells = 3000
     private static let maxExchangesPerChat = 10
 
     let split: Int
@@ -32,28 +32,39 @@ struct TraitSample {
     private(set) var columns: [TraitColumn] = []
     private let table: Table
 
-    fileprivate init(_ data: MeasuredData, split: Int) {
+    /// - Parameters:
+    ///   - range: The rows to sample from.
+    ///   - maxCells: Nil for every row of the range, and every exchange of a chat.
+    ///   - base: The sample whose columns decide which are texts.
+    ///   - sources: The columns to read, if not all.
+    init(
+        _ data: MeasuredData, split: Int, range: Range<Int>, maxCells: Int?, like base: TraitSample?,
+        sources chosen: [Source]? = nil
+    ) {
         let table = data.splits[split].table
         self.split = split
         self.table = table
-        sources = Self.sources(data).filter {
-            data.outline.type(of: $0.column, in: split) != .binary && table[$0.column] != nil
-        }
-        rows = Self.spaced(table.rowCount)
+        sources =
+            chosen
+            ?? Self.sources(data).filter {
+                data.outline.type(of: $0.column, in: split) != .binary && table[$0.column] != nil
+            }
+        rows = Self.spaced(range, limit: maxCells ?? .max)
         var exchanges: [Exchange] = []
         if let chats = sources.first(where: { $0.speaker != nil }).map({ table[$0.column]!.asText() }) {
+            let perChat = maxCells == nil ? .max : Self.maxExchangesPerChat
             func read(_ rows: [Int]) -> [Exchange] {
                 chats.withCells { cells in
-                    rows.flatMap { Exchange.all(in: cells[scattered: $0], row: $0).prefix(Self.maxExchangesPerChat) }
+                    rows.flatMap { Exchange.all(in: cells[scattered: $0], row: $0).prefix(perChat) }
                 }
             }
-            let trial = Self.spaced(table.rowCount, limit: 100)
-            exchanges = read(
-                Self.spaced(table.rowCount, limit: Self.maxCells * trial.count / max(1, trial.count, read(trial).count))
-            )
+            if let maxCells {
+                let trial = Self.spaced(range, limit: 100)
+                rows = Self.spaced(range, limit: maxCells * trial.count / max(1, trial.count, read(trial).count))
+            }
+            exchanges = read(rows)
             rows = exchanges.map(\.row)
         }
-        let base = split == data.trainingSplit ? nil : data.traitSample(data.trainingSplit)
         columns = sources.map { [rows] source in
             let isLabel = source.column == data.labelColumn
             let isText = base?.column(like: source)?.isText
@@ -106,10 +117,10 @@ struct TraitSample {
     }
 
     /// One row from each of equal stretches. Its place varies, so that a fault in every tenth row is not missed.
-    private static func spaced(_ count: Int, limit: Int = maxCells) -> [Int] {
-        guard count > limit else { return Array(0..<count) }
+    private static func spaced(_ rows: Range<Int>, limit: Int) -> [Int] {
+        guard rows.count > limit else { return Array(rows) }
         return (0..<limit).map { index in
-            let stretch = index * count / limit..<(index + 1) * count / limit
+            let stretch = rows.part(index, of: limit)
             return stretch.lowerBound + Int(ByteHash.hash(word: UInt64(index), seed: 0) >> 32) % stretch.count
         }
     }
@@ -173,9 +184,19 @@ private struct Exchange {
 
 extension MeasuredData {
     func traitSample(_ split: Int) -> TraitSample {
-        let sample = traitSamples[split] ?? TraitSample(self, split: split)
+        if let sample = traitSamples[split] { return sample }
+        let sample = TraitSample(
+            self, split: split, range: 0..<splits[split].rowCount, maxCells: TraitSample.maxCells,
+            like: split == trainingSplit ? nil : traitSample(trainingSplit))
         traitSamples[split] = sample
         return sample
+    }
+}
+
+extension Range<Int> {
+    /// Returns one of `parts` ranges of nearly equal length that divide this one.
+    func part(_ index: Int, of parts: Int) -> Range<Int> {
+        lowerBound + index * count / parts..<lowerBound + (index + 1) * count / parts
     }
 }
 

@@ -37,8 +37,8 @@ package struct BlockSearch {
     private let count: Int
     /// For the columns by which the file is sorted, the rows at which they change.
     private let keyChanges: [Int: [Int]]
-    /// One for each other column that has a measure or categories.
-    private let mainSignals: [RowSignal]
+    /// By column. Nil for those of `keyChanges`, and those without a measure or categories.
+    private let mainSignals: [RowSignal?]
 
     /// - Precondition: There is a column, with `minRows` cells.
     package init(_ columns: [TraitColumn], label: Int?) {
@@ -48,9 +48,9 @@ package struct BlockSearch {
         let changes = columns.map(Self.changesIfSorted)
         keyChanges = Dictionary(
             uniqueKeysWithValues: changes.enumerated().compactMap { index, rows in rows.map { (index, $0) } })
-        mainSignals = zip(columns, changes).filter { $1 == nil && $0.kind != .phrase && $0.filledCount > 0 }.map {
-            column, _ in
-            RowSignal(
+        mainSignals = zip(columns, changes).map { column, changes in
+            guard changes == nil, column.kind != .phrase, column.filledCount > 0 else { return nil }
+            return RowSignal(
                 column.measures.first?.values.filledRanks
                     ?? column.indicator(of: column.index.cells.max { $0.count < $1.count } ?? []))
         }
@@ -58,7 +58,17 @@ package struct BlockSearch {
 
     /// Whether over a third of the columns follow the order of the file anyway, so that a block is no surprise.
     package func isOrdered(outside rows: Range<Int> = 0..<0) -> Bool {
-        3 * mainSignals.count { (rows.isEmpty ? $0 : $0.removing(rows)).followsOrder } > mainSignals.count
+        let signals = mainSignals.compactMap(\.self)
+        return 3 * signals.count { (rows.isEmpty ? $0 : $0.removing(rows)).followsOrder } > signals.count
+    }
+
+    /// Returns whether one column follows the order of the file outside some rows, or has partly sorted texts.
+    package func isOrdered(column index: Int, outside rows: Range<Int>) -> Bool {
+        let pairs = zip(columns[index].texts, columns[index].texts.dropFirst())
+        let ascents = pairs.count { $0.lexicographicallyPrecedes($1) }
+        let descents = pairs.count { $1.lexicographicallyPrecedes($0) }
+        return columns[index].isText && 5 * ascents > 6 * descents
+            || mainSignals[index]?.removing(rows).followsOrder == true
     }
 
     /// For each block, one difference in every column that shows it, the clearest first.

@@ -17,8 +17,6 @@ struct CellCounts: Mergeable {
     private(set) var maxLength = 0
     /// Their total length.
     private var length = 0
-    /// The highest number of distinct values in any part. The column has at least as many.
-    private(set) var minDistinct: Int
     /// The number of rows with each text that stands for a missing value.
     private var missingSpellings: [String: Int] = [:]
     /// The keys of up to two distinct values.
@@ -28,7 +26,6 @@ struct CellCounts: Mergeable {
         isText = values.codes != nil
         rows = values.splits.reduce(0) { $0 + $1.rowCount }
         filled = values.counts.reduce(0, +)
-        minDistinct = values.counts.count
         guard let codes = values.codes else {
             someValues = Self.firstTwoValues(values.splits.map { $0.original(values.name)! })
             return
@@ -70,7 +67,6 @@ struct CellCounts: Mergeable {
         length += other.length
         minLength = min(minLength, other.minLength)
         maxLength = max(maxLength, other.maxLength)
-        minDistinct = max(minDistinct, other.minDistinct)
         missingSpellings.merge(other.missingSpellings, uniquingKeysWith: +)
         someValues = Set(someValues.union(other.someValues).sorted().prefix(2))
     }

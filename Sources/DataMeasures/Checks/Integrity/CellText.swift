@@ -8,25 +8,6 @@ extension String {
         guard let end = lastIndex(where: { !isBlank($0) }) else { return "" }
         return self[...end].drop(while: isBlank)
     }
-
-    /// A key that spelling variants share: the lowercased text without whitespace and common punctuation. A separator
-    /// between digits becomes one space, so that `1/21` differs from `12/1`.
-    var spellingKey: [UInt8] {
-        var bytes: [UInt8] = []
-        var followsSeparator = false
-        for byte in lowercased().utf8 {
-            // A leading minus changes the value, but a hyphen between letters does not.
-            let isSign = byte == UInt8(ascii: "-") && bytes.isEmpty
-            guard isSign || byte > 0x20 && !",;:'\"_!.()/-".utf8.contains(byte) else {
-                followsSeparator = true
-                continue
-            }
-            if followsSeparator, byte.isASCIIDigit, let last = bytes.last, last.isASCIIDigit { bytes.append(0x20) }
-            bytes.append(byte)
-            followsSeparator = false
-        }
-        return bytes
-    }
 }
 
 /// Tests on the raw bytes of a cell.

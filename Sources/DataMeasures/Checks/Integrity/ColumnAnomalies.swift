@@ -49,13 +49,13 @@ struct ColumnAnomalies: Sendable {
 
     /// Whether a model would hardly notice: it ignores a constant column, and long or short cells are seldom wrong.
     ///
-    /// A class such as `3+` belongs among numbers. A column with very many variants holds ordinary words.
+    /// A class such as `3+` belongs among numbers.
     var isHarmless: Bool {
         let strays = cells.examples.filter { $0.kind == .mixedTypes }
         let areOpenClasses =
             !strays.isEmpty && strays.allSatisfy { $0.excerpt?.wholeMatch(of: #/\d+\+|[<>]=?\d+/#) != nil }
         return (cells.rows[.mixedTypes] == nil || areOpenClasses) && cells.rows[.damaged] == nil
-            && !(1...100).contains(variants.count) && (!isFreeText || cells.rows[.punctuation] == nil)
+            && !variants.divideCategories && (!isFreeText || cells.rows[.punctuation] == nil)
     }
 
     /// The rows with an anomaly, a text that stands for a missing value, or a less common spelling.

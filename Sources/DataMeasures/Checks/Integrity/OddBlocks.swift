@@ -1,7 +1,7 @@
 internal import DatasetReader
 internal import RowAnalysis
 
-/// `integrity.blocks`: finds consecutive rows that differ from the rest of their split. `BlockSearch` has the method.
+/// `integrity.blocks`: finds consecutive rows that differ from the rest of their split. `OddBatches` has the method.
 struct OddBlocks: InMemoryCheck {
     let id = "integrity.blocks"
     let title = "A batch of rows unlike the rest"
@@ -19,10 +19,9 @@ struct OddBlocks: InMemoryCheck {
         var symptoms: [Symptom] = []
         var ordered: [String] = []
         for sample in samples {
-            let search = BlockSearch(sample.columns, label: sample.sources.firstIndex { $0.column == data.labelColumn })
-            let blocks = search.blocks.map { $0.filter { sample.sources[$0.column].isUsed } }.filter { !$0.isEmpty }
-            symptoms += blocks.map { symptom($0, sample, data) }
-            if blocks.isEmpty, search.isOrdered() { ordered.append(data.splits[sample.split].name) }
+            let batches = OddBatches(in: sample, data)
+            symptoms += batches.found.map { symptom($0, data) }
+            if batches.isOrdered { ordered.append(data.splits[sample.split].name) }
         }
         let limit = "the rows of \(Wording.series(ordered)) are in some order, in which a batch cannot be told apart"
         guard ordered.count < samples.count else { return .skipped(limit) }
@@ -36,11 +35,11 @@ struct OddBlocks: InMemoryCheck {
         return .measured(measurement)
     }
 
-    private func symptom(_ block: [BlockSearch.Difference], _ sample: TraitSample, _ data: MeasuredData) -> Symptom {
+    private func symptom(_ batch: OddBatches.Batch, _ data: MeasuredData) -> Symptom {
+        let (sample, block) = (batch.sample, batch.differences)
         let split = data.splits[sample.split]
         let cells = block[0].rows
-        let first = cells.lowerBound == 0 ? 0 : sample.rows[cells.lowerBound]
-        let last = cells.upperBound == sample.rows.count ? split.rowCount - 1 : sample.rows[cells.upperBound - 1]
+        let (first, last) = (batch.rows.lowerBound, batch.rows.upperBound - 1)
         let end = split.file(first) == split.file(last) ? String(split.fileRow(last) + 1) : split.place(of: last)
         let kind = if case .errors = block[0].sign { "labels" } else { "cells" }
         let reason = FlaggedRow.Reason(kind, column: sample.sources[block[0].column].name)

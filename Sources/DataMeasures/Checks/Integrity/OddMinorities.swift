@@ -59,25 +59,42 @@ struct OddMinorities: InMemoryCheck {
     private func swaps(in sample: TraitSample, _ data: MeasuredData) -> Symptom? {
         guard let input = sample.sources.firstIndex(where: { $0.role == .prompt || $0.role == .text }),
             let target = sample.sources.firstIndex(where: { $0.role == .response || $0.role == .chosen }),
-            case let cells = sample.columns[input].cells(swappedWith: sample.columns[target]), !cells.isEmpty
+            let swapped = SwappedCells(inputs: sample.columns[input], targets: sample.columns[target])
         else { return nil }
-        let rows = Set(cells.map { sample.rows[$0] }).sorted()
-        let sampled = Set(sample.rows).count
         let split = data.splits[sample.split]
         let sources = [input, target].map { sample.sources[$0] }
+        let cells = swapped.sampled
+        let rows = Set(cells.map { sample.rows[$0] } + otherRows(swapped, sources, sample, data)).sorted()
         let reason = FlaggedRow.Reason("swapped", column: sources[0].name)
         return Symptom(
             kind: reason.kind,
             summary:
-                "in \(Wording.count(rows.count, "row")) of \(split.name), \(sources[0].title) and \(sources[1].title) seem to be swapped"
-                + Wording.sampleSuffix(sampled, of: split.rowCount, "row"),
+                "in \(Wording.count(rows.count, "row")) of \(split.name), \(sources[0].title) and \(sources[1].title) seem to be swapped",
             advice: "Swap them back, or the model learns to write the input.",
             columns: Set(sources.map(\.name)).sorted(),
-            values: .init(["split": .text(split.name), "rows": .integer(rows.count), "of_rows": .integer(sampled)]),
+            values: .init([
+                "split": .text(split.name), "rows": .integer(rows.count), "of_rows": .integer(split.rowCount),
+            ]),
             examples: cells.prefix(data.settings.exampleLimit).flatMap { cell in
                 [input, target].map { sample.example(cell, of: $0, data) }
             },
             rows: { [split = sample.split] in rows.map { FlaggedRow(split: split, row: $0, reason: reason) } })
+    }
+
+    /// Returns the swapped rows outside the sample.
+    private func otherRows(
+        _ swapped: SwappedCells, _ sources: [TraitSample.Source], _ sample: TraitSample, _ data: MeasuredData
+    ) -> [Int] {
+        let (all, sampled) = (0..<data.splits[sample.split].rowCount, Set(sample.rows))
+        guard sampled.count < all.count else { return [] }
+        let batches = all.count / TraitSample.maxCells + 1
+        return (0..<batches).flatMap { index in
+            let batch = TraitSample(
+                data, split: sample.split, range: all.part(index, of: batches), maxCells: nil, like: sample,
+                sources: sources)
+            return swapped.cells(inputs: batch.columns[0], targets: batch.columns[1]).map { batch.rows[$0] }
+                .filter { !sampled.contains($0) }
+        }
     }
 }
 

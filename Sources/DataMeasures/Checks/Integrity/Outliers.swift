@@ -1,15 +1,16 @@
 internal import CoreAlgorithms
 internal import DatasetReader
-internal import Glibc
 internal import MapReduce
+internal import RowAnalysis
 internal import Statistics
 internal import TableIO
 
 /// `integrity.outliers`: finds multivariate outliers in the training split.
 ///
 /// Rows are scored by an isolation forest of 100 trees with 256 rows each. Skewed numeric columns are log-transformed,
-/// missing numbers are imputed with the median, and categories are frequency-encoded so that rare ones stand out. At
-/// most 100,000 rows are sampled, by hash.
+/// missing numbers are imputed with the median, and categories are frequency-encoded so that rare ones stand out. The
+/// forest and the scales are learned from 100,000 rows, sampled by hash. An outlier must have an extreme value, so of the
+/// other rows, only those with one are scored.
 ///
 /// Each outlier is reported with its most extreme column, measured in robust standard deviations (`RobustSpread`). That
 /// unit is the larger of 1.4826 times the median absolute deviation and 1.2533 times the mean nonzero absolute
@@ -32,7 +33,9 @@ struct Outliers: Check {
         isPerColumn: true)
     var thresholds: [Threshold] { [Self.minScore, Self.minDeviations] }
 
-    private static let maxRows = 100_000
+    private static let sampleSize = 100_000
+    /// The most rows with an extreme value that a distributed job brings to one task.
+    private static let maxGatheredRows = 200_000
     private static let minRows = 50
     private static let maxListed = 50
     private static let noColumn = "no numeric or categorical column has more than one value"
@@ -57,44 +60,90 @@ struct Outliers: Check {
         let kinds = try data.featureKinds(in: [train], label: false)
         guard !kinds.isEmpty else { return .skipped(Self.noColumn) }
         let columns = Set(kinds.map(\.name) + data.exampleColumns)
-        let sample = try data.sample(id, from: [.rows(of: train)], limit: Self.maxRows, columns: columns)
-        return try sample.result(id) { measure($0, $0.features(kinds, in: [train], OutlierColumn.init)) }.get()
+        func sample(_ name: String, _ others: [Population]) throws -> Gathered<RowSample> {
+            try data.sample(name, from: [.rows(of: train)] + others, limit: Self.sampleSize, columns: columns)
+        }
+        let learned = try sample(id, [])
+        guard data.splits[train].rowCount > Self.sampleSize else {
+            return try learned.result(id) { measure($0, kinds, Self.scales($0, kinds)) }.get()
+        }
+        let scales = try learned.result("\(id).scales") { Self.scales($0, kinds) }.get()
+        var extreme = Population.rows(of: train, named: "\(id).extreme") { Self.areExtreme(in: $0, scales) }
+        extreme.limit = data.parts.job.isLocal ? .max : Self.maxGatheredRows
+        return try sample("\(id).with_extreme", [extreme]).result(id) { measure($0, kinds, scales) }.get()
     }
 
-    private func measure(_ sample: RowSample, _ columns: [OutlierColumn]) -> CheckOutcome {
+    private typealias Kinds = [(name: String, kind: FeatureKind)]
+
+    /// Returns the scale of each numeric column that has a number in the sample.
+    private static func scales(_ sample: RowSample, _ kinds: Kinds) -> [String: OutlierScale] {
+        let scales =
+            sample.features(kinds.filter { $0.kind == .numbers }, in: [sample.data.trainingSplit]) { feature in
+                guard case .numbers(let tables) = feature.cells else { return nil }
+                return OutlierScale(tables[0]).map { (feature.name, $0) }
+            } as [(String, OutlierScale)]
+        return Dictionary(uniqueKeysWithValues: scales)
+    }
+
+    /// Returns whether each training row of a part has a number that is far enough from the median for an outlier.
+    private static func areExtreme(in part: MeasuredData, _ scales: [String: OutlierScale]) -> [Bool] {
+        let table = part.splits[part.trainingSplit].table
+        var areExtreme = [Bool](repeating: false, count: table.rowCount)
+        for (name, scale) in scales {
+            scale.markRows(of: table[name]!.asNumbers() ?? [], beyond: part[minDeviations, name], in: &areExtreme)
+        }
+        return areExtreme
+    }
+
+    /// - Parameter sample: The sampled rows and, if those are not all, the rows with an extreme value.
+    private func measure(_ sample: RowSample, _ kinds: Kinds, _ scales: [String: OutlierScale]) -> CheckOutcome {
         let data = sample.data
-        let rows = sample.rows[0]
-        let available = sample.available[0]
+        let threads = data.settings.threads
         let split = data.splits[data.trainingSplit]
+        let available = sample.available[0]
+        let columns = sample.features(kinds, in: sample.rows.map { _ in data.trainingSplit }) {
+            OutlierColumn($0, scale: scales[$0.name])
+        }
         guard !columns.isEmpty else { return .skipped(Self.noColumn) }
-        let cells = columns.map(\.cells)
-        let scores = IsolationForest(cells, threads: data.settings.threads).scores(
-            cells, threads: data.settings.threads)
-        let highest = RadixSort.sortedIndices(scores.map { ~SortKey.of($0) }).prefix(
-            max(Self.maxListed, rows.count / 100)
-        ).map { Int($0) }
-        let candidates = highest.map { index in
-            let farthest = columns.max { $0.deviations(index) < $1.deviations(index) }!
+        let forest = IsolationForest(columns.map { $0.cells[0] }, threads: threads)
+        let scores = sample.rows.indices.map { set in forest.scores(columns.map { $0.cells[set] }, threads: threads) }
+        func scored(_ set: Int, _ index: Int) -> ScoredRow {
+            let farthest = columns.max { $0.deviations(set, index) < $1.deviations(set, index) }!
             return ScoredRow(
-                row: rows[index], score: scores[index], column: farthest.name, deviations: farthest.deviations(index))
+                row: sample.rows[set][index], score: scores[set][index], column: farthest.name,
+                deviations: farthest.deviations(set, index))
+        }
+        var candidates = RadixSort.sortedIndices(scores[0].map { ~SortKey.of($0) })
+            .prefix(max(Self.maxListed, scores[0].count / 100)).map { scored(0, Int($0)) }
+        var gaps: [SearchGap] = []
+        if sample.rows.count > 1 {
+            let (listed, lowest) = (Set(candidates.map(\.row)), candidates.last!.score)
+            candidates += scores[1].indices.filter { scores[1][$0] >= lowest && !listed.contains(sample.rows[1][$0]) }
+                .map { scored(1, $0) }
+            candidates.sort { $0.score > $1.score }
+            if case let unscored = sample.available[1] - sample.rows[1].count, unscored > 0 {
+                gaps = [
+                    SearchGap(
+                        subject: "outliers", cause: .distributedJob, rows: .init(count: unscored, total: available))
+                ]
+            }
         }
         let found = candidates.filter {
             $0.score >= data[Self.minScore] && $0.deviations >= data[Self.minDeviations, $0.column]
         }
-        let sorted = RadixSort.sorted(scores)
+        let sorted = RadixSort.sorted(scores[0])
         let distribution = Distribution(count: sorted.count) { sorted[$0] }
         let findings = Dictionary(grouping: found, by: \.column).sorted { $0.key < $1.key }.map {
-            data.finding(.warn, .init(rows: $1.count, of: rows.count), in: [data.trainingSplit], column: $0)
+            data.finding(.warn, .init(rows: $1.count, of: available), in: [data.trainingSplit], column: $0)
         }
         return .measured(
             Measurement(
                 verdict: found.isEmpty ? .pass : .warn,
                 isMinor: !data.hasOwnThresholds(for: self)
                     && found.allSatisfy { $0.deviations < 10 * data[Self.minDeviations, $0.column] },
-                summary: summary(found, rows.count, split.name)
-                    + Wording.sampleSuffix(rows.count, of: available, "row"),
+                summary: summary(found, available, split.name),
                 values: [
-                    "split": .text(split.name), "rows": .integer(rows.count),
+                    "split": .text(split.name), "rows": .integer(available),
                     "of_rows": .integer(available), "outliers": .integer(found.count),
                     "scores": distribution?.reported ?? .null,
                     "highest": .list(
@@ -122,7 +171,7 @@ struct Outliers: Check {
                 } ?? [],
                 possibleCauses: ["integrity.numbers"], columns: found.map(\.column),
                 rows: { found.map { $0.flagged(in: data.trainingSplit) } },
-                findings: findings))
+                findings: findings, gaps: gaps))
     }
 
     private func summary(_ found: [ScoredRow], _ rows: Int, _ split: String) -> String {
@@ -136,57 +185,25 @@ struct Outliers: Check {
 /// A column encoded as numbers for the isolation forest.
 private struct OutlierColumn: Sendable {
     let name: String
-    let cells: [Double]
-    private let median: Double
-    /// The robust standard deviation, or 0 for a categorical column.
-    private let deviation: Double
+    /// The numbers of each set of rows. The first set is the sample.
+    let cells: [[Double]]
+    /// Nil for a categorical column.
+    private let scale: OutlierScale?
 
-    /// The decile skewness, (P90 + P10 - 2 P50) / (P90 - P10), above which a column is log-transformed. An exponential
-    /// distribution has 0.47.
-    private static let maxSkewness = 0.3
-
-    /// Returns `nil` for a constant column.
-    init?(_ feature: Feature) {
+    /// Returns `nil` for a column that is constant in the sample.
+    init?(_ feature: Feature, scale: OutlierScale?) {
         guard feature.isVaried else { return nil }
         name = feature.name
+        self.scale = scale
         switch feature.cells {
-        case .numbers(let tables):
-            let raw = tables[0]
-            let sorted = RadixSort.sorted(raw.filter { !$0.isNaN })
-            let values = Self.reducingSkew(raw, sorted)
-            // The transformation keeps the order.
-            guard let spread = RobustSpread(sorted: Self.reducingSkew(sorted, sorted)) else { return nil }
-            median = spread.median
-            cells = values.map { $0.isNaN ? spread.median : $0 }
-            deviation = max(spread.medianDeviation, spread.meanDeviation)
+        case .numbers(let tables): cells = tables.map(scale!.scaled)
         case .categories(let codes):
             let counts = codes.counts(table: 0)
-            let values = codes.codes[0]
-            let missing = Double(values.count { $0 < 0 })
-            cells = values.map { ($0 < 0 ? missing : Double(counts[Int($0)])) / Double(values.count) }
-            median = 0
-            deviation = 0
+            let sampled = Double(codes.codes[0].count)
+            let missing = Double(codes.codes[0].count { $0 < 0 })
+            cells = codes.codes.map { $0.map { ($0 < 0 ? missing : Double(counts[Int($0)])) / sampled } }
         }
     }
 
-    /// Maps a skewed column to the logarithm of each value's distance from the dense end, in units of the median
-    /// distance. Returns other columns unchanged.
-    private static func reducingSkew(_ numbers: [Double], _ sorted: [Double]) -> [Double] {
-        let last = sorted.count - 1
-        let low = sorted[last / 10]
-        let middle = sorted[sorted.count / 2]
-        let high = sorted[last - last / 10]
-        guard high > low else { return numbers }
-        let skew = (high + low - 2 * middle) / (high - low)
-        guard abs(skew) > maxSkewness else { return numbers }
-        let end = skew > 0 ? sorted[0] : sorted[last]
-        // If the median distance is zero, as in mostly zero counts, use the interdecile range instead.
-        let unit = middle != end ? abs(middle - end) : high - low
-        return numbers.map { number in
-            let distance = log1p(abs(number - end) / unit)
-            return skew > 0 ? distance : -distance
-        }
-    }
-
-    func deviations(_ index: Int) -> Double { deviation > 0 ? abs(cells[index] - median) / deviation : 0 }
+    func deviations(_ set: Int, _ index: Int) -> Double { scale?.deviations(of: cells[set][index]) ?? 0 }
 }

@@ -1,6 +1,8 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import RowAnalysis
+internal import TableIO
 
 /// The values of a column that differ only in case, space or punctuation.
 struct SpellingVariants: Mergeable, Sendable {
@@ -15,8 +17,8 @@ struct SpellingVariants: Mergeable, Sendable {
         }
     }
 
-    /// Columns with more distinct values than this are not searched.
-    private static let maxValues = 10_000
+    /// A column with more distinct values, or more values with several spellings, holds names or ordinary words.
+    private static let maxCategories = (distinct: 10_000, withVariants: 100)
     private static let maxListed = 50
 
     /// The number of values with several spellings.
@@ -27,12 +29,17 @@ struct SpellingVariants: Mergeable, Sendable {
     /// The first groups.
     var listed: [Group] { first.sorted }
 
+    /// Whether some categories are spelled in several ways, so that a model would take them for different ones.
+    var divideCategories: Bool {
+        distinct <= Self.maxCategories.distinct && (1...Self.maxCategories.withVariants).contains(count)
+    }
+
     init() {}
 
     /// - Parameter values: All values, or those of one bucket.
     private init(_ values: StringCounts) {
         distinct = values.counts.count
-        let groups = distinct <= Self.maxValues ? Self.groups(values) : []
+        let groups = Self.groups(values)
         count = groups.count
         first = Smallest(groups, limit: Self.maxListed)
     }
@@ -44,21 +51,25 @@ struct SpellingVariants: Mergeable, Sendable {
     }
 
     static func of(_ values: Partitioned<DistinctCells>, _ cells: CellCounts, name: String) throws -> SpellingVariants {
-        guard cells.numbers < cells.present, cells.minDistinct <= maxValues else { return SpellingVariants() }
-        let variants = try values.map(\.stringCounts).summed("\(name).values") { value in
-            String(decoding: value, as: UTF8.self).spellingKey.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
-        }.reduce(name) { SpellingVariants($0) }.get()
-        return variants.distinct <= maxValues ? variants : SpellingVariants()
+        guard cells.numbers < cells.present else { return SpellingVariants() }
+        var keys = SpellingKeys()
+        return try values.map(\.stringCounts).summed("\(name).values") { keys.hash(of: $0) }
+            .reduce(name) { SpellingVariants($0) }.get()
     }
 
     /// Groups the values that are spellings of each other, in no particular order. Numbers are left out.
     static func groups(_ values: StringCounts) -> [Group] {
+        var keys = SpellingKeys()
         var groups: [[UInt8]: [FrequentValue]] = [:]
-        values.forEachString { index, cell in
-            guard !CellText.isMissing(cell), !NumberParser.isNumber(cell) else { return }
-            let value = String(decoding: cell, as: UTF8.self)
-            let key = value.spellingKey
-            if !key.isEmpty { groups[key, default: []].append(FrequentValue(value: value, rows: values.counts[index])) }
+        values.strings.withCells { cells in
+            for index in values.counts.indices.map({ keys.hash(of: cells[$0]) }).possiblyRepeatedIndices.map(Int.init) {
+                let cell = cells[index]
+                guard !CellText.isMissing(cell), !NumberParser.isNumber(cell), case let key = keys.key(of: cell),
+                    !key.isEmpty
+                else { continue }
+                groups[key, default: []].append(
+                    FrequentValue(value: String(decoding: cell, as: UTF8.self), rows: values.counts[index]))
+            }
         }
         return groups.values.filter { $0.count > 1 }.map { Group(spellings: $0.sorted()) }
     }
