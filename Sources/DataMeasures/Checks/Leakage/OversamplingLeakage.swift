@@ -64,14 +64,15 @@ struct OversamplingLeakage: Check {
         guard (2...Self.maxClasses).contains(kind.count) else {
             return .skipped("there are \(Wording.count(kind.count)) labels; 2 to \(Self.maxClasses) are needed")
         }
-        let (classes, interpolated) = try together(
-            { try LabelClasses(data) },
-            { try data.modelSample().result("\(id).interpolated", InterpolatedRows.init).get() })
+        try data.startEarly(data.modelSample)
+        let classes = try LabelClasses(data)
         // Equal rows can have many labels only if the label is not compared.
         let groups =
             data.comparedColumns(variant).contains(label)
             ? data.groupedRows(variant) : data.groupedRows(variant, maxLabels: Self.maxClasses)
-        let repeats = try groups.reduce("\(id).repeats") { ClassRepeats.of($0, classes) }.get()
+        let (repeats, interpolated) = try together(
+            { try groups.reduce("\(id).repeats") { ClassRepeats.of($0, classes) }.get() },
+            { try InterpolatedRows("\(id).interpolated", data, classes: classes) })
         var overlaps = data.splitPairs.flatMap {
             Self.overlaps(from: $0.from, in: $0.other, rows: classes.counts[$0.from], repeats)
         }
