@@ -61,6 +61,7 @@ struct CleanRules {
         outputs = divides ? Stratification.splits.map(\.name) : splits.map(\.name)
         training = data.trainingSplit
         maxLoss = options.maxLoss
+        try data.startEarly { try RowRelation.ofChats(in: data) }
         try data.startEarly { try CopyRule.surveys(data).get() }
         try data.startEarly { try Periods(data, divides: divides, accepted: accepted) }
         let ((chance, benchmark), (strata, comparesTexts)) = try together(
@@ -90,7 +91,9 @@ struct CleanRules {
         let relatesInputs = data.inputEquality != nil && (chance.needsIdentifier || !chance.explainsInputs)
         let isTooLoose = try !comparesTexts && !suspectedCopies.isEmpty && Self.equatesMostRows(data)
         let inputs = (relatesInputs ? [.storedInput(copyRule)] : []) + (isTooLoose ? [] : suspectedCopies)
-        relations = RowRelation.all(data, inputs: inputs).filter { $0.dropsRows || !isByTime }
+        relations =
+            try RowRelation.all(data, inputs: inputs).filter { $0.dropsRows || !isByTime }
+            + RowRelation.ofChats(in: data)
         splitNames = names
         self.accepted = accepted
         self.chance = chance

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import MapReduce
 internal import TableIO
 internal import TextSimilarity
 
@@ -13,6 +14,8 @@ enum RowRelation {
     case group(ColumnRoles.Role)
     /// The column of a part that ties rows together, such as a passage.
     case part(column: String)
+    /// The start of a chat, unless it is one of the scripted ones.
+    case start(OpeningExchanges, scripted: Set<RowKey>)
 
     static func all(_ data: some MeasurementContext, inputs: [RowRelation]) -> [RowRelation] {
         let groups = data.roles.groups.filter { data.hasColumn($0.column) }.map(RowRelation.group)
@@ -23,12 +26,18 @@ enum RowRelation {
         return inputs + parts + groups
     }
 
+    /// Returns the relation of the chats that start alike, or none if the inputs are not chats.
+    static func ofChats(in data: PartitionedData) throws -> [RowRelation] {
+        guard !data.roles.textIsAnswer, let starts = OpeningExchanges(data.schema) else { return [] }
+        return [.start(starts, scripted: try starts.scripted(in: data))]
+    }
+
     /// Whether the relatives of preserved rows are dropped. A relation that rests on a guess only moves rows.
     var dropsRows: Bool {
         switch self {
         case .input: false
         case .group(let role): role.choice == .given
-        case .storedInput, .recording, .part: true
+        case .storedInput, .recording, .part, .start: true
         }
     }
 
@@ -40,34 +49,42 @@ enum RowRelation {
             return rules.scopes(foundBy: ExactOverlap().id, isolated: rules.chance.needsIdentifier ? isolated : [])
         case .recording: return rules.scopes(foundBy: AudioOverlap().id)
         case .group(let role): return rules.scopes(foundBy: GroupLeakage().id, column: role.column)
-        case .part: return rules.scopes(foundBy: PartOverlap().id)
+        case .part, .start: return rules.scopes(foundBy: PartOverlap().id)
         }
     }
 
     /// Numbers the values of the whole dataset, by split and row. A row without a value has -1.
     func codes(in whole: MeasuredData) -> [[Int32]] {
-        let codes =
-            switch self {
-            case .input(let variant): whole.rowGroups(variant).groupOfRow
-            case .storedInput(let rule): RowGroups(keys: [rule.inputKeys(in: whole)]).groupOfRow
-            case .recording(let column): whole.rowGroups(by: [column], normalised: false).groupOfRow
-            case .group(let role): whole.valueCodes(role.column).codes
-            case .part(let column): whole.rowGroups(by: [column], normalised: true).groupOfRow
+        let codes: [[Int32]]
+        switch self {
+        case .input(let variant): codes = whole.rowGroups(variant).groupOfRow
+        case .storedInput(let rule): codes = RowGroups(keys: [rule.inputKeys(in: whole)]).groupOfRow
+        case .recording(let column): codes = whole.rowGroups(by: [column], normalised: false).groupOfRow
+        case .group(let role): codes = whole.valueCodes(role.column).codes
+        case .part(let column): codes = whole.rowGroups(by: [column], normalised: true).groupOfRow
+        case .start(let starts, let scripted):
+            var numbers = KeyNumbers()
+            codes = starts.keys(in: whole, except: scripted).map {
+                $0.map { $0.map { Int32(numbers.insert($0.low)) } ?? -1 }
             }
+        }
         guard let isMissing = missingValues(in: whole) else { return codes }
         return zip(codes, isMissing).map { zip($0, $1).map { code, isMissing in isMissing ? -1 : code } }
     }
 
     /// Hashes the values of a part. Unlike codes, hashes mean the same in every task.
     func keys(in part: MeasuredData) -> KeyedPart {
-        let keys =
-            switch self {
-            case .input(let variant): part.rowKeys(variant)
-            case .storedInput(let rule): rule.inputKeys(in: part)
-            case .recording(let column): part.rowKeys(by: [column], normalised: false)
-            case .group(let role): part.rowKeys(by: [role.column], normalised: false)
-            case .part(let column): part.rowKeys(by: [column], normalised: true)
-            }
+        let keys: [[RowKey]]
+        switch self {
+        case .input(let variant): keys = part.rowKeys(variant)
+        case .storedInput(let rule): keys = rule.inputKeys(in: part)
+        case .recording(let column): keys = part.rowKeys(by: [column], normalised: false)
+        case .group(let role): keys = part.rowKeys(by: [role.column], normalised: false)
+        case .part(let column): keys = part.rowKeys(by: [column], normalised: true)
+        case .start(let starts, let scripted):
+            let keys = starts.keys(in: part, except: scripted)
+            return KeyedPart(part) { keys[$0][$1] }
+        }
         let isMissing = missingValues(in: part)
         return KeyedPart(part) { isMissing?[$0][$1] == true ? nil : keys[$0][$1] }
     }
@@ -75,7 +92,7 @@ enum RowRelation {
     /// Whether each row is tied to nothing, by split. Nil if every row has a value.
     private func missingValues(in data: MeasuredData) -> [[Bool]]? {
         switch self {
-        case .input, .storedInput, .recording: nil
+        case .input, .storedInput, .recording, .start: nil
         case .group(let role): data.columns(named: role.column).map { (0..<$0.count).map($0.isNull) }
         case .part(let column):
             data.columns(named: column).map { $0.asText() }.map { text in

@@ -147,6 +147,18 @@ def test_new_chats_follow_their_opening_and_move_no_group(site_on_each_database,
     assert not version.get("notes")
 
 
+def test_a_chat_with_a_short_first_message_stays_with_its_continuation(site, tmp_path):
+    def turns(number: int, count: int) -> list[dict]:
+        texts = [f"Tell me about {number}", sentence(number), passage(("more", number), 2)]
+        return [{"role": ("user", "assistant")[turn % 2], "content": texts[turn]} for turn in range(count)]
+
+    project = Labeled(site, FIELDS["chat"])
+    project.add(marked([{"messages": turns(number, count)} for count in (2, 3) for number in range(40)]))
+    splits = project.splits(project.freeze(), tmp_path / "v1", "--columns=all")
+    assert [splits[f"mark-{n}"] for n in range(40)] == [splits[f"mark-{n + 40}"] for n in range(40)]
+    assert len(set(splits.values())) > 1
+
+
 def test_groups_that_were_placed_apart_stay_and_freezing_says_so(site, tmp_path):
     project = Labeled(site, FIELDS["chat"])
     project.add(marked([{"messages": chat(sentence(n), n), "group": f"g{n}"} for n in range(40)]))

@@ -5,8 +5,8 @@ internal import TextSimilarity
 
 /// `leakage.parts`: finds examples that differ as a whole, but share a part with another split.
 ///
-/// A part is one text of several, a passage, the first message of a chat, or a target. It may have another place in the
-/// other example. Parts that are short or that many examples have are left out.
+/// A part is one text of several, a passage, the start of a chat, or a target. It may have another place in the other
+/// example. Parts that are short or that many examples have are left out.
 struct PartOverlap: Check {
     let id = "leakage.parts"
     let title = "Prompts and passages across splits"
@@ -88,10 +88,30 @@ struct PartOverlap: Check {
 
     private typealias Overlap = SharedPieces.Overlap
 
+    private enum Part {
+        case text(ExamplePart)
+        case starts(OpeningExchanges)
+
+        /// The part that reports quote.
+        private var quoted: ExamplePart {
+            switch self {
+            case .text(let part): part
+            case .starts(let starts): starts.prompts
+            }
+        }
+
+        var column: String { quoted.column }
+        var source: String { quoted.source }
+        var title: String { if case .text(let part) = self { part.title } else { "the first turns in '\(source)'" } }
+        var isDecisive: Bool { if case .text(let part) = self { part.isDecisive } else { true } }
+    }
+
     /// Returns the parts to compare, the decisive ones first, or nil if examples have fewer than two.
-    private func comparedParts(_ data: some MeasurementContext) -> [ExamplePart]? {
+    private func comparedParts(_ data: some MeasurementContext) -> [Part]? {
         // Negatives and choices are drawn from a common pool, and tags say nothing without their tokens.
-        let compared = data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
+        let compared =
+            data.schema.parts.filter { ![.negative, .choices, .tags, .other].contains($0.role) }
+            .map(Part.text) + (OpeningExchanges(data.schema).map { [.starts($0)] } ?? [])
         return compared.count > 1 ? compared.filter(\.isDecisive) + compared.filter { !$0.isDecisive } : nil
     }
 
@@ -102,13 +122,19 @@ struct PartOverlap: Check {
             || equal.first!.words >= minPassageWords && Double(owners) <= Double(rowCount) * maxPassageShare
     }
 
-    private func pieces(of parts: [ExamplePart], in data: MeasuredData) -> [RowPiece] {
+    private func pieces(of parts: [Part], in data: MeasuredData) -> [RowPiece] {
         let inputs = data.rowKeys(.prompts)
         var pieces: [RowPiece] = []
         pieces.reserveCapacity(parts.count * inputs.joined().count)
-        for (kind, part) in parts.enumerated() {
+        for (kind, compared) in parts.enumerated() {
+            guard case .text(let part) = compared else {
+                if case .starts(let starts) = compared { pieces += starts.pieces(in: data, kind: Int16(kind)) }
+                continue
+            }
             let isInput = part.isDecisive || data.schema.input.contains(part)
-            let minWords = isInput && part.role != .opening ? Self.minWords.input : Self.minWords.target
+            let minWords =
+                part.role == .opening
+                ? OpeningExchanges.minFirstMessageWords : isInput ? Self.minWords.input : Self.minWords.target
             for (index, split) in data.splits.enumerated() {
                 let texts = OrderedTexts.mapNormalised(
                     split.table[part.column]!, threads: data.settings.threads, null: (key: RowKey(group: 0), words: 0)
@@ -127,7 +153,7 @@ struct PartOverlap: Check {
         return pieces
     }
 
-    private func summary(_ worst: Overlap, _ parts: [ExamplePart], _ data: PartitionedData) -> String {
+    private func summary(_ worst: Overlap, _ parts: [Part], _ data: PartitionedData) -> String {
         guard worst.count.rows > 0 else { return "examples that differ share no distinctive part across splits" }
         let from = data.splits[worst.from]
         let rows = worst.count.rows
