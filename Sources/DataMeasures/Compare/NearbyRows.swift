@@ -26,6 +26,8 @@ struct NearbyRows {
     private let splits: Int
     /// The number of matching pairs between each two splits, as a row-major matrix.
     private var matchCounts: [Int]
+    /// The comparisons that are allowed beyond `comparisonsPerPoint`.
+    private let maxComparisons: Int
     /// The number of comparisons left. It bounds the work if the points are close in every single coordinate.
     private var budget: Int
     /// False if the budget ran out, in which case matches may be missing.
@@ -34,7 +36,6 @@ struct NearbyRows {
     /// With at most this many candidates per point, comparing them is cheaper than finding a better coordinate.
     private static let maxCandidatesPerPoint = 16
     private static let comparisonsPerPoint = 256
-    private static let baseBudget = 1 << 25
 
     /// The number of points sampled to order the coordinates.
     private static let sampleSize = 1024
@@ -42,8 +43,9 @@ struct NearbyRows {
     /// - Parameter splitSets: For each point, a bit set of the splits that contain it, in ⌈`splits` / 64⌉ words.
     init(
         columns: [[Double]], tolerances: [Double], relative: Double, memberships splitSets: [UInt64], splits: Int,
-        isGuest: [Bool]
+        isGuest: [Bool], maxComparisons: Int
     ) {
+        self.maxComparisons = maxComparisons
         self.isGuest = isGuest
         self.columns = columns
         self.tolerances = tolerances
@@ -54,7 +56,7 @@ struct NearbyRows {
         wordsPerSet = (splits + 63) / 64
         matchedSplits = splitSets
         matchCounts = [Int](repeating: 0, count: splits * splits)
-        budget = Self.baseBudget + Self.comparisonsPerPoint * (splitSets.count / max(1, wordsPerSet))
+        budget = min(maxComparisons, .max / 2) + Self.comparisonsPerPoint * (splitSets.count / max(1, wordsPerSet))
     }
 
     /// Finds the matches among the given points.
@@ -99,7 +101,7 @@ struct NearbyRows {
     func widened(_ factor: Double) -> NearbyRows {
         NearbyRows(
             columns: columns, tolerances: tolerances.map { $0 * factor }, relative: relative * factor,
-            memberships: memberships, splits: splits, isGuest: isGuest)
+            memberships: memberships, splits: splits, isGuest: isGuest, maxComparisons: maxComparisons)
     }
 
     func isHome(_ point: Int) -> Bool { isGuest.isEmpty || !isGuest[point] }

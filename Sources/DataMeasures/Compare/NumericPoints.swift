@@ -15,12 +15,13 @@ struct NumericPoints {
     ///   - isGuest: Whether each point is only a copy from another cell of the `ToleranceGrid`. Empty if none is.
     init(
         _ rows: GroupedRows, cells: [[Double]], scopes: [Int32], isGuest: [Bool], columns: [ToleranceColumn],
-        relative: Double
+        relative: Double, maxComparisons: Int
     ) {
         (self.rows, self.scopes) = (rows, scopes)
         search = NearbyRows(
             columns: cells.map { $0.map { $0.isNaN ? 0 : $0 } }, tolerances: columns.map(\.tolerance),
-            relative: relative, memberships: Self.memberships(rows.groups), splits: rows.splitCount, isGuest: isGuest)
+            relative: relative, memberships: Self.memberships(rows.groups), splits: rows.splitCount, isGuest: isGuest,
+            maxComparisons: maxComparisons)
         match()
     }
 
@@ -46,7 +47,9 @@ struct NumericPoints {
             equal.isEmpty
             ? Array(repeating: 0, count: locations.count)
             : RowGroups([equal], rowCounts: [locations.count], threads: data.settings.threads).groupOfRow[0]
-        self.init(GroupedRows(raw), cells: cells, scopes: scopes, isGuest: [], columns: columns, relative: relative)
+        self.init(
+            GroupedRows(raw), cells: cells, scopes: scopes, isGuest: [], columns: columns, relative: relative,
+            maxComparisons: data[NumericOverlap.maxComparisons])
     }
 
     /// The same points, matched with all tolerances multiplied by `factor`.

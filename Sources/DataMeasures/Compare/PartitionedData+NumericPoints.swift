@@ -29,7 +29,7 @@ extension PartitionedData {
             let limit = max(Self.maxPointsPerBucket, 8 * rowCount / buckets.count)
             overloaded = Set(sizes.indices.filter { sizes[$0] > limit })
         }
-        let splitCount = splits.count
+        let (splitCount, limit) = (splits.count, self[NumericOverlap.maxComparisons])
         let points = located.shuffled(
             "tolerance.points",
             divide: { located, buckets in
@@ -37,7 +37,10 @@ extension PartitionedData {
                 return buckets.divide(points.indices) { points[$0].cell.low }.filter { !overloaded.contains($0.key) }
                     .mapValues { located.taking($0) }
             }, merge: { LocatedPoints(joining: $0, dimensions: columns.count) })
-        return (points.map { $0.matched(columns, relative: relative, splitCount: splitCount) }, overloaded.isEmpty)
+        return (
+            points.map { $0.matched(columns, relative: relative, splitCount: splitCount, maxComparisons: limit) },
+            overloaded.isEmpty
+        )
     }
 }
 
@@ -87,7 +90,8 @@ private struct LocatedPoints: Codable {
         return taken
     }
 
-    func matched(_ columns: [ToleranceColumn], relative: Double, splitCount: Int) -> NumericPoints {
+    func matched(_ columns: [ToleranceColumn], relative: Double, splitCount: Int, maxComparisons: Int) -> NumericPoints
+    {
         let all = points.elements
         let order = GroupedRows.Entry.order(all.map(\.entry), splitCount: splitCount)
         let rows = GroupedRows(
@@ -96,6 +100,7 @@ private struct LocatedPoints: Codable {
         return NumericPoints(
             rows, cells: coordinates.map { column in firsts.map { column.elements[$0] } },
             scopes: RowGroups(keys: [[firsts.map { all[$0].cell }]]).groupOfRow[0],
-            isGuest: firsts.map { all[$0].copy > 0 }, columns: columns, relative: relative)
+            isGuest: firsts.map { all[$0].copy > 0 }, columns: columns, relative: relative,
+            maxComparisons: maxComparisons)
     }
 }

@@ -147,7 +147,8 @@ def test_a_search_that_is_given_up_does_not_pass(tmp_path):
     cells = 0.5 + steps * 1.5e-6
     cells[:30] = random.permuted(numpy.tile(numpy.linspace(0, 1, 30)[:, None], 10), axis=0)
     rows = pandas.DataFrame(cells).add_prefix("x").drop_duplicates()
-    check, found = overlaps(tmp_path, rows[40:], rows[:40])
+    (tmp_path / "limit.yaml").write_text("leakage.exact_overlap: {max_comparisons: 1000}")
+    check, found = overlaps(tmp_path, rows[40:], rows[:40], "--thresholds", tmp_path / "limit.yaml")
     assert not found["complete"] and found["rows"] == 0
     assert check["verdict"] == "warn"
     assert check["summary"].startswith("no row of a split was found in another one; not all rows")

@@ -44,7 +44,8 @@ struct LabelConflicts: Check {
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if let reason = try data.reasonForNoClasses() { return .skipped(reason) }
         guard !data.inputVariants.isEmpty else { return .skipped(data.reasonForNoComparison) }
-        let (identical, near) = try together({ try identicalConflicts(data) }, { try nearConflicts(data) })
+        let (identical, (near, isOversized)) = try together(
+            { try identicalConflicts(data) }, { try nearConflicts(data) })
         let variant = identical.variant
         let entries = identical.entries + near
         // The first entry of a variant covers all labeled splits.
@@ -60,7 +61,8 @@ struct LabelConflicts: Check {
                 verdict: verdict,
                 // A small edit can rightly change a label.
                 isMinor: isOnlyNear || equal.count.groups == 1 && equal.count.rows * 1000 < equal.total,
-                summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? ""),
+                summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? "")
+                    + (isOversized ? SimilarityMethod.incomplete : ""),
                 values: ["splits": table.values(entries)],
                 examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,
                 figures: [table.figure("Inputs with conflicting labels", entries)],
@@ -105,9 +107,10 @@ struct LabelConflicts: Check {
         return entries[0].count.rows > 0 ? Identical(variant: records, entries: entries) : nil
     }
 
-    private func nearConflicts(_ data: PartitionedData) throws -> [Entry] {
-        guard data.inputIsText, try data.reasonForNoProse() == nil else { return [] }
-        return try entries("near", data, groups: SimilarClasses(data).clusters)
+    private func nearConflicts(_ data: PartitionedData) throws -> ([Entry], hasOversizedBuckets: Bool) {
+        guard data.inputIsText, try data.reasonForNoProse() == nil else { return ([], false) }
+        let similar = SimilarClasses(data)
+        return try (entries("near", data, groups: similar.clusters), similar.hasOversizedBuckets.get())
     }
 
     /// Counts the conflicts in all labeled splits together, and in each of them.

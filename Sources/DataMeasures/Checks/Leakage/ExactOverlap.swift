@@ -20,7 +20,7 @@ struct ExactOverlap: Check {
         "share of a split's rows found in another split above which the check fails, unless chance explains "
             + "them; every such row inflates scores",
         within: 0...1)
-    var thresholds: [Threshold] { [NumericOverlap.tolerance, Self.maxShare] }
+    var thresholds: [Threshold] { [NumericOverlap.tolerance, NumericOverlap.maxComparisons.threshold, Self.maxShare] }
 
     /// The significance level at which rows that match within the tolerance count as copies.
     private static let significance = 0.01
@@ -119,7 +119,7 @@ struct ExactOverlap: Check {
                 isRepairable: !data.roles.textIsAnswer && assessment.chance?.exceedsChance != false
                     && inexact.allSatisfy { $0.severity <= .chance || $0.numeric?.inexact == 0 },
                 rows: try data.flaggedRows { flaggedRows(listed.map(\.overlap), nearRows, $0) },
-                findings: findings))
+                findings: findings, gaps: numeric?.gaps ?? []))
     }
 
     /// Returns the pairs of rows of an undivided dataset that are equal by any exact comparison.

@@ -58,6 +58,8 @@ struct NearOverlap: Check {
         return .measured(
             Measurement(
                 verdict: verdict,
+                // Any template crowds some bands, and `leakage.neighbours` searches these texts by their rare words.
+                isMinor: isClean && isOversized,
                 summary: (isClean ? "no near duplicates across splits" : summary(worst, data))
                     + data.otherPairs(than: (worst.from, worst.other), rows: extent)
                     + (isOversized ? SimilarityMethod.incomplete : ""),

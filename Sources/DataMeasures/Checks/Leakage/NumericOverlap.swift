@@ -14,6 +14,10 @@ struct NumericOverlap {
         "allowed difference between non-integer numbers, relative to the median absolute deviation of the "
             + "column's distinct values and far below measurement precision; single-precision rounding is also "
             + "allowed; 0 compares exactly", within: 0...1)
+    /// Only rows that are close to many others in every single column need more than a few comparisons each. This many
+    /// take about a minute, at 50 ns each.
+    static let maxComparisons = SearchLimit(
+        "leakage.exact_overlap.max_comparisons", 1_000_000_000, "comparisons of rows whose numbers are nearly equal")
 
     /// The rows of one split that match a row of another.
     struct Matches {
@@ -36,6 +40,8 @@ struct NumericOverlap {
 
     /// For each of `splitPairs`.
     let matches: [Matches]
+    /// What the search has left out.
+    let gaps: [SearchGap]
     private let points: Partitioned<NumericPoints>
 
     /// Returns `nil` if no compared column has non-integer numbers.
@@ -54,6 +60,9 @@ struct NumericOverlap {
             }.get()
         }
         self.points = points
+        let causes: [SearchGap.Cause] =
+            (counts.allSatisfy(\.isComplete) ? [] : [.size]) + (areAll ? [] : [.distributedJob])
+        gaps = causes.map { SearchGap(subject: "some rounded copies", cause: $0) }
         matches = counts.enumerated().map { index, count in
             let isComplete = areAll && count.isComplete
             let widePairs = wide.flatMap { isComplete && $0[index].isComplete ? $0[index].pairs : nil }

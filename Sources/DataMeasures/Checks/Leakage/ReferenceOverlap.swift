@@ -1,6 +1,5 @@
 internal import DatasetReader
 internal import MapReduce
-internal import TextSimilarity
 
 /// `leakage.reference`: finds the items of benchmarks inside the inputs and targets of examples.
 ///
@@ -13,6 +12,7 @@ struct ReferenceOverlap: Check {
     let needs: [MissingInput] = [.reference]
     let traits: Set<CheckTrait> = []
     let advice = "Remove these examples from training."
+    var thresholds: [Threshold] { [BenchmarkItems.maxBytes.threshold] }
 
     private struct Hit: Comparable, Codable {
         let row: RowAddress
@@ -41,10 +41,9 @@ struct ReferenceOverlap: Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let reference = data.outline.reference!
         guard !data.textColumns.isEmpty else { return .skipped(data.reasonForNoTexts) }
-        guard let items = try BenchmarkItems(data) else {
-            return unchecked(BenchmarkItems.reasonForTooLarge(data), data)
-        }
-        guard items.index.itemCount > 0 else {
+        let gap = try BenchmarkItems.gap(in: data)
+        let items = try BenchmarkItems(data, omittingLastRows: gap?.rows?.count ?? 0)
+        guard !items.places.isEmpty || gap != nil else {
             return unchecked("the reference has no distinctive text of \(ReferenceItems.minWords) or more words", data)
         }
         let matches = data.parts.map { part in part.splits.indices.map { items.matches(in: $0, of: part) } }
@@ -67,31 +66,41 @@ struct ReferenceOverlap: Check {
                 row: hit.row, twin: RowAddress(table: data.splits.count, ordinal: place.ordinal),
                 texts: (data.trainedColumns, [reference.columnNames[place.column]]))
         }
-        let unsearched = reference.rowCount - items.rowCount
+        let textless = reference.rowCount - items.rowCount - (gap?.rows?.count ?? 0)
+        let caveats = [
+            gap == nil ? nil : BenchmarkItems.reasonForTooLarge(data),
+            textless > 0 ? "\(Wording.count(textless, "row")) of the reference had no text to look for" : nil,
+            items.templatedCount > 0
+                ? "\(Wording.count(items.templatedCount, "item")) of a template can be found only as whole cells" : nil,
+        ].compactMap(\.self)
+        // As in `unchecked`, a benchmark that was searched for only in part must not pass.
+        let isUnchecked = gap != nil && !data.referenceIsBaseline
         let table = table(counts, data)
-        let findings = found.map {
-            let verdict = Verdict(fails: $0 == data.trainingSplit && counts[$0].rows > 0, warns: true)
-            return data.finding(verdict, rows: counts[$0].rows + counts[$0].passageRows, in: [$0, data.splits.count])
-        }
+        let findings =
+            found.map {
+                let verdict = Verdict(fails: $0 == data.trainingSplit && counts[$0].rows > 0, warns: true)
+                return data.finding(
+                    verdict, rows: counts[$0].rows + counts[$0].passageRows, in: [$0, data.splits.count])
+            } + (isUnchecked ? [Finding(verdict: .fail, kind: "too_large", size: .whole)] : [])
         return .measured(
             Measurement(
-                verdict: counts[data.trainingSplit].rows > 0 ? .fail : found.isEmpty ? .pass : .warn,
+                verdict: counts[data.trainingSplit].rows > 0 || isUnchecked ? .fail : found.isEmpty ? .pass : .warn,
                 summary: (found.isEmpty
                     ? "no row holds an item of the reference"
                     : found.map { summary(counts[$0], data.splits[$0], items, reference) }.joined(separator: "; "))
-                    + (unsearched > 0
-                        ? "; incomplete: \(Wording.count(unsearched, "row")) of the reference had no text to look for"
-                        : ""),
-                advice: "A model that trains on these rows has seen the benchmark. Drop them.",
-                values: ["items": .integer(items.index.itemCount), "splits": table.values(counts.indices)],
+                    + (caveats.isEmpty ? "" : "; incomplete: " + caveats.joined(separator: "; ")),
+                advice: found.isEmpty
+                    ? "Search for the whole reference."
+                    : "A model that trains on these rows has seen the benchmark. Drop them.",
+                values: ["items": .integer(items.places.count), "splits": table.values(counts.indices)],
                 examples: zip(hits, try data.describe("\(id).examples", pairs: pairs)).map { hit, members in
                     ReportValue(members, adding: ["share": .number(hit.share)])
                 },
                 figures: [table.figure("Rows with items of the reference", counts.indices)],
                 // Cleaning drops the whole items from training, and leaves the other splits as they are.
-                isRepairable: counts[data.trainingSplit].rows > 0,
+                isRepairable: counts[data.trainingSplit].rows > 0 && gap == nil,
                 rows: try matches.whole.map { all in { flaggedRows(all) } },
-                findings: findings))
+                findings: findings, gaps: gap.map { [$0] } ?? []))
     }
 
     /// A reference with the data's columns is still compared by other checks. Any other was given in vain.
@@ -103,7 +112,7 @@ struct ReferenceOverlap: Check {
                 advice: "Pass another reference, or none.", values: [:]))
     }
 
-    private func flaggedRows(_ matches: [[ItemIndex.Match]]) -> [FlaggedRow] {
+    private func flaggedRows(_ matches: [[BenchmarkItems.Match]]) -> [FlaggedRow] {
         let item = FlaggedRow.Reason("item", otherSplit: "reference")
         let passage = FlaggedRow.Reason("passage", otherSplit: "reference")
         return matches.enumerated().flatMap { split, matches in
