@@ -132,11 +132,16 @@ package struct MeasuringGate: ExportGate {
 }
 
 extension GateResult.Check {
-    /// Returns nil for a check that does not apply.
+    /// Returns nil for a check that does not apply. A search that has left rows out warns, and says which.
     fileprivate init?(_ result: CheckResult) {
-        guard result.verdict != .skipped, let verdict = GateResult.Verdict(rawValue: result.verdict.rawValue) else {
-            return nil
+        guard let verdict = GateResult.Verdict(rawValue: result.verdict.rawValue) else { return nil }
+        if let omissions = result.omissions {
+            let summary =
+                (verdict == .skipped ? "" : "\(result.summary); ") + "not searched, to save time: \(omissions)"
+            self.init(id: result.id, verdict: verdict == .fail ? .fail : .warn, summary: summary)
+            return
         }
+        guard verdict != .skipped else { return nil }
         self.init(id: result.id, verdict: verdict, summary: result.summary)
     }
 }

@@ -33,20 +33,6 @@ protocol NamedCheck: Sendable {
     var thresholds: [Threshold] { get }
 }
 
-/// A check that needs all rows in one process. Distributed jobs skip it.
-protocol InMemoryCheck: Check {
-    func measure(_ data: MeasuredData) -> CheckOutcome
-}
-
-extension InMemoryCheck {
-    func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        if let whole = try data.inMemory { return measure(whole) }
-        let reason = "this check runs only on one machine, in quorum measure"
-        guard approach == .search else { return .skipped(reason) }
-        return .omitted(reason, SearchGap(subject: title.lowercased(), cause: .distributedJob))
-    }
-}
-
 /// The outcome of running a check.
 enum CheckOutcome: Codable {
     /// The check does not apply to the dataset, for the stated reason.

@@ -20,6 +20,7 @@ package struct MeasureJob: Codable {
     private let lexicon: [String: [String]]
     private let declared: Declarations?
     private let takesSnapshot: Bool
+    private let isThorough: Bool
     /// The gate and the earlier report that the settings file names, for the command that writes the report.
     package var failOn: String?
     package var compare: String?
@@ -46,6 +47,7 @@ package struct MeasureJob: Codable {
         lexicon = settings.lexicon
         declared = settings.declared
         takesSnapshot = settings.takesSnapshot
+        isThorough = settings.isThorough
     }
 
     package init(_ plan: Plan) throws { self = try plan.options(as: MeasureJob.self) }
@@ -108,6 +110,7 @@ package struct MeasureJob: Codable {
             identityTerms: identityTerms, lexicon: lexicon)
         settings.declared = declared
         settings.takesSnapshot = takesSnapshot
+        settings.isThorough = isThorough
         settings.runsInMemoryChecks = false
         return settings
     }

@@ -34,6 +34,11 @@ struct SearchGap: Codable, Equatable, Sendable {
     }
 }
 
+extension CheckResult {
+    /// What the check has not searched, as the headline lists it. Nil if it has no gap.
+    package var omissions: String? { gaps.isEmpty ? nil : gaps.map(\.phrase).joined(separator: "; ") }
+}
+
 extension Report {
     /// Whether a search for copies across splits has left rows out, so that a leak may be larger than was found.
     var hasGapInLeakSearch: Bool { checks.contains { $0.traits.contains(.findsCopies) && !$0.gaps.isEmpty } }

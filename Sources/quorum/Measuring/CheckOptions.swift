@@ -29,7 +29,7 @@ struct CheckOptions: ParsableArguments {
             "Additional unsafe words and phrases, one 'category: term' per line.", valueName: "file"))
     var lexicon: String?
 
-    @Flag(help: "Also run the checks that a large dataset skips to save time.")
+    @Flag(help: "Search all rows, even where that takes over a minute.")
     var thorough = false
 
     @Option(

@@ -62,6 +62,23 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
 
 
+@pytest.mark.slow
+def test_a_search_that_left_rows_out_is_named_below_the_headline(site, new_page):
+    def add_gap(route):
+        report = route.fetch().json()
+        gap = {"subject": "outliers", "cause": "size", "rows": 9, "of_rows": 50}
+        next(check for check in report["checks"] if check["id"] == "integrity.outliers")["not_searched"] = [gap]
+        route.fulfill(json=report | {"problems": []})
+
+    project = Project(site.lead, site.data).add_items(items(leaks=False, count=26)).freeze()
+    page = new_page(site.base)
+    page.route("**/report.json*", add_gap)
+    log_in(page, "lead", f"/projects/{project.id}/report?version=v1")
+    heading = page.get_by_role("heading", level=1)
+    expect(heading).to_contain_text("Not everything was searched. No problem was found in what was searched.")
+    expect(page.locator("#status")).to_contain_text(re.compile("did not search all rows: .*Outliers"))
+
+
 def test_a_manager_accepts_a_problem_and_reopens_it(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)

@@ -32,6 +32,7 @@ class CheckResult(Generic[FrameT]):
         examples: The few examples that the report shows.
         findings: The single faults, each with its `column`, `splits`, `kind` and `size`, whether it is `accepted`, and
             otherwise the line to `accept` it with.
+        not_searched: What a search left out, each with its `subject`, its `cause` and the number of `rows`.
 
     Example:
         >>> check = quorum_data.measure(train=train, test=test)["duplicates.exact"]
@@ -52,6 +53,7 @@ class CheckResult(Generic[FrameT]):
         self.values: dict[str, Any] = result["values"]
         self.examples: list[dict[str, Any]] = result["examples"]
         self.findings: list[dict[str, Any]] = [each for each in result.get("findings", []) if each["verdict"] != "pass"]
+        self.not_searched: list[dict[str, Any]] = result.get("not_searched", [])
         self._rows_csv = rows_csv
         self._local_inputs = inputs
         self._splits = splits

@@ -96,7 +96,7 @@ def measure(
         heard: What an ASR model heard: a column, or a file of predictions.
         recogniser: An ASR model that transcribes the recordings into the file `heard`, or continues it.
         recogniser_endpoint: The ASR model's server.
-        thorough: Also run the checks that a large dataset skips to save time.
+        thorough: Search all rows, even where that takes over a minute.
         exact_labels: Distinguish labels that differ only in case or whitespace, or as 1 and 1.0.
         checks: The checks or families to run, such as `["leakage", "duplicates.exact"]`. The default is all.
         fail_on: What makes the report false: `fail` (the default), `warn`, `new`, `none`, checks or families.

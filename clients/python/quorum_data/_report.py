@@ -15,6 +15,10 @@ from ._problem import Problem, quoted_lines, read_problem
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
+_GAP_SENTENCES = {
+    "size": "Not searched, to save time: {}. Pass thorough=True to search everything.",
+    "distributed_job": "Not searched in a distributed job: {}.",
+}
 
 
 class Report(Generic[FrameT]):
@@ -190,7 +194,18 @@ class Report(Generic[FrameT]):
         counts = Counter(check.verdict for check in self)
         checks = ", ".join(f"{counts[verdict]} {outcome}" for verdict, outcome in _OUTCOMES.items() if counts[verdict])
         rows = ", ".join(f"{split} {count:,}" for split, count in self.splits.items())
-        return f"Checks: {checks or 'none'}. Rows: {rows}."
+        return " ".join([f"Checks: {checks or 'none'}. Rows: {rows}.", *self._gap_sentences()])
+
+    def _gap_sentences(self) -> Iterator[str]:
+        for cause, sentence in _GAP_SENTENCES.items():
+            phrases = dict.fromkeys(
+                gap["subject"] + ("" if gap["rows"] is None else f" in {gap['rows']:,} of {gap['of_rows']:,} rows")
+                for check in self
+                for gap in check.not_searched
+                if gap["cause"] == cause
+            )
+            if phrases:
+                yield sentence.format("; ".join(phrases))
 
     def _reading_notes(self) -> list[str]:
         lines = [line for line in self.reading["summary"] if line["heading"] != "Read" or not self._has_frames]

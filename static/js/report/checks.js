@@ -8,7 +8,8 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
  * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
- *   findings?: Finding[], missing?: string | null, traits?: string[]}} Check
+ *   findings?: Finding[], missing?: string | null, traits?: string[],
+ *   not_searched?: {rows: number | null, of_rows: number | null}[]}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
  *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
@@ -136,8 +137,18 @@ export function isTooSmall({ inputs }) {
   return inputs.reduce((sum, { rows }) => sum + rows, 0) < MIN_EXAMPLES;
 }
 
+/**
+ * The searches that have left out some rows, or all, because of the data's size.
+ *
+ * @param {Report} report
+ */
+export function incompleteSearches({ checks }) {
+  return checks.filter((check) => check.not_searched?.length);
+}
+
 /** @param {Check} check one that was skipped */
-export function reasonForSkipping({ missing }) {
+export function reasonForSkipping({ missing, not_searched: gaps }) {
+  if (gaps?.length) return t("report.too-large");
   return t(hasMessage(`report.lacks.${missing}`) ? `report.lacks.${missing}` : "report.lacks.data");
 }
 

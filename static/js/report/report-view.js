@@ -1,12 +1,14 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
 import { element, renderIfChanged } from "../dom.js";
+import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { helpTip } from "../ui/help-tip.js";
 import { verdict } from "../ui/status.js";
 import { acceptedList } from "./acceptance.js";
 import {
-  MIN_EXAMPLES, describeCheck, hasAccepted, hasTrait, isTooSmall, leakageGap, problemOf, problemsOf, reasonForSkipping,
+  MIN_EXAMPLES, describeCheck, hasAccepted, hasTrait, incompleteSearches, isTooSmall, leakageGap, problemOf, problemsOf,
+  reasonForSkipping,
 } from "./checks.js";
 import { headingOf } from "./problem-text.js";
 import { problemView } from "./problem-view.js";
@@ -46,11 +48,13 @@ export function showVerdict(heading, report, files = "uploaded") {
   const fitness = fitnessOf(report);
   const [first] = problemsOf(report);
   const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
-  const tally = report.checks.some(hasAccepted) ? "accepted" : first ? "minor" : fitness;
+  const isPartial = fitness === "pass" && incompleteSearches(report).length > 0;
+  const tally = report.checks.some(hasAccepted) ? "accepted" : first ? "minor" : isPartial ? "partial" : fitness;
   // The uploaded files can have had further problems, which cleaning has removed.
   const summary = files === "cleaned" && tally === "accepted" ? "check.cleaned.accepted" : `report.tally.${tally}`;
   const sequel = first && first.severity !== "minor" ? headingOf(first, report) : t(summary);
-  const answer = t(files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`);
+  const plain = files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`;
+  const answer = t(isPartial ? "report.verdict.partial" : plain);
   renderIfChanged(heading, [answer, sequel, files], () => [
     verdict(/** @type {any} */ (look), answer),
     element("span", {}, " ", files === "cleaned" && `${t("check.cleaned.after")} `, sequel),
@@ -65,7 +69,9 @@ export function showVerdict(heading, report, files = "uploaded") {
  */
 export function reportSummary(report, subject) {
   const gap = leakageGap(report);
+  const incomplete = incompleteSearches(report).map(({ id }) => describeCheck(id, "name"));
   return [
+    incomplete.length > 0 && t("report.gap.not-searched", { checks: formatList(incomplete) }),
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
     isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
     report.settings_file && t("report.settings-used", { name: report.settings_file }),

@@ -11,7 +11,7 @@ internal import TableIO
 struct IndexLeakage: Check {
     let id = "leakage.index"
     let title = "Identifier leakage"
-    let approach = CheckApproach.estimate
+    let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.readsLabels]
     let advice = "Do not train on the identifiers, and keep the examples of each in one split."
 

@@ -10,7 +10,7 @@ internal import TableIO
 struct TestLabels: InMemoryCheck {
     let id = "leakage.test_labels"
     let title = "Origin of the test labels"
-    let approach = CheckApproach.estimate
+    let approach = CheckApproach.search
     let problemTitle = "Test labels that depend on a model"
     let traits: Set<CheckTrait> = []
     let advice = "Have people label a random sample, and take validation and test from it."
@@ -19,7 +19,7 @@ struct TestLabels: InMemoryCheck {
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let whole = try data.inMemory { return measure(whole) }
-        return skipped(data) ?? .skipped("this check runs only on one machine, in quorum measure")
+        return try skipped(data) ?? outcomeInJob(data)
     }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
