@@ -1,25 +1,37 @@
 """Copies of photographs, planted in a test split: Quorum beside imagehash's pHash with mirrors.
 
-    pictures.py [--photographs FOLDER]
+    pictures.py [--photographs FOLDER] [--tiles COUNT]
 
 The folder must hold photographs that all differ. The default is the few that come with scikit-image.
+
+--tiles instead runs Quorum alone on so many small images, among which it plants 100 altered copies. The images are cut
+from the photographs, about 50 from each, and are kept in the cache folder.
 """
 
 import argparse
+import hashlib
+import itertools
 import json
 import os
 import random
 import shutil
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from PIL import Image, ImageOps
+from PIL import Image, ImageOps, ImageStat
 
 from common import report, timed
 from measure_peers import environment, quorum
 
 COPIES_PER_EDIT = 50
+COPIES_AMONG_TILES = 100
+TILE_SIDE = 64
+# No tile of one grid is a slight crop of a tile of another.
+GRIDS = (1, 2, 3, 7)
+# The standard deviation of the grey levels below which a tile shows only sky or a wall.
+MIN_CONTRAST = 12
+CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"))
 MAX_BITS = (8, 10, 14)
 BUNDLED = {"astronaut", "brick", "camera", "chelsea", "clock_motion", "coffee", "coins", "grass", "gravel", "moon",
            "motorcycle_left", "rocket"}
@@ -90,16 +102,80 @@ def compare(photographs: list[Path], peer: Path, folder: Path) -> None:
            ["tool", *EDITS, "found", "false pairs", "wall s", "CPU s"], rows)
 
 
+def tiles(photographs: list[Path]) -> Iterator[Image.Image]:
+    for photograph in map(rgb, photographs):
+        for count in GRIDS:
+            sheet = photograph.resize((count * TILE_SIDE, count * TILE_SIDE), Image.Resampling.BILINEAR)
+            for left, top in itertools.product(range(0, sheet.width, TILE_SIDE), repeat=2):
+                tile = sheet.crop((left, top, left + TILE_SIDE, top + TILE_SIDE))
+                if ImageStat.Stat(tile.convert("L")).stddev[0] >= MIN_CONTRAST:
+                    yield tile
+
+
+def cut_tiles(photographs: list[Path], count: int) -> Path:
+    """Writes every tenth tile to the test split, unless the cache has the tiles. Returns the folder of the splits."""
+    key = hashlib.sha256(repr((photographs, count, TILE_SIDE, GRIDS, MIN_CONTRAST)).encode()).hexdigest()[:12]
+    folder = CACHE / f"quorum-tiles-{key}"
+    if folder.exists():
+        return folder
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=CACHE) as scratch:
+        unfinished = Path(scratch, "tiles")
+        for split in ("train", "test"):
+            (unfinished / split).mkdir(parents=True)
+        for number, tile in enumerate(tiles(photographs)):
+            tile.save(unfinished / ("train" if number % 10 else "test") / f"{number}.jpg", quality=90)
+            if number + 1 == count:
+                return unfinished.rename(folder)
+    raise SystemExit(f"{len(photographs):,} photographs are too few for {count:,} tiles")
+
+
+def search_tiles(photographs: list[Path], count: int, folder: Path) -> None:
+    data, result = folder / "data", folder / "result.json"
+    data.mkdir()
+    cached = cut_tiles(photographs, count)
+    train, test = sorted(cached.glob("train/*")), sorted(cached.glob("test/*"))
+    originals = random.Random(0).sample(train, COPIES_AMONG_TILES)
+    alterations = itertools.cycle(list(EDITS)[1:])
+    edits = {original.stem: next(alterations) for original in originals}
+    for original in originals:
+        EDITS[edits[original.stem]](original, folder / original.stem)
+    copies = [next(folder.glob(f"{stem}.*")) for stem in edits]
+    rows = []
+    for name, *splits in (("all, without copies", train, test), ("all, with copies", train, test + copies),
+                          ("only originals and copies", originals, copies)):
+        for split, paths in zip(("train", "test"), splits, strict=True):
+            (data / f"{split}.csv").write_text("".join(f"{path}\n" for path in ["image", *paths]))
+        run = timed(quorum(data, result, None, "--examples", "1000"))
+        checks = {check["id"]: check for check in json.loads(result.read_text())["checks"]}
+        across, within = checks["leakage.pictures"], checks["duplicates.pictures"]
+        pairs = {(Path(each["text"]).stem, Path(each["twin_text"]).stem)
+                 for each in across["examples"] + within["examples"]}
+        rows.append([name, across["verdict"], *score(pairs, edits)[1:], run.wall, run.cpu, run.peak_mb])
+    report(f"The default report on {count:,} tiles of {TILE_SIDE} pixels",
+           ["data", "verdict", *list(EDITS)[1:], "found", "other pairs", "wall s", "CPU s", "peak MB"], rows)
+
+
+def photographs_among(files: Iterator[Path]) -> list[Path]:
+    return sorted(path.resolve() for path in files if path.suffix.lower() in (".jpg", ".jpeg", ".png"))
+
+
 def main() -> None:
     arguments = argparse.ArgumentParser()
     arguments.add_argument("--photographs", type=Path)
-    given = arguments.parse_args().photographs
-    home = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorum-imagehash"
-    peer = environment(home, ["imagehash==4.3.2", "scikit-image==0.25.2"])
-    bundled = (path for path in home.glob("lib/*/site-packages/skimage/data/*") if path.stem in BUNDLED)
-    files = given.rglob("*") if given else bundled
+    arguments.add_argument("--tiles", type=int)
+    options = arguments.parse_args()
+    if options.tiles and not options.photographs:
+        arguments.error("--tiles needs --photographs")
     with tempfile.TemporaryDirectory() as folder:
-        compare(sorted(path for path in files if path.suffix.lower() in (".jpg", ".jpeg", ".png")), peer, Path(folder))
+        if options.tiles:
+            search_tiles(photographs_among(options.photographs.rglob("*")), options.tiles, Path(folder))
+            return
+        home = CACHE / "quorum-imagehash"
+        peer = environment(home, ["imagehash==4.3.2", "scikit-image==0.25.2"])
+        bundled = (path for path in home.glob("lib/*/site-packages/skimage/data/*") if path.stem in BUNDLED)
+        files = options.photographs.rglob("*") if options.photographs else bundled
+        compare(photographs_among(files), peer, Path(folder))
 
 
 if __name__ == "__main__":

@@ -32,7 +32,11 @@ package struct FingerprintMatches {
     /// The offsets in frames that serve as unrelated alignments. From 16 on, the windows share no samples.
     private static let baselineOffsets = 16...256
     /// The number of alignments tried per pair. For true copies, most shared words suggest the right one.
+    ///
+    /// A recurring jingle suggests many wrong ones. So as many again are tried that `agreeThroughout`.
     private static let maxAlignments = 64
+    /// The number and the length in frames of the places that `agreeThroughout` compares, and its highest error rate.
+    private static let spotCheck = (count: 8, length: 32, maxErrorRate: 0.38)
     /// The frames on each side of a candidate that are compared first (2 s), and the error rate that ends it there.
     private static let probeRadius = 128
     private static let maxProbeErrorRate = 0.44
@@ -73,24 +77,26 @@ package struct FingerprintMatches {
                 guard isOpen(alignment),
                     !differ(first, second, around: Int(a.frame), shift: shift)
                 else { return }
-                remember(alignment)
-                guard let errors = verify(first, second, shift: shift) else { return }
+                let isTried =
+                    triedCounts[key, default: 0] < maxAlignments || agreeThroughout(first, second, shift: shift)
+                remember(alignment, isCounted: isTried)
+                guard isTried, let errors = verify(first, second, shift: shift) else { return }
                 found[key] = Pair(a: a.recording, b: b.recording, errors: errors)
             }
         }
 
         private func isOpen(_ alignment: Alignment) -> Bool {
-            found[alignment.pair] == nil && triedCounts[alignment.pair, default: 0] < maxAlignments
+            found[alignment.pair] == nil && triedCounts[alignment.pair, default: 0] < 2 * maxAlignments
                 && !tried.contains(alignment)
         }
 
-        private mutating func remember(_ alignment: Alignment) {
+        private mutating func remember(_ alignment: Alignment, isCounted: Bool) {
             if tried.count >= maxRemembered {
                 tried.removeAll(keepingCapacity: true)
                 triedCounts.removeAll(keepingCapacity: true)
             }
             tried.insert(alignment)
-            triedCounts[alignment.pair, default: 0] += 1
+            if isCounted { triedCounts[alignment.pair, default: 0] += 1 }
         }
     }
 
@@ -102,12 +108,31 @@ package struct FingerprintMatches {
         return probe.errors > maxProbeErrorRate
     }
 
+    /// Returns whether a few places, spread over the whole overlap of an alignment, have a low error rate.
+    private static func agreeThroughout(_ first: Fingerprint, _ second: Fingerprint, shift: Int) -> Bool {
+        let (start, end) = (max(0, -shift), min(first.frameCount, second.frameCount - shift))
+        guard end - start >= minOverlap(first, second) else { return false }
+        var (frames, errors) = (0.0, 0.0)
+        for spot in 0..<spotCheck.count {
+            let low = start + (end - start - spotCheck.length) * (2 * spot + 1) / (2 * spotCheck.count)
+            let high = low + spotCheck.length
+            let found = first.frames(in: low..<high).compare(second.frames(in: low + shift..<high + shift), shift: 0)
+            frames += Double(found.frames)
+            errors += Double(found.frames) * found.errors
+        }
+        return errors <= spotCheck.maxErrorRate * frames
+    }
+
+    /// The fewest frames over which two recordings can match.
+    private static func minOverlap(_ first: Fingerprint, _ second: Fingerprint) -> Int {
+        max(minFrames, Int(minCoverage * Double(min(first.activeFrameCount, second.activeFrameCount))))
+    }
+
     /// Checks an alignment and its neighbours, because adjacent frames often have the same word.
     ///
     /// - Returns: The bit error rate, if the recordings match.
     private static func verify(_ first: Fingerprint, _ second: Fingerprint, shift: Int) -> Double? {
-        let (x, y, shorter) = (first.frames, second.frames, min(first.activeFrameCount, second.activeFrameCount))
-        let needed = max(minFrames, Int(minCoverage * Double(shorter)))
+        let (x, y, needed) = (first.frames, second.frames, minOverlap(first, second))
         let around = (shift - 2...shift + 2).map { x.compare(y, shift: $0) }
         guard let best = around.indices.min(by: { around[$0].errors < around[$1].errors }),
             around[best].frames >= needed, around[best].errors <= maxErrorRate,

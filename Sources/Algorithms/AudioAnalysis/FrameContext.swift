@@ -21,5 +21,12 @@ struct FrameContext: BitwiseCopyable {
         Int(truncatingIfNeeded: (vector ^ other.vector).nonzeroBitCount.wrappedSum())
     }
 
+    /// Orders contexts by their bits, so that those that start alike are adjacent.
+    @inline(__always)
+    func precedes(_ other: FrameContext) -> Bool {
+        let (a, b) = (vector, other.vector)
+        return (a[0], a[1], a[2], a[3]) < (b[0], b[1], b[2], b[3])
+    }
+
     private var vector: SIMD4<UInt64> { withUnsafeBytes(of: bits) { $0.loadUnaligned(as: SIMD4<UInt64>.self) } }
 }

@@ -27,7 +27,15 @@ package struct Picture: Sendable {
         grey = Plane(size: colours[0].size, values: levels)
     }
 
+    package var pixelCount: Int { originalSize.width * originalSize.height }
+
     package var isBlank: Bool { colours.allSatisfy(\.isUniform) }
+
+    /// The deviation of the grey levels within the cells of an 8 × 8 grid, relative to that of the whole picture.
+    var detail: Float {
+        let cells = Plane(size: grey.size, values: grey.standardised).resampled((8, 8)).values
+        return max(0, 1 - cells.reduce(0) { $0 + $1 * $1 } / Float(cells.count)).squareRoot()
+    }
 
     /// Whether a third of the picture has about the same level, as the background of a digit, page or chart does.
     var isPlain: Bool {

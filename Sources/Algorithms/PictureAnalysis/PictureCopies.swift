@@ -9,30 +9,74 @@ package struct PictureCopies {
     package let groups: [Int32]
     /// For each picture, whether it has a rival. Some copies of such pictures cannot be told from chance.
     package let hasLookAlikes: [Bool]
+    /// For each picture, whether the limit on comparisons has cut its look-up short.
+    package let isCutShort: [Bool]
 
     private static let rivalRank = 12
     /// A rival differs in fewer bits than this. Among 300 photographs, the twelfth nearest differs in about 46.
     private static let rivalLimit = 34
     private static let batchSize = 32
 
-    /// - Parameter picture: Decodes a picture again, so that only hashes need to stay in memory.
-    package init(_ hashes: [PictureHash], threads: Int, picture: @Sendable (Int) -> Picture?) {
+    /// - Parameters:
+    ///   - maxComparisons: The most comparisons of hashes. Above it, the costliest look-ups are cut short.
+    ///   - picture: Decodes a picture again, so that only hashes need to stay in memory.
+    package init(_ hashes: [PictureHash], maxComparisons: Int, threads: Int, picture: @Sendable (Int) -> Picture?) {
         let index = HashIndex(hashes.map(\.whole), threads: threads)
-        let neighbours = parallelMap(hashes.count, threads: threads) {
-            index.neighbours(of: hashes[$0], at: $0, count: Self.rivalRank, below: Self.rivalLimit)
+        let costs = parallelMap(hashes.count, threads: threads) { index.cost(of: hashes[$0]) }
+        let allowance = fairShare(of: maxComparisons, among: costs)
+        var sets = UnionFind(count: hashes.count)
+        var groups = Array(0..<Int32(hashes.count))
+        var neighbours = [[HashIndex.Neighbour]](repeating: [], count: hashes.count)
+        var pending = Array(hashes.indices)
+        while !pending.isEmpty {
+            let found = parallelMap(pending.count, threads: threads) { [pending, groups] in
+                index.neighbours(
+                    of: hashes[pending[$0]], outside: groups[pending[$0]], groups: groups, count: Self.rivalRank,
+                    below: Self.rivalLimit, maxComparisons: allowance)
+            }
+            for (original, nearest) in zip(pending, found) { neighbours[original] = nearest }
+            let candidates = Self.candidates(of: pending, neighbours: neighbours, hashes: hashes)
+            Self.join(candidates, in: &sets, threads: threads, picture: picture)
+            groups = hashes.indices.map { sets.find(Int32($0)) }
+            pending = hashes.indices.filter { Self.isCrowdedByCopies(neighbours[$0], of: $0, groups: groups) }
         }
-        let rivals = neighbours.map { $0.count == Self.rivalRank ? $0.last : nil }
-        let candidates = hashes.indices.flatMap { original in
+        self.groups = groups
+        hasLookAlikes = neighbours.map { Self.rival(among: $0) != nil }
+        isCutShort = costs.map { $0 > allowance }
+    }
+
+    private static func rival(among neighbours: [HashIndex.Neighbour]) -> HashIndex.Neighbour? {
+        neighbours.count == rivalRank ? neighbours.last : nil
+    }
+
+    /// Returns whether versions of the same pictures have taken half of the places among a picture's neighbours.
+    ///
+    /// They may hide a further copy, so the picture is looked up again, with one place for each group.
+    private static func isCrowdedByCopies(_ neighbours: [HashIndex.Neighbour], of own: Int, groups: [Int32]) -> Bool {
+        guard neighbours.count == rivalRank else { return false }
+        return Set(neighbours.map { groups[$0.index] }).subtracting([groups[own]]).count <= rivalRank / 2
+    }
+
+    /// Returns the pairs that stand out from chance, nearest first.
+    private static func candidates(
+        of originals: [Int], neighbours: [[HashIndex.Neighbour]], hashes: [PictureHash]
+    ) -> [Candidate] {
+        originals.flatMap { original in
             neighbours[original].map { copy in
                 Candidate(
-                    original: original, copy: copy, rival: rivals[original], copysRival: rivals[copy.index],
+                    original: original, copy: copy, rival: rival(among: neighbours[original]),
+                    copysRival: rival(among: neighbours[copy.index]),
                     isPlain: hashes[original].isPlain || hashes[copy.index].isPlain)
             }.filter(\.standsOut)
         }.sorted { $0.copy.distance < $1.copy.distance }
+    }
 
-        var sets = UnionFind(count: hashes.count)
-        for start in stride(from: 0, to: candidates.count, by: Self.batchSize) {
-            let open = candidates[start...].prefix(Self.batchSize).filter {
+    /// Joins the pairs that their pixels confirm.
+    private static func join(
+        _ candidates: [Candidate], in sets: inout UnionFind, threads: Int, picture: @Sendable (Int) -> Picture?
+    ) {
+        for start in stride(from: 0, to: candidates.count, by: batchSize) {
+            let open = candidates[start...].prefix(batchSize).filter {
                 sets.find(Int32($0.original)) != sets.find(Int32($0.copy.index))
             }
             let confirmed = parallelMap(open.count, threads: threads) { open[$0].isConfirmed(by: picture) }
@@ -40,8 +84,6 @@ package struct PictureCopies {
                 sets.union(Int32(pair.original), Int32(pair.copy.index))
             }
         }
-        groups = hashes.indices.map { sets.find(Int32($0)) }
-        hasLookAlikes = rivals.map { $0 != nil }
     }
 }
 
@@ -68,14 +110,26 @@ private struct Candidate {
     private var isEvident: Bool { !isPlain && copy.distance <= Self.maxEvidentDistance }
 
     func isConfirmed(by picture: (Int) -> Picture?) -> Bool {
-        guard let original = picture(original) else { return false }
-        func difference(to other: HashIndex.Neighbour) -> PixelDifference? {
-            picture(other.index).map { PixelDifference(original, $0, view: other.view) }
+        guard let original = picture(original), let other = picture(copy.index) else { return false }
+        let found = PixelDifference(original, other, view: copy.view)
+        let isDistinctive = !isPlain && rival == nil && copysRival == nil
+        if isDistinctive, isEvident {
+            // Compression destroys a fine grain, which a coarser comparison does not see.
+            return Self.isLoose(found)
+                || Self.isStrict(PixelDifference(original, other, view: copy.view, isCoarse: true))
         }
-        guard let found = difference(to: copy), found.typical <= Self.loose.typical else { return false }
-        if !isPlain, rival == nil, copysRival == nil { return found.largest <= Self.loose.largest }
-        guard found.largest <= Self.strict.largest, found.colour <= Self.strict.colour else { return false }
-        guard !isEvident, let chance = rival.flatMap(difference) else { return true }
-        return Self.margin.pixels * found.largest < chance.largest
+        // Among many pictures, two with one smooth edge fit by chance. A copy shares the detail too.
+        if isDistinctive, Self.isLoose(found), 2 * found.typical <= original.detail { return true }
+        guard Self.isStrict(found) else { return false }
+        guard !isEvident, let rival, let lookAlike = picture(rival.index) else { return true }
+        return Self.margin.pixels * found.largest < PixelDifference(original, lookAlike, view: rival.view).largest
+    }
+
+    private static func isLoose(_ found: PixelDifference) -> Bool {
+        found.typical <= loose.typical && found.largest <= loose.largest
+    }
+
+    private static func isStrict(_ found: PixelDifference) -> Bool {
+        isLoose(found) && found.largest <= strict.largest && found.colour <= strict.colour
     }
 }

@@ -10,10 +10,11 @@ struct PixelDifference {
     /// A mean square that compression alone causes, so that a better fit would change nothing.
     private static let negligible: Float = 0.0004
 
-    init(_ picture: Picture, _ copy: Picture, view: PictureHash.View) {
+    /// - Parameter isCoarse: Whether to compare at half the usual resolution.
+    init(_ picture: Picture, _ copy: Picture, view: PictureHash.View, isCoarse: Bool = false) {
         let copy = copy.undoing(view.orientation)
         let shortest = [picture, copy].map { min($0.grey.size.width, $0.grey.size.height) }.min()!
-        let side = max(8, min(48, shortest / 2))
+        let side = max(8, min(48, shortest / 2) / (isCoarse ? 2 : 1))
         let target = copy.grey.resampled((side, side)).standardised
         func differences(_ window: Window) -> [Float] {
             let levels = picture.grey.resampled((side, side), window: window).standardised

@@ -32,7 +32,7 @@ extension Plane {
     }
 
     /// Which source pixels make up each target pixel along one axis, and by what share.
-    private static func overlaps(
+    static func overlaps(
         _ targets: Int, _ sources: Int, from start: Float, to end: Float
     ) -> [(target: Int, source: Int, weight: Float)] {
         let step = Double(end - start) * Double(sources) / Double(targets)

@@ -50,6 +50,18 @@ enum CheckOutcome: Codable {
         case .skipped, .aborted: []
         }
     }
+
+    /// Returns the outcome with one more gap. A search that was omitted keeps its own.
+    func adding(_ gap: SearchGap?) -> CheckOutcome {
+        guard let gap else { return self }
+        switch self {
+        case .skipped(let reason): return .omitted(reason, gap)
+        case .measured(var measurement):
+            measurement.gaps.append(gap)
+            return .measured(measurement)
+        case .omitted, .aborted: return self
+        }
+    }
 }
 
 /// What a check found. `values` goes into the JSON report, and `advice` is shown only for a warning or failure.
@@ -108,7 +120,7 @@ extension Check {
     func outcome(on data: PartitionedData) throws -> CheckOutcome {
         switch needs.first(where: data.lacks) {
         case nil: try measure(data)
-        case .recordings: .skipped(try data.parts.whole?.input.recordingsNote ?? MissingInput.recordings.reason)
+        case .recordings: try data.parts.whole?.outcomeWithoutRecordings(of: self) ?? .missingInput(.recordings)
         case .texts where !needs.contains(.recordings): .skipped(data.reasonForNoTexts)
         case let input?: .missingInput(input)
         }

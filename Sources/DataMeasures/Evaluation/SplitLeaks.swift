@@ -21,6 +21,9 @@ struct SplitLeaks {
         for check in Measures.checks(chosenBy: settings) where canLeak && ids.contains(check.id) {
             let finding = try check.outcome(on: data)
             checks.append(check.result(of: finding))
+            for gap in finding.gaps {
+                warnings.append("\(check.id) may have missed leaked rows, because it did not look for \(gap.phrase)")
+            }
             guard case .measured(let found) = finding, found.verdict > .pass else { continue }
             guard let flagged = found.rows?() else {
                 warnings.append("\(check.id) lists no rows to leave out, but found: \(found.summary)")

@@ -152,7 +152,9 @@ final class MeasuredData: MeasurementContext {
 
     private(set) lazy var pictures: SplitPictures? =
         reasonForNoPictures == nil ? settings.pictures.map { SplitPictures(self, reader: $0) } : nil
-    private(set) lazy var similarPictures = pictures.flatMap { SimilarPictures($0, threads: settings.threads) }
+    private(set) lazy var similarPictures = pictures.flatMap {
+        SimilarPictures($0, maxComparisons: self[SimilarPictures.comparisonLimit], threads: settings.threads)
+    }
 
     /// The dictionary encoding of a column that every split has.
     func valueCodes(_ column: String) -> ValueCodes { cache.codes(column) }

@@ -12,9 +12,6 @@ extension DatasetOutline {
 }
 
 extension MeasuredData {
-    /// More pictures are decoded only on request.
-    private static let maxDefaultPictures = 20_000
-
     /// By split.
     var pictureColumns: [[PictureColumn]] {
         splits.map { split in outline.pictureParts.compactMap { PictureColumn($0, of: split) } }
@@ -27,24 +24,29 @@ extension MeasuredData {
             return "the images are not files that can be read here"
         }
         guard let reader = settings.pictures else { return "images are not decoded here" }
-        guard settings.isThorough || !hasManyPictures else {
-            return
-                "more than \(Wording.count(Self.maxDefaultPictures)) images are decoded only with \(option: .thorough)"
-        }
         return reader.obstacle
     }
 
     /// Why `similarPictures` is nil.
     var reasonForNoSimilarPictures: String { reasonForNoPictures ?? "no image could be compared; see stats.pictures" }
 
-    private var hasManyPictures: Bool {
-        var distinct: Set<Substring> = []
-        for (split, columns) in zip(splits, pictureColumns) {
-            for row in 0..<split.rowCount {
-                for column in columns { distinct.formUnion(column.digests(row: row)) }
-                if distinct.count > Self.maxDefaultPictures { return true }
+    /// Returns the outcome of a check that has no decoded image to look at.
+    ///
+    /// The outcome has a gap unless the rows have no images, or only faulty ones.
+    ///
+    /// - Parameter subject: What the check looks for.
+    func outcomeWithoutPictures(_ reason: String, subject: String) -> CheckOutcome {
+        let wholeGap = hasImages ? SearchGap(subject: subject, cause: .notDecoded) : nil
+        let gap = if let pictures { pictures.gaps(subject: subject).first } else { wholeGap }
+        return gap.map { .omitted(reason, $0) } ?? .skipped(reason)
+    }
+
+    /// False if all attachments are other files, such as recordings.
+    private var hasImages: Bool {
+        zip(splits, pictureColumns).contains { split, columns in
+            columns.contains { column in
+                (0..<split.rowCount).contains { column.sources(row: $0).contains(where: column.isImage) }
             }
         }
-        return false
     }
 }

@@ -12,26 +12,44 @@ struct SimilarPictures {
         let group: Int32
     }
 
+    /// What the checks look for, as the subject of a gap.
+    static let subject = "altered copies of images"
+    /// A comparison takes about 2.5 ns, so the default is two minutes of one core. The comparisons grow with the square
+    /// of the images: 50,000 photographs need 300 million, and 70,000 look-alikes 3 billion.
+    static let comparisonLimit = SearchLimit(
+        "leakage.pictures.max_comparisons", 50_000_000_000, "comparisons of the hashes of images")
+
     private static let maxPreviews = 20
 
     private let pictures: SplitPictures
     /// By picture.
     private let groups: [Int: Int32]
     private let lookAlikes: Set<Int>
+    /// The pictures whose look-ups `comparisonLimit` has cut short.
+    private let cutShort: Set<Int>
 
     /// Fails if no picture has a hash.
-    init?(_ pictures: SplitPictures, threads: Int) {
+    init?(_ pictures: SplitPictures, maxComparisons: Int, threads: Int) {
         let hashed = pictures.hashes.enumerated().compactMap { index, result in
-            (try? result.get()).map { (picture: index, hash: $0) }
+            (try? result?.get()).map { (picture: index, hash: $0) }
         }
         guard !hashed.isEmpty else { return nil }
-        let copies = PictureCopies(hashed.map(\.hash), threads: threads) {
+        let copies = PictureCopies(hashed.map(\.hash), maxComparisons: maxComparisons, threads: threads) {
             try? pictures.decode(hashed[$0].picture).get()
         }
         self.pictures = pictures
         groups = Dictionary(uniqueKeysWithValues: zip(hashed.map(\.picture), copies.groups))
         lookAlikes = Set(hashed.indices.filter { copies.hasLookAlikes[$0] }.map { hashed[$0].picture })
+        cutShort = Set(hashed.indices.filter { copies.isCutShort[$0] }.map { hashed[$0].picture })
     }
+
+    var gaps: [SearchGap] {
+        let partial = pictures.gap(subject: "some " + Self.subject, cause: .size) { cutShort.contains($0.picture) }
+        return pictures.gaps(subject: Self.subject) + [partial].compactMap(\.self)
+    }
+
+    /// The number of different images of which only close copies can be told from chance.
+    var lookAlikeCount: Int { lookAlikes.count }
 
     /// One pair for each row of `split` with a copy of a picture in `other`, or in an earlier row if that is the same.
     func pairs(of split: Int, in other: Int) -> [Pair] {
@@ -63,7 +81,8 @@ struct SimilarPictures {
     var caveats: String {
         let alike =
             "; only close copies are found of \(Wording.count(lookAlikes.count, "image")) with many look-alikes"
-        return pictures.notCompared + (lookAlikes.isEmpty ? "" : alike)
+        let partial = "; to save time, the search for copies of \(Wording.count(cutShort.count, "image")) was cut short"
+        return pictures.notCompared + (lookAlikes.isEmpty ? "" : alike) + (cutShort.isEmpty ? "" : partial)
     }
 
     /// Lists each twin once, as the row to keep.

@@ -19,6 +19,9 @@ struct Resemblances {
         if hasPictures, data.similarPictures == nil {
             warnings.append("cleaning did not look for similar images: " + data.reasonForNoSimilarPictures)
         }
+        for gap in data.similarPictures?.gaps ?? [] {
+            warnings.append("cleaning did not look for \(gap.phrase); see stats.pictures")
+        }
         var obstacle = Rewordings.reasonToSkip(data)
         if obstacle == nil, !add(data.rewordings, splitCount: data.splits.count) {
             obstacle = Rewordings.reasonForTooFew

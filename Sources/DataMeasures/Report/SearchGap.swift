@@ -8,6 +8,10 @@ struct SearchGap: Codable, Equatable, Sendable {
         case size
         /// The search needs all rows in one process, or more rows than the plan of a distributed job can hold.
         case distributedJob = "distributed_job"
+        /// There is no decoder for the images or recordings, or their files cannot be opened.
+        case notDecoded = "not_decoded"
+        /// Only the texts of a reference are searched for.
+        case reference
     }
 
     /// What was not looked for, as a plural noun in lower case, such as "wrong labels".
@@ -54,6 +58,8 @@ extension Report {
             return switch cause {
             case .size: "Not searched, to save time: \(list). Add \(option: .thorough) to search everything."
             case .distributedJob: "Not searched in a distributed job: \(list)."
+            case .notDecoded: "Not searched, because files could not be decoded here: \(list)."
+            case .reference: "Not searched: \(list). To search them, pass the reference as the test split."
             }
         }
     }

@@ -3,6 +3,7 @@ import AudioMeasures
 package import DataMeasures
 import DurableFiles
 import Foundation
+import PictureDecoder
 import QuorumCore
 import VersionMeasures
 
@@ -93,6 +94,7 @@ struct EvaluateCommand: AsyncParsableCommand {
                 let audio: any AudioReading = recordings ?? AudioFileReader()
                 var settings = MeasureSettings(threads: threads, exampleLimit: examples, audio: audio)
                 settings.isThorough = thorough
+                settings.pictures = FFmpegPictureReader()
                 let tables = try files.map { try ModelPredictions(path: $0, column: prediction) }
                 let version =
                     data.frozen.isSpecified ? try await data.frozen.evaluatedVersion(models: model) : nil

@@ -102,13 +102,6 @@ def test_many_versions_of_one_picture_do_not_hide_each_other(tmp_path):
     assert (len(within["examples"]), len(across["examples"])) == (16, 1)
 
 
-def test_the_index_of_a_larger_dataset_finds_the_copies(tmp_path):
-    train = [scene(seed, (40, 40)) for seed in range(2100)]
-    test = [ImageOps.mirror(ImageOps.crop(picture, 2)) for picture in train[:30]]
-    _, within, across = checks(embedded(tmp_path, train=train, test=test))
-    assert [each["twin_row"] for each in across["examples"]] == list(range(30)) and not within["examples"]
-
-
 def chart(seed: int) -> Image.Image:
     picture, dice = Image.new("L", (200, 150), 255), random.Random(seed)
     for left in range(10, 190, 45):
@@ -172,14 +165,6 @@ def test_pictures_in_chats_are_compared_between_rows(tmp_path):
     rows = [chat(scene(1), scene(1).reduce(2)), chat(scene(2), scene(3)), chat(scene(3).reduce(2))]
     (tmp_path / "chats.jsonl").write_text("\n".join(rows))
     assert [(each["row"], each["twin_row"]) for each in checks(tmp_path / "chats.jsonl")[1]["examples"]] == [(2, 1)]
-
-
-def test_many_pictures_are_decoded_only_on_request(tmp_path):
-    dot = encoded(Image.new("RGB", (1, 1)), "BMP")
-    dots = [dot[:-4] + row.to_bytes(4) for row in range(20_001)]
-    pandas.DataFrame({"image": dots}).to_parquet(tmp_path / "a.parquet")
-    assert "only with --thorough" in checks(tmp_path)[0]["summary"]
-    assert "20,001 are blank" in checks(tmp_path, "--thorough")[0]["summary"]
 
 
 def test_a_distributed_job_says_that_the_checks_did_not_run(tmp_path):

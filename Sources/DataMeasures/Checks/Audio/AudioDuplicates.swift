@@ -20,7 +20,7 @@ struct AudioDuplicates: InMemoryCheck {
     private typealias Count = DuplicateCounts<RecordingGroups.Variant>
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
+        guard let groups = data.recordingGroups else { return data.outcomeWithoutRecordings(of: self) }
         let counts = RecordingGroups.Variant.allCases.flatMap { variant in
             data.splits.indices.map { count(data, groups, $0, variant) }
         }
@@ -43,7 +43,7 @@ struct AudioDuplicates: InMemoryCheck {
                 examples: largest.map { example($0, in: worst.split, data) },
                 figures: [table.figure("Duplicate recordings by split", counts)],
                 rows: { data.splits.indices.flatMap { flaggedRows(groups, $0) } },
-                findings: findings))
+                findings: findings, gaps: groups.gaps))
     }
 
     private func flaggedRows(_ groups: RecordingGroups, _ split: Int) -> [FlaggedRow] {

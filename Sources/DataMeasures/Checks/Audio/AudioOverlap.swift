@@ -18,7 +18,7 @@ struct AudioOverlap: InMemoryCheck {
     private typealias Overlap = SplitOverlap<RecordingGroups.Variant>
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let groups = data.recordingGroups else { return .skipped(data.reasonForNoRecordings) }
+        guard let groups = data.recordingGroups else { return data.outcomeWithoutRecordings(of: self) }
         let grouped = Dictionary(
             uniqueKeysWithValues: RecordingGroups.Variant.allCases.map { ($0, Self.grouped(groups.groups($0))) })
         let labels = data.answerColumn.map { data.valueCodes($0) }
@@ -51,7 +51,7 @@ struct AudioOverlap: InMemoryCheck {
                 examples: rows(worst).prefix(data.settings.exampleLimit).map { example($0, worst, groups, data) },
                 figures: [table.figure("Recordings shared between splits", overlaps)],
                 rows: { data.leakedRows(overlaps, rows: rows) { FlaggedRow.Group(groups.similar[$0.from][$1]) } },
-                findings: findings))
+                findings: findings, gaps: groups.gaps))
     }
 
     /// - Parameter groups: The group of each row, by split. A row with a negative group equals no other.
@@ -118,6 +118,14 @@ extension RecordingGroups {
         return short
             + (undecoded == 0
                 ? "" : "; \(Wording.count(undecoded, "recording")) not compared because decoding failed")
+    }
+
+    /// What the checks for duplicate recordings look for, as the subject of a gap.
+    static let subject = "copies of recordings"
+
+    var gaps: [SearchGap] {
+        let rows = SearchGap.Rows(count: undecoded, total: exact.joined().count)
+        return undecoded == 0 ? [] : [SearchGap(subject: Self.subject, cause: .notDecoded, rows: rows)]
     }
 
     /// The description of the matching method in the report.

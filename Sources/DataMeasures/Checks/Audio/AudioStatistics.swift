@@ -42,7 +42,7 @@ struct AudioStatistics: InMemoryCheck {
     }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let recordings = data.recordings else { return .skipped(data.reasonForNoRecordings) }
+        guard let recordings = data.recordings else { return data.outcomeWithoutRecordings(of: self) }
         guard recordings.profiles.contains(where: { $0.contains { $0 != nil } }) || !recordings.failures.isEmpty else {
             return .skipped("no row has a recording")
         }

@@ -39,6 +39,10 @@ struct ReferenceOverlap: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
+        try searchTexts(data).adding(data.gapInMediaOfReference)
+    }
+
+    private func searchTexts(_ data: PartitionedData) throws -> CheckOutcome {
         let reference = data.outline.reference!
         guard !data.textColumns.isEmpty else { return .skipped(data.reasonForNoTexts) }
         let gap = try BenchmarkItems.gap(in: data)

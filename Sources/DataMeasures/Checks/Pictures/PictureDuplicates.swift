@@ -21,7 +21,9 @@ struct PictureDuplicates: InMemoryCheck {
     var thresholds: [Threshold] { [Self.warnSurplus] }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }
+        guard let similar = data.similarPictures else {
+            return data.outcomeWithoutPictures(data.reasonForNoSimilarPictures, subject: SimilarPictures.subject)
+        }
         let splits: [Copies] = data.splits.enumerated().map { ($1, similar.pairs(of: $0, in: $0)) }
         let found = splits.filter { !$0.pairs.isEmpty }.sorted { share($0) > share($1) }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
@@ -35,10 +37,11 @@ struct PictureDuplicates: InMemoryCheck {
                 verdict: found.contains { share($0) >= data[Self.warnSurplus] } ? .warn : .pass,
                 summary: (found.first.map(summary) ?? "no altered copies of images were found within a split")
                     + similar.caveats,
-                values: ["splits": table.values(splits)], examples: shown.map { similar.example($0, in: data) },
+                values: ["splits": table.values(splits), "look_alikes": .integer(similar.lookAlikeCount)],
+                examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar images by split", splits)],
                 rows: { splits.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
-                findings: findings))
+                findings: findings, gaps: similar.gaps))
     }
 
     private func share(_ copies: Copies) -> Double { Double(copies.pairs.count) / Double(copies.split.rowCount) }

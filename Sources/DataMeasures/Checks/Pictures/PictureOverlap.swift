@@ -22,10 +22,14 @@ struct PictureOverlap: InMemoryCheck {
         "leakage.pictures.rows_fail", 0.01,
         "share of a split's rows with an altered copy above which the check fails; look-alikes count a tenth",
         within: 0...1)
-    var thresholds: [Threshold] { [Self.warnShare, Self.failShare] }
+    var thresholds: [Threshold] {
+        [Self.warnShare, Self.failShare, SplitPictures.pixelLimit.threshold, SimilarPictures.comparisonLimit.threshold]
+    }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        guard let similar = data.similarPictures else { return .skipped(data.reasonForNoSimilarPictures) }
+        guard let similar = data.similarPictures else {
+            return data.outcomeWithoutPictures(data.reasonForNoSimilarPictures, subject: SimilarPictures.subject)
+        }
         let overlaps: [Overlap] = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .map { (data.splits[$0.from], data.splits[$0.other], similar.pairs(of: $0.from, in: $0.other)) }
         let found = overlaps.filter { !$0.pairs.isEmpty }
@@ -45,11 +49,12 @@ struct PictureOverlap: InMemoryCheck {
                 summary: (found.isEmpty
                     ? "no altered copies of images were found" : found.map(summary).joined(separator: "; "))
                     + similar.caveats,
-                values: ["pairs": table.values(overlaps)], examples: shown.map { similar.example($0, in: data) },
+                values: ["pairs": table.values(overlaps), "look_alikes": .integer(similar.lookAlikeCount)],
+                examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar images between splits", overlaps)],
                 isRepairable: true,
                 rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
-                findings: findings))
+                findings: findings, gaps: similar.gaps))
     }
 
     private func summary(_ overlap: Overlap) -> String {

@@ -10,9 +10,11 @@ struct PictureStatistics: InMemoryCheck {
     let approach = CheckApproach.search
     let problemTitle = "Faulty images"
     let needs: [MissingInput] = [.pictures]
+    /// Only a version has a gate that leaves out advisory checks, and its images cannot all be missing.
     let traits: Set<CheckTrait> = [.advisory]
     let advice = "Replace the missing, unreadable and blank images, or drop their rows."
-    /// Only a version has a gate that leaves out advisory checks, and its images cannot all be missing.
+
+    private static let subject = "faulty images"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let outcome = decodedPictures(data)
@@ -42,18 +44,24 @@ struct PictureStatistics: InMemoryCheck {
     }
 
     private func decodedPictures(_ data: MeasuredData) -> CheckOutcome {
-        guard let pictures = data.pictures else { return .skipped(data.reasonForNoSimilarPictures) }
-        let byProblem = Dictionary(grouping: pictures.uses.joined(), by: pictures.problem)
+        guard let pictures = data.pictures else {
+            return data.outcomeWithoutPictures(data.reasonForNoSimilarPictures, subject: Self.subject)
+        }
+        let opened = pictures.uses.joined().filter { !pictures.isBeyondLimit($0) }
+        let byProblem = Dictionary(grouping: opened, by: pictures.problem)
         let found: [Affected] = PictureProblem.allCases.compactMap { kind in byProblem[kind].map { (kind, $0) } }
         let faults = found.filter(\.problem.isFault)
-        let total = pictures.uses.joined().count
-        guard byProblem[nil] != nil || !faults.isEmpty else { return .skipped(summary(found, of: total)) }
+        let total = opened.count
+        let summary = summary(found, of: total) + pictures.beyondLimit
+        guard byProblem[nil] != nil || !faults.isEmpty else {
+            return data.outcomeWithoutPictures(summary, subject: Self.subject)
+        }
         // Each kind of problem is shown before any is shown twice.
         let shown = found.flatMap { kind in kind.uses.enumerated().map { (rank: $0, use: $1, problem: kind.problem) } }
             .sorted { $0.rank < $1.rank }.prefix(data.settings.exampleLimit)
         return .measured(
             Measurement(
-                verdict: faults.isEmpty ? .pass : .warn, summary: summary(found, of: total),
+                verdict: faults.isEmpty ? .pass : .warn, summary: summary,
                 values: ["pictures": .integer(total), "problems": table.values(found)],
                 examples: shown.map { _, use, problem in
                     .object(
@@ -72,7 +80,7 @@ struct PictureStatistics: InMemoryCheck {
                 },
                 findings: faults.map {
                     data.finding(.warn, .init(rows: $0.uses.count, of: total), kind: $0.problem.rawValue)
-                }))
+                }, gaps: pictures.gaps(subject: Self.subject)))
     }
 
     private func summary(_ found: [Affected], of total: Int) -> String {

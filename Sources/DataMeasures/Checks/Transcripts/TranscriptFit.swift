@@ -34,7 +34,9 @@ struct TranscriptFit: InMemoryCheck {
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let heard = data.settings.heard ?? (data.outline.hasRecordings ? HeardTexts(foundIn: data.input) : nil)
-        guard heard != nil || data.recordings?.hasProfiles == true else { return .skipped(data.reasonForNoRecordings) }
+        guard heard != nil || data.recordings?.hasProfiles == true else {
+            return data.outcomeWithoutRecordings(of: self)
+        }
         guard let text = data.roles.text?.column else { return .missingInput(.texts) }
         let files = TranscribedRow.byFile(data, text: text, heard: heard)
         let rows = files.joined().filter { $0.spoken != nil && ($0.seconds != nil || $0.heard != nil) }
