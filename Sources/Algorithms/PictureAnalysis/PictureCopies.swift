@@ -57,6 +57,11 @@ package struct PictureCopies {
         return Set(neighbours.map { groups[$0.index] }).subtracting([groups[own]]).count <= rivalRank / 2
     }
 
+    /// Returns how many times more bits than a copy the rival must differ in.
+    ///
+    /// Rivals come nearer as a collection grows, so the margin falls from 2 to 1.5 at 50,000 pictures.
+    private static func bitMargin(pictureCount: Int) -> Float { max(1.5, 2 - Float(pictureCount) / 100_000) }
+
     /// Returns the pairs that stand out from chance, nearest first.
     private static func candidates(
         of originals: [Int], neighbours: [[HashIndex.Neighbour]], hashes: [PictureHash]
@@ -67,7 +72,7 @@ package struct PictureCopies {
                     original: original, copy: copy, rival: rival(among: neighbours[original]),
                     copysRival: rival(among: neighbours[copy.index]),
                     isPlain: hashes[original].isPlain || hashes[copy.index].isPlain)
-            }.filter(\.standsOut)
+            }.filter { $0.standsOut(by: bitMargin(pictureCount: hashes.count)) }
         }.sorted { $0.copy.distance < $1.copy.distance }
     }
 
@@ -91,8 +96,8 @@ private struct Candidate {
     /// The limits of `PixelDifference`. JPEG of quality 50 stays within the loose ones even at 32 × 32 pixels.
     private static let loose: (typical: Float, largest: Float) = (0.2, 1.1)
     private static let strict: (largest: Float, colour: Float) = (0.45, 16)
-    /// How many times more than a copy the rival must differ.
-    private static let margin: (bits: Int, pixels: Float) = (2, 4)
+    /// How many times more than a copy the rival must differ in its pixels.
+    private static let pixelMargin: Float = 4
     /// Detailed pictures are not this near by chance, so their rival is just one more copy.
     private static let maxEvidentDistance = 8
 
@@ -102,9 +107,10 @@ private struct Candidate {
     let copysRival: HashIndex.Neighbour?
     let isPlain: Bool
 
-    var standsOut: Bool {
+    func standsOut(by bitMargin: Float) -> Bool {
         let chance = min(rival?.distance ?? .max, copysRival?.distance ?? .max)
-        return isEvident || copy.distance <= PictureHash.maxDistance && Self.margin.bits * copy.distance < chance
+        return isEvident
+            || copy.distance <= PictureHash.maxDistance && bitMargin * Float(copy.distance) < Float(chance)
     }
 
     private var isEvident: Bool { !isPlain && copy.distance <= Self.maxEvidentDistance }
@@ -122,7 +128,7 @@ private struct Candidate {
         if isDistinctive, Self.isLoose(found), 2 * found.typical <= original.detail { return true }
         guard Self.isStrict(found) else { return false }
         guard !isEvident, let rival, let lookAlike = picture(rival.index) else { return true }
-        return Self.margin.pixels * found.largest < PixelDifference(original, lookAlike, view: rival.view).largest
+        return Self.pixelMargin * found.largest < PixelDifference(original, lookAlike, view: rival.view).largest
     }
 
     private static func isLoose(_ found: PixelDifference) -> Bool {

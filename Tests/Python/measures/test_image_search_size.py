@@ -104,7 +104,8 @@ def test_comparison_limit_is_named(tmp_path):
 def test_join_similar_ignores_the_limits(tmp_path):
     train = scenes(60)
     data = written(tmp_path, train=train, test=[ImageOps.mirror(image) for image in train[-3:]] + scenes(90)[60:])
-    run(data, *limited(tmp_path, max_pixels=1, max_comparisons=1), "--write-clean", tmp_path / "clean", "--join-similar")
+    limits = limited(tmp_path, max_pixels=1, max_comparisons=1)
+    run(data, *limits, "--write-clean", tmp_path / "clean", "--join-similar")
     assert not checks(tmp_path / "clean")[2]["examples"]
 
 
