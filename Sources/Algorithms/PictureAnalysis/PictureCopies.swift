@@ -59,8 +59,8 @@ package struct PictureCopies {
 
     /// Returns how many times more bits than a copy the rival must differ in.
     ///
-    /// Rivals come nearer as a collection grows, so the margin falls from 2 to 1.5 at 50,000 pictures.
-    private static func bitMargin(pictureCount: Int) -> Float { max(1.5, 2 - Float(pictureCount) / 100_000) }
+    /// Rivals come nearer as a collection grows, so the margin falls in two steps, from 2 to 1.5 at 50,000 pictures.
+    private static func bitMargin(pictureCount: Int) -> Float { max(1.5, 2 - Float(pictureCount / 25_000) / 4) }
 
     /// Returns the pairs that stand out from chance, nearest first.
     private static func candidates(
