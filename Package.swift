@@ -259,7 +259,7 @@ let package = Package(
             isComputeHeavy: true),
         .module("Algorithms/Statistics", uses: ["CoreAlgorithms", "QuorumCore"], isComputeHeavy: true),
         .module("Algorithms/AudioFeatures", uses: ["CFLAC", "CSndfile", "CSoxr"], isComputeHeavy: true),
-        .module("Algorithms/PictureAnalysis", uses: ["CoreAlgorithms", "QuorumCore"], isComputeHeavy: true),
+        .module("Algorithms/PictureAnalysis", uses: ["CoreAlgorithms"], isComputeHeavy: true),
         .module(
             "Algorithms/MapReduce",
             uses: ["CBOR", "CoreAlgorithms", "DurableFiles", "QuorumCore"],

@@ -136,8 +136,7 @@ extension GateResult.Check {
     fileprivate init?(_ result: CheckResult) {
         guard let verdict = GateResult.Verdict(rawValue: result.verdict.rawValue) else { return nil }
         if let omissions = result.omissions {
-            let summary =
-                (verdict == .skipped ? "" : "\(result.summary); ") + "not searched, to save time: \(omissions)"
+            let summary = (verdict == .skipped ? "" : "\(result.summary). ") + omissions.dropLast()
             self.init(id: result.id, verdict: verdict == .fail ? .fail : .warn, summary: summary)
             return
         }

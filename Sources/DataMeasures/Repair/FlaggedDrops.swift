@@ -49,9 +49,7 @@ struct FlaggedDrops {
             guard !check.findings.contains(where: { $0.kind == BrokenRule.untestedKind }) else {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
             }
-            warnings += check.gaps.map {
-                "--drop: \(check.id) did not look for \($0.phrase); add \(option: .thorough) to search everything"
-            }
+            warnings += check.gaps.sentences().map { "--drop \(check.id): \($0)" }
             guard !listed.contains(check.id), names.contains(check.id) else { continue }
             warnings.append(
                 "--drop: \(check.id) " + (check.verdict == .skipped ? "did not run: \(check.summary)" : "flags no rows")

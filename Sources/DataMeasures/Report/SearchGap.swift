@@ -38,29 +38,38 @@ struct SearchGap: Codable, Equatable, Sendable {
     }
 }
 
-extension CheckResult {
-    /// What the check has not searched, as the headline lists it. Nil if it has no gap.
-    package var omissions: String? { gaps.isEmpty ? nil : gaps.map(\.phrase).joined(separator: "; ") }
-}
-
-extension Report {
-    /// Whether a search for copies across splits has left rows out, so that a leak may be larger than was found.
-    var hasGapInLeakSearch: Bool { checks.contains { $0.traits.contains(.findsCopies) && !$0.gaps.isEmpty } }
-
-    /// Returns a sentence for each cause of gaps, which says what was not searched and how to search it.
-    var sentencesOnGaps: [String] {
+extension [SearchGap] {
+    /// Returns a sentence for each cause, which says what was not searched.
+    ///
+    /// - Parameter suggestsOption: Whether the reader can run the search again with `--thorough`.
+    func sentences(suggestsOption: Bool = true) -> [String] {
         SearchGap.Cause.allCases.compactMap { cause in
             var seen: Set<String> = []
-            let phrases = checks.flatMap(\.gaps).filter { $0.cause == cause }.map(\.phrase)
-                .filter { seen.insert($0).inserted }
+            let phrases = filter { $0.cause == cause }.map(\.phrase).filter { seen.insert($0).inserted }
             guard !phrases.isEmpty else { return nil }
             let list = phrases.joined(separator: "; ")
             return switch cause {
-            case .size: "Not searched, to save time: \(list). Add \(option: .thorough) to search everything."
+            case .size:
+                "Not searched, to save time: \(list)."
+                    + (suggestsOption ? " Add \(option: .thorough) to search everything." : "")
             case .distributedJob: "Not searched in a distributed job: \(list)."
             case .notDecoded: "Not searched, because files could not be decoded here: \(list)."
             case .reference: "Not searched: \(list). To search them, pass the reference as the test split."
             }
         }
     }
+}
+
+extension CheckResult {
+    /// Sentences on what the check has not searched, for a command without `--thorough`. Nil if it has no gap.
+    package var omissions: String? {
+        gaps.isEmpty ? nil : gaps.sentences(suggestsOption: false).joined(separator: " ")
+    }
+}
+
+extension Report {
+    /// Whether a search for copies across splits has left rows out, so that a leak may be larger than was found.
+    var hasGapInLeakSearch: Bool { checks.contains { $0.traits.contains(.findsCopies) && !$0.gaps.isEmpty } }
+
+    var sentencesOnGaps: [String] { checks.flatMap(\.gaps).sentences() }
 }

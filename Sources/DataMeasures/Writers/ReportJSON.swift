@@ -89,6 +89,7 @@ extension Report {
                 }),
             "reading": reading.value,
             "settings": settings,
+            "not_searched": .list(sentencesOnGaps.map { .text($0) }),
             "problems": .list(problems.map(\.value)),
             "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),

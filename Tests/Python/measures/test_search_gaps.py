@@ -47,7 +47,7 @@ def test_python_and_the_pages_name_a_gap():
     report = quorum_data.measure(**splits, checks="leakage.exact_overlap", thresholds=LOWERED)
     assert [gap["cause"] for gap in report["leakage.exact_overlap"].not_searched] == ["size"]
     for shown in (repr(report).splitlines()[0], report._repr_html_()):
-        assert "Not searched, to save time: some rounded copies. Pass thorough=True" in shown
+        assert "Not searched, to save time: some rounded copies. Add thorough=True" in shown
     complete = quorum_data.measure(**splits, checks="leakage.exact_overlap")
     assert "Not searched" not in repr(complete)
     names = "(checks, report) => checks.incompleteSearches(report).map(({ id }) => id)"

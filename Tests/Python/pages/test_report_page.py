@@ -76,7 +76,7 @@ def test_a_search_that_left_rows_out_is_named_below_the_headline(site, new_page)
     log_in(page, "lead", f"/projects/{project.id}/report?version=v1")
     heading = page.get_by_role("heading", level=1)
     expect(heading).to_contain_text("Not everything was searched. No problem was found in what was searched.")
-    expect(page.locator("#status")).to_contain_text(re.compile("did not search all rows: .*Outliers"))
+    expect(page.locator("#status")).to_contain_text(re.compile("did not search everything: .*Outliers"))
 
 
 def test_a_manager_accepts_a_problem_and_reopens_it(site, new_page):

@@ -15,10 +15,6 @@ from ._problem import Problem, quoted_lines, read_problem
 from ._types import FrameT, StrPath, Verdict
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
-_GAP_SENTENCES = {
-    "size": "Not searched, to save time: {}. Pass thorough=True to search everything.",
-    "distributed_job": "Not searched in a distributed job: {}.",
-}
 
 
 class Report(Generic[FrameT]):
@@ -31,6 +27,7 @@ class Report(Generic[FrameT]):
         passed: Whether the data passes the gate.
         failures: The reason for each check that fails the gate, by its name.
         problems: What is wrong and not accepted, the worst first.
+        not_searched: Sentences on what the searches have left out, if anything.
         notes: What was compared, and what was inferred about the data.
         reading: The files that were `read` and `left_out`, the `rewritten` cells and the columns' `roles`.
         shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
@@ -62,6 +59,7 @@ class Report(Generic[FrameT]):
             for failure in document["gate"]["failures"]
         }
         self.problems: list[Problem] = [read_problem(entry) for entry in document.get("problems", [])]
+        self.not_searched: list[str] = document.get("not_searched", [])
         self.notes: list[str] = document["notes"]
         self.reading: dict[str, Any] = document["reading"]
         self.shape: str = document["settings"]["examples"]["shape"]
@@ -194,18 +192,7 @@ class Report(Generic[FrameT]):
         counts = Counter(check.verdict for check in self)
         checks = ", ".join(f"{counts[verdict]} {outcome}" for verdict, outcome in _OUTCOMES.items() if counts[verdict])
         rows = ", ".join(f"{split} {count:,}" for split, count in self.splits.items())
-        return " ".join([f"Checks: {checks or 'none'}. Rows: {rows}.", *self._gap_sentences()])
-
-    def _gap_sentences(self) -> Iterator[str]:
-        for cause, sentence in _GAP_SENTENCES.items():
-            phrases = dict.fromkeys(
-                gap["subject"] + ("" if gap["rows"] is None else f" in {gap['rows']:,} of {gap['of_rows']:,} rows")
-                for check in self
-                for gap in check.not_searched
-                if gap["cause"] == cause
-            )
-            if phrases:
-                yield sentence.format("; ".join(phrases))
+        return " ".join([f"Checks: {checks or 'none'}. Rows: {rows}.", *self.not_searched])
 
     def _reading_notes(self) -> list[str]:
         lines = [line for line in self.reading["summary"] if line["heading"] != "Read" or not self._has_frames]

@@ -9,7 +9,7 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
  *   findings?: Finding[], missing?: string | null, traits?: string[],
- *   not_searched?: {rows: number | null, of_rows: number | null}[]}} Check
+ *   not_searched?: {cause: string, rows: number | null, of_rows: number | null}[]}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
  *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
@@ -138,7 +138,7 @@ export function isTooSmall({ inputs }) {
 }
 
 /**
- * The searches that have left out some rows, or all, because of the data's size.
+ * The searches that have left out some rows, or all.
  *
  * @param {Report} report
  */
@@ -148,7 +148,7 @@ export function incompleteSearches({ checks }) {
 
 /** @param {Check} check one that was skipped */
 export function reasonForSkipping({ missing, not_searched: gaps }) {
-  if (gaps?.length) return t("report.too-large");
+  if (gaps?.length) return t("report.not-searched");
   return t(hasMessage(`report.lacks.${missing}`) ? `report.lacks.${missing}` : "report.lacks.data");
 }
 

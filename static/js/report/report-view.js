@@ -69,9 +69,12 @@ export function showVerdict(heading, report, files = "uploaded") {
  */
 export function reportSummary(report, subject) {
   const gap = leakageGap(report);
-  const incomplete = incompleteSearches(report).map(({ id }) => describeCheck(id, "name"));
+  const incomplete = incompleteSearches(report);
+  const names = incomplete.map(({ id }) => describeCheck(id, "name"));
+  const isTooLarge = incomplete.some((check) => check.not_searched?.some(({ cause }) => cause === "size"));
   return [
-    incomplete.length > 0 && t("report.gap.not-searched", { checks: formatList(incomplete) }),
+    incomplete.length > 0 && t("report.gap.not-searched", { checks: formatList(names) }),
+    isTooLarge && t("report.gap.too-large"),
     gap && t(gap === "one-split" ? `report.gap.one-split.${subject}` : `report.gap.${gap}`),
     isTooSmall(report) && fitnessOf(report) !== "fail" && t("report.gap.small", { minimum: MIN_EXAMPLES }),
     report.settings_file && t("report.settings-used", { name: report.settings_file }),

@@ -47,6 +47,6 @@ extension CleanPlan {
     }
 
     private func warnings(of gap: SearchGap?) -> [String] {
-        gap.map { ["cleaning did not look for \($0.phrase); add \(option: .thorough) to search everything"] } ?? []
+        gap.map { [$0].sentences() } ?? []
     }
 }
