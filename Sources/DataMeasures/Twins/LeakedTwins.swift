@@ -17,6 +17,8 @@ struct LeakedTwins {
     /// So many of a split's rows may be listed by chance, for the sake of the copies that are altered most. Texts that
     /// stand alone may be more, because those of training are often copies too.
     private static let maxChanceShare = (any: 0.01, loneTexts: 0.035)
+    /// In a small split, one or two rows are over any share.
+    private static let minLoneTwins = 2.0
 
     let split: Int
     let searchedCount: Int
@@ -41,55 +43,53 @@ struct LeakedTwins {
     ) {
         (self.split, searchedCount, uncoveredCount) = (split, rows.count, rows.uncoveredCount)
         let minRows = data[Self.minShare] * Double(rows.count)
-        func judge(_ test: TwinExcess) -> Verdict {
-            guard test.excess >= minRows else {
-                let isCertain = test.z >= data[Self.failZ] && Double(test.found) >= 2 * test.expected
-                return Verdict(warns: isCertain && data.settings.thresholds[Self.minShare.name] == nil)
-            }
-            return Verdict(fails: test.z >= data[Self.failZ], warns: test.z >= data[Self.warnZ])
+        func count(at levels: [TwinLevel]) -> TwinCount { TwinCount(of: rows, controls: controls, at: levels) }
+        /// Returns 0 unless there are enough such twins for an alarm.
+        func loneCount(at levels: [TwinLevel]) -> Int {
+            let count = trustsLoneTwins ? rows.count(at: levels) : 0
+            return Double(count) > max(minRows, Self.minLoneTwins) ? count : 0
         }
-        func count(_ levels: [TwinLevel]) -> Int {
-            let count = rows.twins(at: levels).count
-            return trustsLoneTwins && Double(count) > max(minRows, 2) ? count : 0
+        let tests = levels.tested.map { level in
+            let test = TwinExcess(of: rows, over: controls, at: level)
+            return (count: test.count, z: test.z, verdict: Self.verdict(of: test, minRows: minRows, in: data))
         }
-        let tests = levels.tested.map { TwinExcess(of: rows, over: controls, at: [$0]) }
-        let strongest = tests.max { (judge($0), $0.z) < (judge($1), $1.z) }!
-        let telling = levels.telling(in: rows)
-        let (evidentCount, tellingCount) = (count(levels.evident), count(telling))
-        verdict = max(judge(strongest), Verdict(fails: evidentCount > 0, warns: tellingCount > 0))
+        let strongest = tests.max { ($0.verdict, $0.z) < ($1.verdict, $1.z) }!
+        let telling = trustsLoneTwins ? levels.telling(in: rows) : []
+        let (evidentCount, tellingCount) = (loneCount(at: levels.evident), loneCount(at: telling))
+        verdict = max(strongest.verdict, Verdict(fails: evidentCount > 0, warns: tellingCount > 0))
         z = strongest.z
 
-        let exceedsChance = judge(strongest) > .pass
-        var listed = (exceedsChance ? strongest.levels : []) + (trustsLoneTwins ? telling : [])
-        if verdict > .pass {
-            let significant = tests.filter { $0.z >= data[Self.warnZ] }.sorted { $0.z > $1.z }.flatMap(\.levels)
-            listed = Self.widening(listed, by: significant, upTo: Self.maxChanceShare.any, rows, controls: controls)
-            let lone = exceedsChance ? [0.6, 0.5].flatMap(levels.lone) : []
-            listed = Self.widening(listed, by: lone, upTo: Self.maxChanceShare.loneTexts, rows, controls: controls)
-        }
-        let summary = TwinExcess(of: rows, over: controls, at: verdict > .pass ? listed : [levels.guaranteed])
-        (found, expected) = (summary.found, summary.expected)
-        hasDuplicatesInTraining = tellingCount > 0 && 2 * summary.expected > Double(summary.found)
-        twins = verdict > .pass ? rows.twins(at: listed).sortedForReport() : []
-        let excess = max(summary.excess, exceedsChance ? strongest.excess : 0)
-        leakedCount = verdict > .pass ? max(Int(excess.rounded()), evidentCount, tellingCount) : 0
-    }
-
-    /// Adds each further level whose new twins are mostly in excess, or that lists few rows by chance.
-    private static func widening(
-        _ levels: [TwinLevel], by further: [TwinLevel], upTo maxChanceShare: Double, _ rows: SearchedRows,
-        controls: SearchedRows
-    ) -> [TwinLevel] {
-        var listed = TwinExcess(of: rows, over: controls, at: levels)
-        for level in further {
-            let wider = TwinExcess(of: rows, over: controls, at: listed.levels + [level])
-            let isMostlyExcess = Double(wider.found - listed.found) >= 2 * (wider.expected - listed.expected) + 2
-            if isMostlyExcess || wider.expected - listed.expected < 1
-                || wider.expected <= maxChanceShare * Double(rows.count)
-            {
-                listed = wider
+        var listed = count(at: verdict > .pass ? telling : [levels.guaranteed])
+        if strongest.verdict > .pass {
+            listed = strongest.count.union(listed)
+            for test in tests.sorted(by: { $0.z > $1.z }) where test.z >= data[Self.warnZ] {
+                listed.widen(by: test.count, maxExpected: Self.maxChanceShare.any * Double(rows.count))
+            }
+            for level in [0.6, 0.5].flatMap(levels.lone) {
+                listed.widen(by: count(at: [level]), maxExpected: Self.maxChanceShare.loneTexts * Double(rows.count))
             }
         }
-        return listed.levels
+        (found, expected) = (listed.found, listed.expected)
+        hasDuplicatesInTraining = tellingCount > 0 && 2 * expected > Double(found)
+        twins = verdict > .pass ? rows.twins(at: listed.levels).sortedForReport() : []
+        let excess = max(listed.excess, strongest.verdict > .pass ? strongest.count.excess : 0)
+        leakedCount = verdict > .pass ? max(Int(excess.rounded()), tellingCount) : 0
+    }
+
+    private static func verdict(of test: TwinExcess, minRows: Double, in data: some MeasurementContext) -> Verdict {
+        if test.count.excess >= minRows { return Verdict(fails: test.z >= data[failZ], warns: test.z >= data[warnZ]) }
+        let isCertain = test.z >= data[failZ] && test.count.excess >= test.count.expected
+        return Verdict(warns: isCertain && data.settings.thresholds[minShare.name] == nil)
+    }
+}
+
+extension TwinCount {
+    /// Adds further levels if their new twins are mostly in excess, or if few rows are then listed by chance.
+    fileprivate mutating func widen(by further: TwinCount, maxExpected: Double) {
+        let wider = union(further)
+        let newByChance = wider.expected - expected
+        if Double(wider.found - found) >= 2 * (newByChance + 1) || newByChance < 1 || wider.expected <= maxExpected {
+            self = wider
+        }
     }
 }

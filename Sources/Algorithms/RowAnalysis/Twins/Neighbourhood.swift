@@ -35,9 +35,12 @@ struct Neighbourhood: BitwiseCopyable, Sendable {
     /// A column in which the first row by exact differences differs.
     private(set) var editedColumn = -1
 
+    var isEmpty: Bool { equalCount == 0 && TwinRanking.allCases.allSatisfy { !self[$0].exists } }
+
     subscript(ranking: TwinRanking) -> Neighbour { best[ranking.rawValue] }
 
     /// Returns the distance of the row that is nearest but so many, if there is one. That can be up to four.
+    @inline(__always)
     func distance(afterNearest count: Int) -> Int? {
         nearestKeys[count] == .max ? nil : Neighbour(key: nearestKeys[count], row: 0).distance
     }

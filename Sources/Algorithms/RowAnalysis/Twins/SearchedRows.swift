@@ -53,6 +53,23 @@ package struct SearchedRows: Mergeable, Sendable {
     /// Corrects the result for queries that were streamed too, and so have found themselves.
     package mutating func removeOwnRows() {
         for index in rows.elements.indices { rows.elements[index].neighbourhood.removeOwnRow() }
+        rows.elements.removeAll { $0.neighbourhood.isEmpty }
+    }
+
+    /// Returns the number of rows that have a twin at one of the levels.
+    package func count(at levels: [TwinLevel]) -> Int { hasTwin(at: levels).count { $0 } }
+
+    /// Returns for each of `rows` whether it has a twin at one of the levels.
+    func hasTwin(at levels: [TwinLevel]) -> [Bool] {
+        var hasTwin = [Bool](repeating: false, count: rows.elements.count)
+        rows.elements.withUnsafeBufferPointer { rows in
+            for level in levels {
+                for index in rows.indices where level.hasTwin(rows[index], farDistance: farDistance) {
+                    hasTwin[index] = true
+                }
+            }
+        }
+        return hasTwin
     }
 
     /// Returns each row that has a twin at one of the levels, with the twin of the first such level.

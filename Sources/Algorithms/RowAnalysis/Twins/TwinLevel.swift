@@ -53,18 +53,37 @@ package struct TwinLevel: Sendable {
         return level
     }
 
-    func twin(of row: SearchedRows.Row, farDistance: Int) -> Twin? {
+    @inline(__always)
+    func hasTwin(_ row: SearchedRows.Row, farDistance: Int) -> Bool {
+        hasEqualTwin(row) || hasAlteredTwin(row, farDistance: farDistance)
+    }
+
+    @inline(__always)
+    private func hasEqualTwin(_ row: SearchedRows.Row) -> Bool { countsEqualRows && row.neighbourhood.equalCount > 0 }
+
+    @inline(__always)
+    private func hasAlteredTwin(_ row: SearchedRows.Row, farDistance: Int) -> Bool {
         let neighbour = row.neighbourhood[ranking]
-        let yardstick =
-            Double(row.neighbourhood.distance(afterNearest: skippedNeighbours) ?? farDistance) + Self.rounding
-        let closeness = (Double(neighbour.distance) + Self.rounding) / yardstick
+        guard neighbour.exists, neighbour.rank <= maxRank else { return false }
+        let yardstick = yardstick(of: row, farDistance: farDistance)
         // For texts of the same length, this is the number of their shared pairs.
         let sharedPairs = row.size * (TextMatcher.maxDistance - neighbour.distance) / TextMatcher.maxDistance
-        let isTwin =
-            neighbour.exists && neighbour.rank <= maxRank && closeness <= maxCloseness
+        return Double(neighbour.distance) + Self.rounding <= maxCloseness * yardstick
             && yardstick >= minIsolation * Double(farDistance) && (minSharedPairs == 0 || sharedPairs >= minSharedPairs)
-        let isEqual = countsEqualRows && row.neighbourhood.equalCount > 0
+    }
+
+    /// Returns the distance of the row that a twin is compared with.
+    @inline(__always)
+    private func yardstick(of row: SearchedRows.Row, farDistance: Int) -> Double {
+        Double(row.neighbourhood.distance(afterNearest: skippedNeighbours) ?? farDistance) + Self.rounding
+    }
+
+    func twin(of row: SearchedRows.Row, farDistance: Int) -> Twin? {
+        let (isEqual, isTwin) = (hasEqualTwin(row), hasAlteredTwin(row, farDistance: farDistance))
         guard isTwin || isEqual else { return nil }
+        let neighbour = row.neighbourhood[ranking]
+        let yardstick = yardstick(of: row, farDistance: farDistance)
+        let closeness = (Double(neighbour.distance) + Self.rounding) / yardstick
         var radius = TwinRadius()
         if isTwin {
             radius[ranking] = ranking == .distance ? Int(min(Double(maxRank), maxCloseness * yardstick)) : maxRank

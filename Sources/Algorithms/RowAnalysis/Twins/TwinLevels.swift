@@ -56,7 +56,7 @@ package struct TwinLevels: Sendable {
                 .similarity(minSimilarity, sharedPairs: Self.minPairsOfOnlyTwin).alone(withinCloseness: 0.45),
             ]
         }
-        func count(_ level: TwinLevel) -> Int { rows.twins(at: [level]).count }
+        func count(_ level: TwinLevel) -> Int { rows.count(at: [level]) }
         let allCount = count(guaranteed)
         let limit = (0..<min(2, maxDifferences)).last { limit in
             let level = TwinLevel.atMost(limit, .differences)
