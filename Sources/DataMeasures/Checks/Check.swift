@@ -72,8 +72,8 @@ struct Measurement: Codable {
     var summary: String
     /// What is wrong, if the summary says more than that.
     var statement: String?
-    /// A sentence that a problem keeps when it joins this finding with those of other checks.
-    var detail: String?
+    /// By the first split of a finding, a sentence that a problem keeps when it joins the findings of several checks.
+    var details: [String: String] = [:]
     /// Sentences for the report's notes, which readers see even if the check passes.
     var notes: [String] = []
     /// Replaces the check's advice, where the finding allows a more specific one.
@@ -106,7 +106,7 @@ struct Measurement: Codable {
     var gaps: [SearchGap] = []
 
     private enum CodingKeys: CodingKey {
-        case verdict, isMinor, summary, statement, detail, notes, advice, problemTitle, values, examples, figures,
+        case verdict, isMinor, summary, statement, details, notes, advice, problemTitle, values, examples, figures,
             extent,
             possibleCauses, columns, isRepairable, findings, clauses, gaps
     }
@@ -167,7 +167,7 @@ extension NamedCheck {
                 repair: measurement.isRepairable && measurement.verdict > .pass ? .solves : .leaves,
                 findings: measurement.findings.completed(for: measurement.verdict), clauses: measurement.clauses,
                 isMinor: measurement.isMinor,
-                statement: measurement.statement, detail: measurement.detail, notes: measurement.notes,
+                statement: measurement.statement, details: measurement.details, notes: measurement.notes,
                 gaps: measurement.gaps)
         }
     }

@@ -122,7 +122,7 @@ extension Report {
                 "\(Wording.count(rows)) of the \(Wording.count(total)) \(inputs.count > 1 ? splits[0] + " " : "")rows \(rows == 1 ? "has" : "have") \(fault) \(place)."
             if !copies.isEmpty {
                 problem.details = [Wording.series(copies.map { $0.member.check.likeness!.phrase(rows: $0.rows) }) + "."]
-                problem.details += copies.compactMap(\.member.check.detail).map(sentence)
+                problem.details += copies.compactMap { $0.member.check.details[splits[0]] }.map(sentence)
             }
             problem.advice =
                 splits.count > 1

@@ -114,7 +114,7 @@ public struct CheckResult: Equatable, Sendable {
     var clauses: [Clause] = []
     var isMinor = false
     var statement: String?
-    var detail: String?
+    var details: [String: String] = [:]
     var notes: [String] = []
     var gaps: [SearchGap] = []
     var problemTitle: String?

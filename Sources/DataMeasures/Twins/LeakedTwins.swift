@@ -19,7 +19,11 @@ struct LeakedTwins {
     private static let maxChanceShare = (any: 0.01, loneTexts: 0.035)
     /// In a small split, one or two rows are over any share.
     private static let minLoneTwins = 2.0
+    /// The less certain a kind of twin is, the more times `minShare` of the rows must have one.
+    private static let shareFactors = (strong: 5.0, clustered: 10.0)
 
+    /// The search that has found the twins.
+    let plan: TwinPlan
     let split: Int
     let searchedCount: Int
     let uncoveredCount: Int
@@ -33,33 +37,43 @@ struct LeakedTwins {
     let z: Double
     /// Whether `expected` is high because training has twins that stand alone too.
     let hasDuplicatesInTraining: Bool
+    /// Whether many rows have whole clusters of twins, so that dropping those would take much of training.
+    let isClustered: Bool
     /// The number of rows that have leaked.
     let leakedCount: Int
 
-    /// - Parameter trustsLoneTwins: False if different examples share most of their text by design.
+    /// - Parameter trustsLoneTwins: False if different examples share most of what is compared by design.
     init(
-        split: Int, _ rows: SearchedRows, controls: SearchedRows, levels: TwinLevels, trustsLoneTwins: Bool,
+        split: Int, _ rows: SearchedRows, controls: SearchedRows, foundBy plan: TwinPlan, trustsLoneTwins: Bool,
         in data: some MeasurementContext
     ) {
-        (self.split, searchedCount, uncoveredCount) = (split, rows.count, rows.uncoveredCount)
+        (self.plan, self.split, searchedCount, uncoveredCount) = (plan, split, rows.count, rows.uncoveredCount)
+        let levels = plan.space.levels
         let minRows = data[Self.minShare] * Double(rows.count)
         func count(at levels: [TwinLevel]) -> TwinCount { TwinCount(of: rows, controls: controls, at: levels) }
         /// Returns 0 unless there are enough such twins for an alarm.
-        func loneCount(at levels: [TwinLevel]) -> Int {
+        func alarmingCount(at levels: [TwinLevel], shareFactor: Double = 1) -> Int {
             let count = trustsLoneTwins ? rows.count(at: levels) : 0
-            return Double(count) > max(minRows, Self.minLoneTwins) ? count : 0
+            return Double(count) > max(shareFactor * minRows, Self.minLoneTwins) ? count : 0
         }
         let tests = levels.tested.map { level in
             let test = TwinExcess(of: rows, over: controls, at: level)
             return (count: test.count, z: test.z, verdict: Self.verdict(of: test, minRows: minRows, in: data))
         }
         let strongest = tests.max { ($0.verdict, $0.z) < ($1.verdict, $1.z) }!
-        let telling = trustsLoneTwins ? levels.telling(in: rows) : []
-        let (evidentCount, tellingCount) = (loneCount(at: levels.evident), loneCount(at: telling))
-        verdict = max(strongest.verdict, Verdict(fails: evidentCount > 0, warns: tellingCount > 0))
+        let unexplained = levels.unexplained(in: rows)
+        let fails =
+            alarmingCount(at: unexplained.evident) > 0
+            || alarmingCount(at: unexplained.strong, shareFactor: Self.shareFactors.strong) > 0
+        let lone = trustsLoneTwins ? unexplained.telling + unexplained.strong : []
+        let clusteredCount = alarmingCount(at: unexplained.clustered, shareFactor: Self.shareFactors.clustered)
+        isClustered = clusteredCount > 2 * rows.count(at: lone) && Double(clusteredCount) > 2 * strongest.count.excess
+        let certain = lone + (isClustered || fails ? unexplained.clustered : [])
+        let certainCount = alarmingCount(at: isClustered ? certain : lone)
+        verdict = max(strongest.verdict, Verdict(fails: fails, warns: certainCount > 0))
         z = strongest.z
 
-        var listed = count(at: verdict > .pass ? telling : [levels.guaranteed])
+        var listed = count(at: verdict > .pass ? certain : [levels.guaranteed])
         if strongest.verdict > .pass {
             listed = strongest.count.union(listed)
             for test in tests.sorted(by: { $0.z > $1.z }) where test.z >= data[Self.warnZ] {
@@ -70,10 +84,15 @@ struct LeakedTwins {
             }
         }
         (found, expected) = (listed.found, listed.expected)
-        hasDuplicatesInTraining = tellingCount > 0 && 2 * expected > Double(found)
+        hasDuplicatesInTraining = certainCount > 0 && 2 * expected > Double(found)
         twins = verdict > .pass ? rows.twins(at: listed.levels).sortedForReport() : []
         let excess = max(listed.excess, strongest.verdict > .pass ? strongest.count.excess : 0)
-        leakedCount = verdict > .pass ? max(Int(excess.rounded()), tellingCount) : 0
+        leakedCount = verdict > .pass ? max(Int(excess.rounded()), certainCount) : 0
+    }
+
+    /// Returns each set of equal leaked rows, with all of its twins in training.
+    func families(in whole: MeasuredData) -> [(rows: [Int], twins: [Int])] {
+        plan.families(of: twins.sorted { $0.row < $1.row }, in: split, whole)
     }
 
     private static func verdict(of test: TwinExcess, minRows: Double, in data: some MeasurementContext) -> Verdict {

@@ -22,8 +22,8 @@ struct TwinPlan {
             "word pairs or cells of the rows that are searched for, times those of the rows that are searched,")
     }
 
+    let space: TwinSpace
     private let data: PartitionedData
-    private let space: TwinSpace
     private let name: String
     private let splits: [Int]
     private let streamed: Int

@@ -23,6 +23,8 @@ struct TwinSpace: Codable {
     static let minRows = 100
     /// With this many columns of names and codes, a table is compared by its cells even if it has no features.
     private static let minCodeColumns = 3
+    /// With this many features, the columns beside a text are compared too.
+    private static let minFeaturesBesideText = 4
 
     let content: Content
     let encoder: TwinEncoder
@@ -33,8 +35,7 @@ struct TwinSpace: Codable {
     var columnNames: [String] { if case .columns(let columns) = content { columns.map(\.name) } else { [] } }
 
     /// Returns nil if there is nothing to compare.
-    fileprivate init?(learningFrom sample: ModelSample, scope: SimilarityScope?) {
-        let content = Self.content(of: sample, scope: scope)
+    fileprivate init?(_ content: Content, learningFrom sample: ModelSample) {
         if case .columns(let columns) = content, columns.isEmpty { return nil }
         let splits = sample.data.splits.indices.map { split in
             (
@@ -48,22 +49,25 @@ struct TwinSpace: Codable {
 
     func source(in part: MeasuredData, split: Int) -> TwinSource { Self.source(content, in: part, split: split) }
 
-    /// Sentences are compared by their words, and anything else by its cells.
+    /// Returns what to compare, the main input first. Sentences are compared by their words, and anything else by cells.
     ///
     /// Times are left out, since a record that is exported again gets a new one. Groups and codes say whose it is.
-    private static func content(of sample: ModelSample, scope: SimilarityScope?) -> Content {
+    fileprivate static func contents(of sample: ModelSample, scope: SimilarityScope?) -> [Content] {
         let layout = sample.layout
-        if let text = layout.inputText,
-            layout.inputIsProse || layout.features.isEmpty && sample.codes.count < minCodeColumns
-        {
-            guard let scope, sample.data.schema.hasParts else { return .text(text) }
-            return .parts(withTarget: scope == .examples)
+        func cells(and text: String?) -> Content {
+            let features = layout.features.map { ComparedColumn(name: $0.name, isNumeric: $0.kind == .numbers) }
+            let names = layout.groups + sample.codes.map(\.name) + [text].compactMap(\.self)
+            let times = sample.data.timeColumns
+            return .columns(
+                (features + names.map { ComparedColumn(name: $0, isNumeric: false) }).filter {
+                    !times.contains($0.name)
+                })
         }
-        let features = layout.features.map { ComparedColumn(name: $0.name, isNumeric: $0.kind == .numbers) }
-        let names = layout.groups + sample.codes.map(\.name) + [layout.inputText].compactMap(\.self)
-        let times = sample.data.timeColumns
-        return .columns(
-            (features + names.map { ComparedColumn(name: $0, isNumeric: false) }).filter { !times.contains($0.name) })
+        guard let text = layout.inputText,
+            layout.inputIsProse || layout.features.isEmpty && sample.codes.count < minCodeColumns
+        else { return [cells(and: layout.inputText)] }
+        let words: Content = if let scope { .parts(withTarget: scope == .examples) } else { .text(text) }
+        return [words] + (layout.features.count >= minFeaturesBesideText ? [cells(and: nil)] : [])
     }
 
     private static func source(_ content: Content, in part: MeasuredData, split: Int) -> TwinSource {
@@ -94,13 +98,13 @@ extension PartitionedData {
         return try reasonRowsAreVotes()
     }
 
-    /// Returns nil if the rows have neither texts nor columns that vary.
+    /// Returns the main input's space, and then that of any columns beside a text. Returns none if nothing varies.
     ///
     /// - Parameter scope: What to compare of examples with several parts. Nil compares the whole text of the input.
-    func twinSpace(scope: SimilarityScope?) throws -> TwinSpace? {
+    func twinSpaces(scope: SimilarityScope?) throws -> [TwinSpace] {
         let scope = schema.hasParts ? scope : nil
-        return try modelSample().result("twins.space.\(scope?.rawValue ?? "input")") {
-            Single(TwinSpace(learningFrom: $0, scope: scope))
-        }.get().value
+        return try modelSample().result("twins.spaces.\(scope?.rawValue ?? "input")") { sample in
+            TwinSpace.contents(of: sample, scope: scope).compactMap { TwinSpace($0, learningFrom: sample) }
+        }.get()
     }
 }

@@ -1,36 +1,37 @@
 internal import DatasetReader
+internal import MapReduce
 internal import RowAnalysis
 
 /// The result of searching all held-out splits for their twins in training.
 struct TwinsAcrossSplits {
     static let limit = TwinPlan.limit(for: "leakage.neighbours")
-    static let minHeldOutRows = 30
+    static let minHeldOutRows = 10
 
-    let space: TwinSpace
+    /// For each held-out split that is large enough, the worse result of its texts and its columns.
     let splits: [LeakedTwins]
-    let gap: SearchGap?
-    private let plan: TwinPlan
+    let gaps: [SearchGap]
 
     /// Returns nil if there is nothing to compare, or the splits are too small.
     init?(_ data: PartitionedData) throws {
         let training = data.trainingSplit
         let heldOut = data.splits.indices.filter { $0 != training && data.splits[$0].rowCount >= Self.minHeldOutRows }
-        guard data.splits[training].rowCount >= TwinSpace.minRows, !heldOut.isEmpty,
-            let space = try data.twinSpace(scope: nil)
-        else { return nil }
-        self.space = space
-        plan = TwinPlan("twins.leaks", for: heldOut, in: training, space, limit: Self.limit, data)
-        let groups = try plan.run()
-        gap = plan.gap("edited copies across splits", after: groups)
-        splits = zip(heldOut, groups).map { split, rows in
-            LeakedTwins(
-                split: split, rows, controls: groups.last!, levels: space.levels,
-                trustsLoneTwins: !data.schema.hasBackground, in: data)
+        guard data.splits[training].rowCount >= TwinSpace.minRows, !heldOut.isEmpty else { return nil }
+        let searches = try data.twinSpaces(scope: nil).enumerated().mapTogether { index, space in
+            let plan = TwinPlan("twins.leaks.\(index)", for: heldOut, in: training, space, limit: Self.limit, data)
+            let groups = try plan.run()
+            // The columns beside a text often describe its source, which many different texts have.
+            let trustsLoneTwins = index == 0 && !data.schema.hasBackground
+            let splits = zip(heldOut, groups).map { split, rows in
+                LeakedTwins(
+                    split: split, rows, controls: groups.last!, foundBy: plan, trustsLoneTwins: trustsLoneTwins,
+                    in: data)
+            }
+            return (splits: splits, gap: plan.gap("edited copies across splits", after: groups))
         }
-    }
-
-    /// Returns each set of equal leaked rows of a split, with all of its twins in training.
-    func families(of leak: LeakedTwins, in whole: MeasuredData) -> [(rows: [Int], twins: [Int])] {
-        plan.families(of: leak.twins.sorted { $0.row < $1.row }, in: leak.split, whole)
+        guard !searches.isEmpty else { return nil }
+        splits = heldOut.indices.map { index in
+            searches.map { $0.splits[index] }.max { ($0.verdict, $0.leakedCount) < ($1.verdict, $1.leakedCount) }!
+        }
+        gaps = searches.compactMap(\.gap)
     }
 }

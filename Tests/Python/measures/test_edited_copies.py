@@ -67,7 +67,7 @@ def leaking_texts(folder, size, leaked=30, seed=1):
 def test_a_leak_of_edited_texts_fails_at_any_size(size, tmp_path):
     check, rows = listed(leaking_texts(tmp_path, size))
     assert check["verdict"] == "fail" and check["values"]["is_sample"] is False
-    assert check["summary"] == "30 of 1,000 test rows have an unusually close twin in train; its own rows would explain 0"
+    assert check["summary"] == "30 of 1,000 test rows have a close twin in train; the rate within train predicts 0"
     assert (positions(rows, "test"), positions(rows, "train")) == (set(range(30)), set(range(size, size + 30)))
 
 
@@ -152,7 +152,7 @@ def test_templated_texts_pass_and_the_report_shows_their_twins(tmp_path):
     counts = check["values"]["pairs"][0]
     assert check["verdict"] == "pass" and counts["close_rows"] > 100
     assert counts["by_chance"] == pytest.approx(counts["close_rows"], rel=0.2)
-    sentence = f"{counts['close_rows']} of 500 test rows have a close twin in train; its own rows would explain"
+    sentence = f"{counts['close_rows']} of 500 test rows have a close twin in train; the rate within train predicts"
     assert sentence in measure(data, "--checks", LEAKS)["notes"][-1]
 
 
@@ -171,21 +171,62 @@ def test_exact_duplicates_in_train_excuse_no_leak(tmp_path):
     assert (check["verdict"], len(positions(rows, "test")), len(positions(rows, "train"))) == ("fail", 30, 180)
 
 
-@pytest.mark.parametrize("share, length, verdict", [(0.12, 20, "warn"), (0.02, 50, "fail")])
-def test_edited_duplicates_in_train_excuse_no_leak(share, length, verdict, tmp_path):
+@pytest.mark.parametrize("share, length, leaked, verdict", [(0.12, 20, 30, "warn"), (0.12, 20, 80, "fail"), (0.02, 50, 30, "fail")])
+def test_edited_duplicates_in_train_excuse_no_leak(share, length, leaked, verdict, tmp_path):
     random = Random(8)
     test, train = sentences(random, 1000, length, length), sentences(random, 3000, length, length)
-    train += [edited(random, text, share) for text in train[:600] + test[:30]]
+    train += [edited(random, text, share) for text in train[:600] + test[:leaked]]
     check, rows = listed(write_splits(tmp_path / "data", train=texts(train), test=texts(test)))
-    assert (check["verdict"], positions(rows, "test")) == (verdict, set(range(30)))
-    assert "but only because it has edited duplicates itself" in check["summary"]
+    assert (check["verdict"], positions(rows, "test")) == (verdict, set(range(leaked)))
+    assert "but only because train is full of such twins itself" in check["summary"]
 
 
-def test_edited_duplicates_in_a_table_excuse_no_leak(tmp_path):
-    test, train = measurements(1, 1000, 10), measurements(2, 3000, 10)
-    train = pandas.concat([train, with_changed_cells(pandas.concat([train[:600], test[:30]]), 1)])
+@pytest.mark.parametrize("leaked, verdict", [(30, "warn"), (80, "fail")])
+def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
+    """Many rows also have a twin by chance, which differs in three of the 16 cells."""
+    table = measurements(1, 5000, 16)
+    table.iloc[3000:, 3:] = table.iloc[:2000, 3:].to_numpy()
+    table = table.sample(frac=1, random_state=0)
+    test, train = table[:1000], table[1000:]
+    train = pandas.concat([train, with_changed_cells(pandas.concat([train[:600], test[:leaked]]), 1)])
     check, rows = listed(write_splits(tmp_path / "data", train=train, test=test))
-    assert (check["verdict"], positions(rows, "test")) == ("warn", set(range(30)))
+    assert (check["verdict"], positions(rows, "test")) == (verdict, set(range(leaked)))
+    assert check["examples"][0]["text"].startswith("gauge_")
+
+
+@pytest.mark.parametrize("kind", ["texts", "table"])
+def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, tmp_path):
+    random = Random(14)
+    if kind == "texts":
+        table = texts([edited(random, text, 0.03) for text in sentences(random, 300, 30, 40) * 12])
+    else:
+        table = pandas.concat([measurements(1, 300, 10)] * 12).assign(gauge_a=measurements(2, 3600, 1).to_numpy())
+    table = table.sample(frac=1, random_state=0)
+    report = measure(write_splits(tmp_path / "data", train=table[500:], test=table[:500]), "--checks", LEAKS)
+    assert [(each["severity"], each["rows"], each["repair"]) for each in report["problems"]] == [("warn", 500, "leaves")]
+
+
+@pytest.mark.parametrize("fillers", [40, 80, 160])
+def test_a_template_does_not_fail_where_chance_leaves_single_twins(fillers, tmp_path):
+    random = Random(15)
+    slots = [sentences(random, fillers, 4, 7) for _ in range(4)]
+    rows = texts([" and ".join(map(random.choice, slots)) for _ in range(20_500)])
+    assert result(write_splits(tmp_path / "data", train=rows[500:], test=rows[:500]))["verdict"] != "fail"
+
+
+@pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (30, "fail")])
+def test_the_columns_beside_a_text_are_searched_too(leaked, verdict, tmp_path):
+    test = measurements(1, 500)
+    splits = {"train": pandas.concat([measurements(2, 2000), with_changed_cells(test[:leaked], 1)]), "test": test}
+    commented = {name: table.assign(text=sentences(Random(name), len(table))) for name, table in splits.items()}
+    assert result(write_splits(tmp_path / "data", **commented))["verdict"] == verdict
+
+
+def test_a_small_test_split_is_searched(tmp_path):
+    random = Random(16)
+    test = sentences(random, 12)
+    train = sentences(random, 1000) + [edited(random, text) for text in test[:6]]
+    assert result(write_splits(tmp_path / "data", train=texts(train), test=texts(test)))["verdict"] == "fail"
 
 
 def test_a_leak_under_one_percent_warns_unless_the_user_has_set_that_share(tmp_path):
@@ -238,6 +279,22 @@ def test_edited_duplicates_only_warn(kind, tmp_path):
     assert check["verdict"] == "warn" and "4,000 of 16,000 rows in train are edited copies of another" in check["summary"]
     assert positions(rows, "train") == set(range(4000)) | set(range(12_000, 16_000))
     assert set(rows[rows["surplus"]]["position"]) == set(range(12_000, 16_000))
+
+
+def test_a_twin_with_another_label_or_target_is_not_dropped(tmp_path):
+    random = Random(17)
+    prompts, replies = sentences(random, 300, 40, 40), sentences(random, 330, 10, 10)
+    twins = [edited(random, prompt, 0.03) for prompt in prompts[:40]]
+    tables = {
+        "labeled": pandas.DataFrame({"text": prompts + twins, "label": ["yes"] * 310 + ["no"] * 30}),
+        "answered": pandas.DataFrame({
+            "prompt": prompts[:40] + sentences(random, 260, 8, 8) + twins,
+            "completion": replies[:300] + replies[:10] + replies[300:]}),
+    }
+    for name, table in tables.items():
+        table.to_csv(tmp_path / f"{name}.csv", index=False)
+        clean(tmp_path / f"{name}.csv", "--no-split", "--drop", DUPLICATES, "--out", tmp_path / name)
+        assert list(pandas.read_csv(tmp_path / name / "changes.csv")["row"]) == list(range(300, 310))
 
 
 def test_rows_of_a_template_or_of_few_values_are_no_duplicates(tmp_path):

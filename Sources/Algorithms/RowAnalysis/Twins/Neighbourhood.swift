@@ -32,6 +32,8 @@ struct Neighbourhood: BitwiseCopyable, Sendable {
     private var best = InlineArray<4, Neighbour>(repeating: .none)
     /// The keys of the nearest rows by distance, in ascending order.
     private var nearestKeys = InlineArray<5, UInt64>(repeating: .max)
+    /// The same by differences.
+    private var leastDifferentKeys = InlineArray<5, UInt64>(repeating: .max)
     /// A column in which the first row by exact differences differs.
     private(set) var editedColumn = -1
 
@@ -45,9 +47,19 @@ struct Neighbourhood: BitwiseCopyable, Sendable {
         nearestKeys[count] == .max ? nil : Neighbour(key: nearestKeys[count], row: 0).distance
     }
 
+    /// The number of differences of the row with the fifth fewest, if five rows have few enough for a twin.
+    var fifthDifferences: Int? {
+        leastDifferentKeys[4] == .max
+            ? nil : Neighbour(key: leastDifferentKeys[4], row: 0).rank >> TwinRanking.distanceBits
+    }
+
     /// The largest rank that could still change this neighbourhood.
     func bound(for ranking: TwinRanking) -> Int {
-        ranking == .distance ? distance(afterNearest: 4) ?? .max : self[ranking].rank
+        switch ranking {
+        case .distance: Neighbour(key: nearestKeys[4], row: 0).rank
+        case .differences: Neighbour(key: leastDifferentKeys[4], row: 0).rank
+        case .exactDifferences, .lostBits: self[ranking].rank
+        }
     }
 
     mutating func add(_ match: TwinMatch, isEqual: Bool) {
@@ -56,14 +68,18 @@ struct Neighbourhood: BitwiseCopyable, Sendable {
             guard let rank = match.rank(by: ranking) else { continue }
             let neighbour = Neighbour(rank: rank, content: match.content, row: match.row)
             add(neighbour, to: ranking, editedColumn: match.editedColumn)
-            if ranking == .distance { addNearest(neighbour.key) }
+            if ranking == .distance { Self.insert(neighbour.key, into: &nearestKeys) }
+            if ranking == .differences { Self.insert(neighbour.key, into: &leastDifferentKeys) }
         }
     }
 
     mutating func merge(_ other: Neighbourhood) {
         addEqualRows(other.equalCount, first: other.equalRow)
         for ranking in TwinRanking.allCases { add(other[ranking], to: ranking, editedColumn: other.editedColumn) }
-        for index in other.nearestKeys.indices { addNearest(other.nearestKeys[index]) }
+        for index in other.nearestKeys.indices {
+            Self.insert(other.nearestKeys[index], into: &nearestKeys)
+            Self.insert(other.leastDifferentKeys[index], into: &leastDifferentKeys)
+        }
     }
 
     /// Stops counting the row itself as an equal row.
@@ -85,11 +101,11 @@ struct Neighbourhood: BitwiseCopyable, Sendable {
         if ranking == .exactDifferences { self.editedColumn = editedColumn }
     }
 
-    private mutating func addNearest(_ key: UInt64) {
+    private static func insert(_ key: UInt64, into keys: inout InlineArray<5, UInt64>) {
         var carried = key
-        for index in nearestKeys.indices {
-            if nearestKeys[index] == key { return }
-            if carried < nearestKeys[index] { carried = exchange(&nearestKeys[index], with: carried) }
+        for index in keys.indices {
+            if keys[index] == key { return }
+            if carried < keys[index] { carried = exchange(&keys[index], with: carried) }
         }
     }
 }

@@ -8,8 +8,8 @@ package struct TwinLevel: Sendable {
     private var maxCloseness = Double.infinity
     /// The twin is compared with the row that is nearest but so many.
     private var skippedNeighbours = 4
-    /// The least distance of that row, as a share of the distance of two unrelated rows.
-    private var minIsolation = 0.0
+    /// Whether fewer than five rows may have as few differences as the level allows.
+    private var excludesClusters = false
     private var minSharedPairs = 0
     private var countsEqualRows = false
 
@@ -40,10 +40,10 @@ package struct TwinLevel: Sendable {
         return level
     }
 
-    /// The same, for rows whose fifth nearest row is at least a quarter as far as an unrelated one.
+    /// The same, for table rows that have fewer than five such twins.
     var outsideClusters: TwinLevel {
         var level = self
-        level.minIsolation = 0.25
+        level.excludesClusters = true
         return level
     }
 
@@ -65,11 +65,16 @@ package struct TwinLevel: Sendable {
     private func hasAlteredTwin(_ row: SearchedRows.Row, farDistance: Int) -> Bool {
         let neighbour = row.neighbourhood[ranking]
         guard neighbour.exists, neighbour.rank <= maxRank else { return false }
+        if excludesClusters, let fifth = row.neighbourhood.fifthDifferences,
+            fifth <= maxRank >> TwinRanking.distanceBits
+        {
+            return false
+        }
         let yardstick = yardstick(of: row, farDistance: farDistance)
         // For texts of the same length, this is the number of their shared pairs.
         let sharedPairs = row.size * (TextMatcher.maxDistance - neighbour.distance) / TextMatcher.maxDistance
         return Double(neighbour.distance) + Self.rounding <= maxCloseness * yardstick
-            && yardstick >= minIsolation * Double(farDistance) && (minSharedPairs == 0 || sharedPairs >= minSharedPairs)
+            && (minSharedPairs == 0 || sharedPairs >= minSharedPairs)
     }
 
     /// Returns the distance of the row that a twin is compared with.
@@ -90,7 +95,8 @@ package struct TwinLevel: Sendable {
         }
         let content = Neighbourhood.Neighbour(rank: 0, content: row.content, row: 0).content
         let exact = row.neighbourhood[.exactDifferences]
-        let hasOneEdit = !isEqual && exact.exists && exact.rank >> TwinRanking.distanceBits == 1
+        let hasOneEdit =
+            !isEqual && exact.exists && exact.rank >> TwinRanking.distanceBits == 1 && exact.row == neighbour.row
         return Twin(
             row: row.ordinal, twinRow: isEqual ? row.neighbourhood.equalRow : neighbour.row, content: content,
             twinContent: isEqual ? content : neighbour.content, closeness: isEqual ? 0 : closeness,

@@ -8,11 +8,19 @@ package struct TwinLevels: Sendable {
     private static let minTellingPairs = 10
     /// Fewer pairs are enough if no second text comes near.
     private static let minPairsOfOnlyTwin = 6
+    /// Rows with this much entropy can take 16 million values.
+    private static let minDistinctiveBits = 24.0
 
     /// Nil for texts.
     private let maxDifferences: Int?
+    /// Whether a table's row says enough to be unique even without its most telling cell.
+    private let hasDistinctiveRows: Bool
 
-    package init(_ encoder: TwinEncoder) { maxDifferences = encoder.maxDifferences }
+    package init(_ encoder: TwinEncoder) {
+        maxDifferences = encoder.maxDifferences
+        let entropies = if case .table(let cells) = encoder.kind { cells.columns.map(\.entropy) } else { [Double]() }
+        hasDistinctiveRows = entropies.sorted().dropLast().reduce(0, +) >= Self.minDistinctiveBits
+    }
 
     /// The twins that the search guarantees to find.
     package var guaranteed: TwinLevel { maxDifferences.map { .atMost($0, .differences) } ?? .similarity(0.5) }
@@ -38,35 +46,47 @@ package struct TwinLevels: Sendable {
         return levels.map(\.countingEqualRows) + levels
     }
 
-    /// The twins that are copies beyond doubt, however many of them training has. Tables have none.
-    package var evident: [TwinLevel] {
-        maxDifferences == nil ? [.similarity(0.9, sharedPairs: Self.minTellingPairs).within(closeness: 0.2)] : []
-    }
-
-    /// The twins that chance does not explain, judged without controls.
-    ///
-    /// Chance makes more table twins with each further difference. So twins with at most one difference qualify if few
-    /// rows have a twin with more.
+    /// Returns the twins that are told from chance without controls, which duplicates in training would mislead.
     ///
     /// - Parameter minSimilarity: The least similarity of two texts.
-    package func telling(in rows: SearchedRows, minSimilarity: Double = minTellingSimilarity) -> [TwinLevel] {
+    package func unexplained(in rows: SearchedRows, minSimilarity: Double = minTellingSimilarity) -> UnexplainedTwins {
         guard let maxDifferences else {
-            return [
-                .similarity(minSimilarity, sharedPairs: Self.minTellingPairs).within(closeness: Self.maxLoneCloseness),
-                .similarity(minSimilarity, sharedPairs: Self.minPairsOfOnlyTwin).alone(withinCloseness: 0.45),
-            ]
+            let (many, few) = (Self.minTellingPairs, Self.minPairsOfOnlyTwin)
+            return UnexplainedTwins(
+                evident: [.similarity(0.9, sharedPairs: many).within(closeness: 0.2)],
+                strong: [.similarity(0.7, sharedPairs: few).within(closeness: 0.3)],
+                telling: [
+                    .similarity(minSimilarity, sharedPairs: many).within(closeness: Self.maxLoneCloseness),
+                    .similarity(minSimilarity, sharedPairs: few).alone(withinCloseness: 0.45),
+                ], clustered: [.similarity(max(0.7, minSimilarity), sharedPairs: many)])
         }
-        func count(_ level: TwinLevel) -> Int { rows.count(at: [level]) }
-        let allCount = count(guaranteed)
-        let limit = (0..<min(2, maxDifferences)).last { limit in
-            let level = TwinLevel.atMost(limit, .differences)
-            return 2 * (allCount - count(level)) < count(level.outsideClusters)
+        // Chance makes more twins with each further difference. So a level qualifies if few rows have one more.
+        var (telling, clustered) = ([TwinLevel](), [TwinLevel]())
+        for (limit, ranking) in [(0, TwinRanking.differences), (1, .differences), (1, .exactDifferences)]
+        where limit < maxDifferences && hasDistinctiveRows {
+            let level = TwinLevel.atMost(limit, ranking)
+            let count = rows.count(at: [level])
+            let further = rows.count(at: [.atMost(limit + 1, ranking)]) - count
+            if 2 * further < rows.count(at: [level.outsideClusters]) { telling.append(level.outsideClusters) }
+            if ranking == .exactDifferences, 2 * further < count { clustered.append(level) }
         }
-        return limit.map { [.atMost($0, .differences).outsideClusters] } ?? []
+        return UnexplainedTwins(evident: [], strong: telling, telling: telling, clustered: clustered)
     }
 
     /// The twins that stand alone, which are listed once others have shown that there are copies. Tables have none.
     package func lone(minSimilarity: Double) -> [TwinLevel] {
         maxDifferences == nil ? [.similarity(minSimilarity).within(closeness: Self.maxLoneCloseness)] : []
     }
+}
+
+/// The levels at which chance does not explain a twin, from the most certain down. Any may be empty.
+package struct UnexplainedTwins: Sendable {
+    /// Copies beyond doubt.
+    package let evident: [TwinLevel]
+    /// Twins that stand so far out that a template hardly makes them. They are among the `telling` ones, or nearly so.
+    package let strong: [TwinLevel]
+    /// Twins that stand out from the row's other neighbours.
+    package let telling: [TwinLevel]
+    /// Very similar rows, however many there are. Those can be the variants of one record, or share a rare template.
+    package let clustered: [TwinLevel]
 }

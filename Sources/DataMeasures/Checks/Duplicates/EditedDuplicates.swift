@@ -36,12 +36,13 @@ struct EditedDuplicates: Check {
             Measurement(
                 verdict: findings.map(\.verdict).max()!,
                 // A few variants of one row are further examples, not copies.
-                isMinor: findings.affect(lessThan: 0.1),
+                isMinor: findings.affect(lessThan: 0.05),
                 summary: ([summary(worst, data)] + coverage(splits, data)).joined(separator: "; "),
                 statement: summary(worst, data),
                 notes: coverage(splits.filter { 2 * $0.uncoveredCount > $0.searchedCount }, data),
                 values: ["splits": table.values(splits)],
-                examples: try data.examples("\(id).examples", of: worst.copies, in: worst.split, other: worst.split),
+                examples: try data.examples(
+                    "\(id).examples", of: worst.copies, in: worst.split, other: worst.split, worst.space),
                 figures: [table.figure("Edited duplicates by split", splits)],
                 extent: data.splits.indices.map { split in splits.first { $0.split == split }?.copies.count ?? 0 },
                 possibleCauses: ["duplicates.near"],
@@ -65,7 +66,7 @@ struct EditedDuplicates: Check {
             onUncovered: splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited duplicates")
     }
 
-    /// Lists every row with a twin. Only the copies that chance does not explain can be surplus.
+    /// Lists every row with a twin. Only the redundant copies can be surplus.
     private func flaggedRows(_ found: TwinsWithinSplit, _ data: MeasuredData) -> [FlaggedRow] {
         // The first row with a content names the class of all rows with that content.
         var firstRows: [UInt64: Int32] = [:]
@@ -86,7 +87,7 @@ struct EditedDuplicates: Check {
                 group: .init(clusters.find(classOfRow[$0]), scope: found.split))
         }
         // Equal rows are no concern of this check, so each row is a class of its own here.
-        let pairs = found.copies.map { (classOfRow[$0.row], classOfRow[$0.twinRow]) }
+        let pairs = found.redundantCopies(in: data).map { (Int32($0.row), Int32($0.twinRow)) }
         let ownClasses = classOfRow.enumerated().map { $1 < 0 ? -1 : Int32($0) }
         return Representatives(classOfRow: ownClasses, near: pairs, prefersHubs: true).marking(rows)
     }

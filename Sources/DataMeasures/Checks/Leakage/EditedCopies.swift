@@ -30,7 +30,7 @@ struct EditedCopies: Check {
             ($0.verdict, $0.leakedCount, $0.found) < ($1.verdict, $1.leakedCount, $1.found)
         }!
         let leaks = search.splits.filter { $0.verdict > .pass }
-        let hasAlteredCopies = leaks.contains { $0.twins.contains { !$0.isEqual } }
+        let altered = leaks.filter { $0.twins.contains { !$0.isEqual } }
         let counts = summary(worst, data)
         let coverage = data.sentences(
             onUncovered: search.splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited copies"
@@ -39,27 +39,26 @@ struct EditedCopies: Check {
         return .measured(
             Measurement(
                 verdict: worst.verdict, summary: ([counts] + coverage).joined(separator: "; "), statement: counts,
-                detail: hasAlteredCopies ? counts : nil,
+                details: Dictionary(
+                    uniqueKeysWithValues: altered.map { (data.splits[$0.split].name, summary($0, data)) }),
                 notes: (leaks.isEmpty && worst.found > 0 ? [counts] : []) + coverage,
-                advice: editedColumn(worst, search.space).map {
-                    "Most of the pairs differ only in '\($0)'. If they are the same records, measure and clean with "
-                        + "\(option: .ignore) for that column: all rows are then compared without it, and the files keep it."
-                },
-                values: ["pairs": table.values(search.splits), "is_sample": .bool(search.gap != nil)],
+                advice: specificAdvice(worst),
+                values: ["pairs": table.values(search.splits), "is_sample": .bool(!search.gaps.isEmpty)],
                 examples: try data.examples(
-                    "\(id).examples", of: worst.twins, in: worst.split, other: data.trainingSplit),
+                    "\(id).examples", of: worst.twins, in: worst.split, other: data.trainingSplit, worst.plan.space),
                 figures: [table.figure("Rows with a close twin in training", search.splits)],
                 extent: data.splitPairs.map { pair in
                     leaks.first { Set([$0.split, data.trainingSplit]) == [pair.from, pair.other] }?.leakedCount ?? 0
                 },
-                possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"], isRepairable: hasAlteredCopies,
-                rows: try data.flaggedRows { whole in leaks.flatMap { flaggedRows($0, search, whole) } },
+                possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
+                isRepairable: !altered.isEmpty && !altered.contains(where: \.isClustered),
+                rows: try data.flaggedRows { whole in leaks.flatMap { flaggedRows($0, whole) } },
                 findings: search.splits.map {
                     data.finding(
                         $0.verdict, .init(rows: $0.leakedCount, of: $0.searchedCount),
                         in: [$0.split, data.trainingSplit])
                 },
-                gaps: [search.gap].compactMap(\.self)))
+                gaps: search.gaps))
     }
 
     /// Returns the sets of rows that would have to share a split for the check not to fail.
@@ -68,34 +67,43 @@ struct EditedCopies: Check {
             let whole = try data.parts.whole
         else { return [] }
         return search.splits.filter { $0.verdict == .fail }.flatMap { leak in
-            search.families(of: leak, in: whole).map { rows, twins in
+            leak.families(in: whole).map { rows, twins in
                 rows.map { whole.address(leak.split, row: $0) }
                     + twins.map { whole.address(data.trainingSplit, row: $0) }
             }
         }
     }
 
+    private func specificAdvice(_ leak: LeakedTwins) -> String? {
+        if let column = editedColumn(leak) {
+            return "Most of the pairs differ only in '\(column)'. If they are the same records, measure and clean with "
+                + "\(option: .ignore) for that column: all rows are then compared without it, and the files keep it."
+        }
+        guard leak.isClustered else { return nil }
+        return "These rows come in clusters. If those are variants of one example, as after augmentation, split the "
+            + "originals first, or split by \(option: .group). If they only share a template, accept this finding."
+    }
+
     /// The column of a table that is the only difference in most of the pairs that chance does not explain.
-    private func editedColumn(_ leak: LeakedTwins, _ space: TwinSpace) -> String? {
+    private func editedColumn(_ leak: LeakedTwins) -> String? {
         let needed = Double(leak.found) - Double(leak.leakedCount) / 2
         let counts = Dictionary(grouping: leak.twins.compactMap(\.editedColumn)) { $0 }
-        return counts.first { Double($0.value.count) > needed }.map { space.columnNames[$0.key] }
+        return counts.first { Double($0.value.count) > needed }.map { leak.plan.space.columnNames[$0.key] }
     }
 
     private func summary(_ twins: LeakedTwins, _ data: PartitionedData) -> String {
-        let closeness = twins.verdict > .pass ? "an unusually close" : "a close"
-        return
-            "\(Wording.count(twins.found)) of \(Wording.count(twins.searchedCount)) \(data.splits[twins.split].name) rows "
-            + "\(twins.found == 1 ? "has" : "have") \(closeness) twin in \(data.splits[data.trainingSplit].name); "
-            + "its own rows would explain \(Wording.count(Int(twins.expected.rounded())))"
-            + (twins.hasDuplicatesInTraining ? ", but only because it has edited duplicates itself" : "")
+        let (split, training) = (data.splits[twins.split].name, data.splits[data.trainingSplit].name)
+        return "\(Wording.count(twins.found)) of \(Wording.count(twins.searchedCount)) \(split) rows "
+            + "\(twins.found == 1 ? "has" : "have") a close twin in \(training); "
+            + "the rate within \(training) predicts \(Wording.count(Int(twins.expected.rounded())))"
+            + (twins.hasDuplicatesInTraining ? ", but only because \(training) is full of such twins itself" : "")
     }
 
-    private func flaggedRows(_ leak: LeakedTwins, _ search: TwinsAcrossSplits, _ data: MeasuredData) -> [FlaggedRow] {
+    private func flaggedRows(_ leak: LeakedTwins, _ data: MeasuredData) -> [FlaggedRow] {
         // A group is named after a training row. One that is the twin of several rows joins the first group.
         var groupOfRow: [Int: Int] = [:]
         var groupOfTwin: [Int: Int] = [:]
-        for (rows, twins) in search.families(of: leak, in: data) {
+        for (rows, twins) in leak.families(in: data) {
             let group = groupOfTwin[twins[0]] ?? twins[0]
             for row in rows { groupOfRow[row] = group }
             for twin in twins where groupOfTwin[twin] == nil { groupOfTwin[twin] = group }

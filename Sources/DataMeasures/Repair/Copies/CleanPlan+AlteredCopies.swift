@@ -15,7 +15,7 @@ extension CleanPlan {
             for (split, row) in sources { places[split][row] = Int32(output) }
         }
         return try data.splits.count > 1
-            ? warnings(acrossSplitsOf: data, whole, places) : warnings(within: data, places[0])
+            ? warnings(acrossSplitsOf: data, whole, places) : warnings(within: data, whole, places[0])
     }
 
     private func warnings(acrossSplitsOf data: PartitionedData, _ whole: MeasuredData, _ places: [[Int32]]) throws
@@ -24,7 +24,7 @@ extension CleanPlan {
         guard let search = try TwinsAcrossSplits(data) else { return [] }
         var count = 0
         for leak in search.splits where leak.twins.contains(where: { !$0.isEqual }) {
-            for (rows, twins) in search.families(of: leak, in: whole) {
+            for (rows, twins) in leak.families(in: whole) {
                 let twinPlaces = Set(twins.map { places[data.trainingSplit][$0] }).subtracting([-1])
                 count += rows.count {
                     places[leak.split][$0] >= 0 && !twinPlaces.isSubset(of: [places[leak.split][$0]])
@@ -33,20 +33,16 @@ extension CleanPlan {
         }
         let warning: Message =
             "altered copies remain across the splits, for \(Wording.count(count, "held-out row")); to drop them, add \(option: .drop) \(EditedCopies().id)"
-        return (count > 0 ? [warning.text] : []) + warnings(of: search.gap)
+        return (count > 0 ? [warning.text] : []) + search.gaps.sentences()
     }
 
-    private func warnings(within data: PartitionedData, _ places: [Int32]) throws -> [String] {
+    private func warnings(within data: PartitionedData, _ whole: MeasuredData, _ places: [Int32]) throws -> [String] {
         guard let found = try TwinsWithinSplit.all(in: data).first else { return [] }
-        let remaining = found.copies.filter { places[$0.row] >= 0 && places[$0.twinRow] >= 0 }
+        let remaining = found.redundantCopies(in: whole).filter { places[$0.row] >= 0 && places[$0.twinRow] >= 0 }
         let crossing = remaining.count { places[$0.row] != places[$0.twinRow] }
         let across = splits.count > 1 ? ", \(Wording.count(crossing)) of them across the splits" : ""
         let warning: Message =
             "altered copies remain, in \(Wording.count(remaining.count, "pair")) of rows\(across); to drop them, add \(option: .drop) \(EditedDuplicates().id)"
-        return (remaining.isEmpty ? [] : [warning.text]) + warnings(of: found.gap)
-    }
-
-    private func warnings(of gap: SearchGap?) -> [String] {
-        gap.map { [$0].sentences() } ?? []
+        return (remaining.isEmpty ? [] : [warning.text]) + [found.gap].compactMap(\.self).sentences()
     }
 }
