@@ -17,7 +17,7 @@ final class MeasuredData: MeasurementContext {
     private var groups: [Variant: RowGroups] = [:]
     private var joinedTexts: [SimilarityScope: [PackedTexts]] = [:]
     private var similar: [SimilarityScope: SimilarRows] = [:]
-    private var cachedRewordings: Rewordings?
+    private var cachedRewordings: [Int: Rewordings] = [:]
     var cachedNuances: [[UInt64]]?
     private let cache: ColumnCache
 
@@ -94,13 +94,15 @@ final class MeasuredData: MeasurementContext {
         return computed
     }
 
-    var rewordings: Rewordings {
-        if cachedRewordings == nil { cachedRewordings = Rewordings(self) }
-        return cachedRewordings!
+    /// The paraphrases within a limit on the size of the texts. Limits of the same value share one search.
+    func rewordings(within limit: SearchLimit) -> Rewordings {
+        let maxBytes = self[limit]
+        if cachedRewordings[maxBytes] == nil { cachedRewordings[maxBytes] = Rewordings(self, maxBytes: maxBytes) }
+        return cachedRewordings[maxBytes]!
     }
 
-    /// Frees what only `rewordings` needs. Using that again would compute it again.
-    func releaseRewordings() { cachedRewordings = nil }
+    /// Frees what only `rewordings` needs. A further search would compute it again.
+    func releaseRewordings() { for rewordings in cachedRewordings.values { rewordings.releaseSearch() } }
 
     /// The same for `textSample`.
     func releaseTextSamples() { textSampler = makeTextSampler() }

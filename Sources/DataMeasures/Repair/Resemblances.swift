@@ -23,7 +23,7 @@ struct Resemblances {
             warnings.append("cleaning did not look for \(gap.phrase); see stats.pictures")
         }
         var obstacle = Rewordings.reasonToSkip(data)
-        if obstacle == nil, !add(data.rewordings, splitCount: data.splits.count) {
+        if obstacle == nil, !add(data.rewordings(within: SemanticOverlap.maxBytes), splitCount: data.splits.count) {
             obstacle = Rewordings.reasonForTooFew
         }
         if let obstacle, !hasPictures { warnings.append("cleaning did not look for paraphrases: " + obstacle) }

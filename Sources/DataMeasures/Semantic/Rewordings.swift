@@ -7,11 +7,11 @@ internal import TextSimilarity
 /// The rows that say the same in other words, for `leakage.semantic` and `duplicates.semantic`.
 ///
 /// Pairs that other checks report are left out: near duplicates, and inputs that share a part such as their passage.
-struct Rewordings {
+final class Rewordings {
     typealias Pair = RewordingSearch.Pair
 
-    /// Without vectors, more rows are compared only on request.
-    private static let maxDefaultRows = 200_000
+    /// About a minute's work, most of it on one core: 188 MB of short texts take 8 seconds, and more take longer per byte.
+    static let defaultMaxBytes = 1_000_000_000
     /// A part that more rows have is an instruction, which makes no two of them stand out.
     static let maxRowsOfSharedPart = 20
 
@@ -20,10 +20,14 @@ struct Rewordings {
 
     private unowned let data: MeasuredData
     private let texts: [Column]?
-    private let search: RewordingSearch
     private let numbers: RowNumbers
     /// The rows of each split, and then of the reference.
     private let tables: [[Int]]
+    /// The `RowNumbers` of the rows that are compared, if a limit leaves some out. `search` numbers only these.
+    private let comparedRows: [Int]?
+    private var cachedSearch: RewordingSearch?
+    /// By the two tables. They outlast the search, because the trial of a repair asks for them again.
+    private var cachedPairs: [[Int]: [Pair]?] = [:]
 
     static func reasonToSkip(_ data: MeasuredData) -> String? {
         guard data.settings.embeddings == nil else { return nil }
@@ -31,26 +35,61 @@ struct Rewordings {
         if data.roles.textIsAnswer || data.schema.hasParts && !data.schema.hasInputText {
             return "the inputs are not texts"
         }
-        let isLarge = data.input.tables.reduce(0) { $0 + $1.rowCount } > maxDefaultRows
-        return isLarge && !data.settings.isThorough
-            ? "more than \(Wording.count(maxDefaultRows)) rows are compared only with \(option: .thorough)" : nil
+        return nil
     }
 
     static let reasonForTooFew =
         "it takes \(RewordingSearch.minTexts) different texts to tell which are unusually alike"
 
-    /// - Parameter splits: The `RowNumbers` in each split, to search as if the data were divided like that.
-    init(_ data: MeasuredData, splits: [[Int]]? = nil) {
+    /// - Parameters:
+    ///   - splits: The `RowNumbers` in each split, to search as if the data were divided like that.
+    ///   - maxBytes: The most text to compare by its words. Vectors have no limit.
+    init(_ data: MeasuredData, splits: [[Int]]? = nil, maxBytes: Int = .max) {
         self.data = data
-        numbers = RowNumbers(data.input)
+        let numbers = RowNumbers(data.input)
+        self.numbers = numbers
         let given = numbers.ranges.map { Array($0) }
         tables = splits.map { $0 + given[data.splits.count...] } ?? given
         let texts = data.input.textsToEmbed
         self.texts = texts
         rowsCutOff = data.settings.embeddings.map { SharedOpenings(texts ?? []).rowsCutOff(in: $0.vectors) } ?? 0
-        search = RewordingSearch(
-            texts: texts?.map(PackedTexts.init), vectors: data.settings.embeddings?.vectors,
-            tables: tables, threads: data.settings.threads)
+        let compared =
+            data.settings.embeddings == nil
+            ? ComparedTexts(of: texts ?? [], maxBytes: maxBytes, threads: data.settings.threads) : nil
+        comparedRows = compared?.rows.enumerated().flatMap { table, rows in
+            rows.map { numbers.number(split: table, row: $0) }
+        }
+    }
+
+    /// Frees what only a further search needs.
+    func releaseSearch() { cachedSearch = nil }
+
+    private var search: RewordingSearch {
+        if let cachedSearch { return cachedSearch }
+        var (packed, members) = (texts?.map(PackedTexts.init), tables)
+        if let comparedRows, let all = packed {
+            packed = [PackedTexts(copying: comparedRows.map(numbers.place).map { ($0.split, $0.row) }, from: all)]
+            var positions = [Int](repeating: -1, count: numbers.ranges.last!.upperBound)
+            for (position, number) in comparedRows.enumerated() { positions[number] = position }
+            members = tables.map { $0.map { positions[$0] }.filter { $0 >= 0 } }
+        }
+        cachedSearch = RewordingSearch(
+            texts: packed, vectors: data.settings.embeddings?.vectors, tables: members, threads: data.settings.threads)
+        return cachedSearch!
+    }
+
+    /// What the limit leaves out of some tables.
+    func gaps(of subject: String, in tables: Range<Int>) -> [SearchGap] {
+        let all = numbers.ranges[tables.lowerBound].lowerBound..<numbers.ranges[tables.upperBound - 1].upperBound
+        guard let compared = comparedRows?.count(where: all.contains), compared < all.count else { return [] }
+        return [SearchGap(subject: subject, rows: .init(count: all.count - compared, total: all.count))]
+    }
+
+    /// The outcome if no two tables had enough texts.
+    func outcomeForTooFew(of subject: String) -> CheckOutcome {
+        comparedRows == nil
+            ? .skipped(Self.reasonForTooFew)
+            : .omitted("enough texts are compared only with \(option: .thorough)", SearchGap(subject: subject))
     }
 
     /// Nil if there are too few texts.
@@ -67,7 +106,24 @@ struct Rewordings {
 
     /// The same pairs, by their `RowNumbers`.
     func numberedPairs(of split: Int, in other: Int) -> [Pair]? {
-        guard var pairs = search.pairs(of: split, in: other) else { return nil }
+        if let cached = cachedPairs[[split, other]] { return cached }
+        let pairs = search.pairs(of: split, in: other).map { found in
+            withoutCopies(found.map(renumbered), in: other)
+        }
+        cachedPairs[[split, other]] = pairs
+        return pairs
+    }
+
+    private func renumbered(_ found: Pair) -> Pair {
+        guard let comparedRows else { return found }
+        var pair = found
+        (pair.rows, pair.twins) = (found.rows.map { comparedRows[$0] }, found.twins.map { comparedRows[$0] })
+        return pair
+    }
+
+    /// Leaves out the pairs that other checks report.
+    private func withoutCopies(_ found: [Pair], in other: Int) -> [Pair] {
+        var pairs = found
         guard let first = pairs.first, numbers.place(of: first.twins[0]).split < data.splits.count, let texts else {
             return pairs
         }
@@ -98,15 +154,25 @@ struct Rewordings {
         return pairs
     }
 
+    /// Whether an index chose which texts to compare.
+    func isApproximate(_ searched: [RewordedRows]) -> Bool {
+        searched.contains { search.isApproximate($0.split, in: $0.other) }
+    }
+
     /// How the rows were compared, for the end of a summary.
     func method(of searched: [RewordedRows]) -> String {
+        let approximation = isApproximate(searched) ? "; the search is approximate, and may miss a few pairs" : ""
         guard let embeddings = data.settings.embeddings else {
-            return ", by their words; \(option: .embed, "MODEL") also finds freer paraphrases and translations"
+            let shortened = search.shortenedRowCount
+            return ", by their words" + approximation
+                + (shortened == 0
+                    ? ""
+                    : "; only the first \(RewordingSearch.maxWords) words of \(Wording.count(shortened, "longer text")) "
+                        + "were compared")
+                + "; \(option: .embed, "MODEL") also finds freer paraphrases and translations"
         }
-        let isApproximate = searched.contains { search.isApproximate($0.split, in: $0.other) }
         let missing = tables.joined().count(where: embeddings.vectors.isMissing)
-        return ", by the vectors of \(embeddings.source)"
-            + (isApproximate ? "; the search is approximate, and may miss a few pairs" : "")
+        return ", by the vectors of \(embeddings.source)" + approximation
             + (missing == 0 ? "" : "; \(Wording.count(missing, "row")) without a vector could not be compared")
             + (rowsCutOff == 0
                 ? "" : "; the model cut off \(Wording.count(rowsCutOff, "text")) before they differ from another")

@@ -39,6 +39,9 @@ struct MarginRule {
     /// - Parameter words: The mean number of words in the query and a neighbour.
     func outstanding(among neighbours: ArraySlice<Neighbour>, words: (Neighbour) -> Float) -> [Neighbour] {
         let half = Self.neighbourCount / 2
+        guard let nearest = neighbours.first, 1 - (1 - nearest.similarity) * stretch >= similarity.short.value else {
+            return []
+        }
         let usual = neighbours.suffix(half).reduce(0) { $0 + max($1.similarity, 0) } / Float(half)
         return neighbours.prefix(half).filter { neighbour in
             guard neighbour.vector >= 0, case let words = words(neighbour), words >= minWords else { return false }

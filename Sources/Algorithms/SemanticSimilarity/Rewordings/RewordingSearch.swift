@@ -1,3 +1,4 @@
+internal import CoreAlgorithms
 package import TextSimilarity
 
 /// Finds texts that say the same in other words, within and across tables.
@@ -21,7 +22,9 @@ package struct RewordingSearch: Sendable {
 
         init(_ rows: [Int], hash: (Int) -> UInt64?) {
             var last: UInt64?
-            for (hash, row) in rows.compactMap({ row in hash(row).map { ($0, Int32(row)) } }).sorted(by: <) {
+            var hashed = rows.sorted().compactMap { row in hash(row).map { (hash: $0, row: Int32(row)) } }
+            RadixSort.sort(&hashed) { $0.hash }
+            for (hash, row) in hashed {
                 if hash == last {
                     copies[distinct[distinct.count - 1], default: []].append(row)
                 } else {
@@ -38,8 +41,11 @@ package struct RewordingSearch: Sendable {
     package static let minTexts = MarginRule.neighbourCount + 1
     /// How often to search again after moving pairs into one table, which can make others stand out.
     package static let maxRounds = 10
+    package static let maxWords = TextTerms.maxCount
     /// Vectors without texts are judged like texts of this many words.
     private static let assumedWords: Float = 200
+    /// Among more distinct texts, a `RarePairIndex` chooses which to compare by their words.
+    private static let maxTextsWithoutIndex = 5000
 
     private let texts: [PackedTexts]?
     private let wordCounts: [Int]?
@@ -69,11 +75,15 @@ package struct RewordingSearch: Sendable {
         }
     }
 
-    /// Whether the vectors of two tables are so many that an index chooses which to compare.
+    /// Whether the texts of two tables are so many that an index chooses which to compare.
     package func isApproximate(_ table: Int, in other: Int) -> Bool {
         let (a, b) = (tables[table].distinct.count, tables[other].distinct.count)
-        return space is DenseVectors && !DenseVectors.isExact(queries: min(a, b), targets: max(a, b))
+        guard space is DenseVectors else { return max(a, b) > Self.maxTextsWithoutIndex }
+        return !DenseVectors.isExact(queries: min(a, b), targets: max(a, b))
     }
+
+    /// The number of rows of which only the first `maxWords` words are compared.
+    package var shortenedRowCount: Int { space is DenseVectors ? 0 : wordCounts?.count { $0 > Self.maxWords } ?? 0 }
 
     /// The pairs between two tables, or within one, the most similar first. Nil if both have too few texts.
     package func pairs(of table: Int, in other: Int) -> [Pair]? {
@@ -83,9 +93,7 @@ package struct RewordingSearch: Sendable {
             return pairs(of: other, in: table)?.map { Pair(rows: $0.twins, twins: $0.rows, similarity: $0.similarity) }
         }
         guard others.distinct.count >= Self.minTexts else { return nil }
-        // A search that misses neighbours lets others stand out. With only these queries, it misses fewer.
-        let suspects = Set(outstanding(for: own.distinct, among: others.distinct).map(\.query))
-        let found = outstanding(for: own.distinct.filter(suspects.contains), among: others.distinct)
+        let found = outstanding(for: own.distinct, among: others.distinct)
         let nearest = space.neighbours(of: found.map(\.twin.vector), among: own.distinct, count: 1, threads: threads)
         var seen: Set<Set<Int32>> = []
         return found.enumerated().compactMap { index, pair -> Pair? in
@@ -99,11 +107,35 @@ package struct RewordingSearch: Sendable {
     }
 
     private func outstanding(for queries: [Int32], among targets: [Int32]) -> [(query: Int32, twin: Neighbour)] {
-        let found = space.neighbours(of: queries, among: targets, count: MarginRule.neighbourCount, threads: threads)
-        return queries.enumerated().flatMap { position, query in
-            rule.outstanding(among: found[position]) { twin in
-                wordCounts.map { Float($0[Int(query)] + $0[Int(twin.vector)]) / 2 } ?? Self.assumedWords
-            }.map { (query, $0) }
+        let first = firstNeighbours(of: queries, among: targets)
+        // A search that misses neighbours lets others stand out. With only these queries, it misses fewer.
+        let suspects = queries.indices.filter { !outstanding(among: first[$0], of: queries[$0]).isEmpty }
+        var second = neighbours(of: suspects.map { queries[$0] }, among: targets)
+        return suspects.enumerated().flatMap { position, suspect in
+            second.merge(first[suspect], into: position)
+            return outstanding(among: second[position], of: queries[suspect]).map { (queries[suspect], $0) }
+        }
+    }
+
+    /// Finds the close neighbours of all queries. The more distant ones may be missing.
+    private func firstNeighbours(of queries: [Int32], among targets: [Int32]) -> Neighbours {
+        guard let words = space as? SparseVectors, targets.count > Self.maxTextsWithoutIndex, !queries.isEmpty else {
+            return neighbours(of: queries, among: targets)
+        }
+        let index = RarePairIndex(words, queries: queries, targets: targets)
+        var found = index.neighbours(count: MarginRule.neighbourCount, threads: threads)
+        let more = neighbours(of: index.uncoveredQueries.map { queries[$0] }, among: targets)
+        for (position, query) in index.uncoveredQueries.enumerated() { found.merge(more[position], into: query) }
+        return found
+    }
+
+    private func neighbours(of queries: [Int32], among targets: [Int32]) -> Neighbours {
+        space.neighbours(of: queries, among: targets, count: MarginRule.neighbourCount, threads: threads)
+    }
+
+    private func outstanding(among neighbours: ArraySlice<Neighbour>, of query: Int32) -> [Neighbour] {
+        rule.outstanding(among: neighbours) { twin in
+            wordCounts.map { Float($0[Int(query)] + $0[Int(twin.vector)]) / 2 } ?? Self.assumedWords
         }
     }
 

@@ -1,3 +1,5 @@
+internal import CoreAlgorithms
+
 /// Vectors of length 1, whose dot product is their cosine similarity.
 protocol VectorSpace: Sendable {
     /// Finds the most similar targets of each query. A vector is not its own neighbour.
@@ -27,13 +29,22 @@ struct Neighbours: Sendable {
     /// - Parameter parts: Those of consecutive queries.
     init(joining parts: [Neighbours], count: Int) {
         self.count = count
-        all = parts.flatMap(\.all)
+        all = []
+        all.reserveLargeCapacity(parts.reduce(0) { $0 + $1.all.count })
+        for part in parts { all += part.all }
     }
 
     subscript(query: Int) -> ArraySlice<Neighbour> { all[query * count..<(query + 1) * count] }
 
     /// The similarity that a further neighbour has to exceed.
     func floor(of query: Int) -> Float { all[(query + 1) * count - 1].similarity }
+
+    /// Offers those of some neighbours that a query does not have yet.
+    mutating func merge(_ others: ArraySlice<Neighbour>, into query: Int) {
+        for other in others where !self[query].contains(where: { $0.vector == other.vector }) {
+            offer(other, to: query)
+        }
+    }
 
     /// Of equally similar neighbours, the one that is offered first wins.
     @inline(__always)

@@ -38,16 +38,19 @@ package struct ScatteredVector {
 
 extension SparseVectors {
     /// Starts loading a vector from memory.
-    func prefetch(_ vector: Int32) {
-        withEntries(of: vector) { entries in
-            for index in stride(from: 0, to: min(32, entries.count), by: 8) {
+    func prefetch(_ vector: Int32) { prefetch(range(of: vector)) }
+
+    /// The same for the vector with these entries.
+    func prefetch(_ range: Range<Int>) {
+        entries.withUnsafeBufferPointer { entries in
+            for index in stride(from: range.lowerBound, to: min(range.lowerBound + 32, range.upperBound), by: 8) {
                 prefetch_cache_line(entries.baseAddress! + index)
             }
         }
     }
 
     @inline(__always)
-    fileprivate func withEntries<Result>(of vector: Int32, _ body: (UnsafeBufferPointer<Entry>) -> Result) -> Result {
+    func withEntries<Result>(of vector: Int32, _ body: (UnsafeBufferPointer<Entry>) -> Result) -> Result {
         entries.withUnsafeBufferPointer { body(UnsafeBufferPointer(rebasing: $0[range(of: vector)])) }
     }
 }

@@ -2,7 +2,7 @@ internal import CoreAlgorithms
 
 /// The rows of a sparse matrix (CSR) with positive weights.
 package struct SparseVectors: Sendable {
-    package struct Entry: Sendable {
+    package struct Entry: BitwiseCopyable, Sendable {
         package let index: Int32
         package var weight: Float
     }
@@ -23,14 +23,23 @@ package struct SparseVectors: Sendable {
         return queries.indices.map { found[$0].filter { $0.vector >= 0 }.map { (Int($0.vector), $0.similarity) } }
     }
 
+    /// For each dimension, the number of the given vectors that have it.
+    func frequencies(among vectors: [Int32]) -> [Int32] {
+        var isChosen = [Bool](repeating: false, count: offsets.count - 1)
+        for vector in vectors { isChosen[Int(vector)] = true }
+        return Array(count: dimension) { frequencies in
+            frequencies.initialize(repeating: 0)
+            for vector in isChosen.indices where isChosen[vector] {
+                withEntries(of: Int32(vector)) { for entry in $0 { frequencies[Int(entry.index)] &+= 1 } }
+            }
+        }
+    }
+
     /// The inverted index of some vectors: for each dimension, the positions of those that have it.
     ///
     /// Each list is only as long as a query can read within its budget. That leaves out most of the index.
     private func postings(of vectors: [Int32], for queries: [Int32], budget: Int) -> SparseVectors {
-        var lengths = [Int32](repeating: 0, count: dimension)
-        for vector in vectors {
-            for entry in range(of: vector) { lengths[Int(entries[entry].index)] += 1 }
-        }
+        let lengths = frequencies(among: vectors)
         var starts = [Int](repeating: 0, count: dimension + 1)
         for query in queries {
             var remaining = budget
@@ -43,12 +52,17 @@ package struct SparseVectors: Sendable {
             }
         }
         for index in 0..<dimension { starts[index + 1] += starts[index] }
-        var next = starts
-        var postings = [Entry](repeating: Entry(index: 0, weight: 0), count: starts[dimension])
-        for (position, vector) in vectors.enumerated() {
-            for entry in entries[range(of: vector)] where next[Int(entry.index)] < starts[Int(entry.index) + 1] {
-                postings[next[Int(entry.index)]] = Entry(index: Int32(position), weight: entry.weight)
-                next[Int(entry.index)] += 1
+        var room = [Int32].tabulating(dimension) { Int32(starts[$0 + 1] - starts[$0]) }
+        let postings = [Entry](count: starts[dimension]) { postings in
+            for (position, vector) in vectors.enumerated() {
+                prefetch(vectors[min(position + 8, vectors.count - 1)])
+                withEntries(of: vector) { entries in
+                    for entry in entries where room[Int(entry.index)] > 0 {
+                        let place = starts[Int(entry.index) + 1] - Int(room[Int(entry.index)])
+                        postings[place] = Entry(index: Int32(position), weight: entry.weight)
+                        room[Int(entry.index)] -= 1
+                    }
+                }
             }
         }
         return SparseVectors(dimension: vectors.count, entries: postings, offsets: starts)

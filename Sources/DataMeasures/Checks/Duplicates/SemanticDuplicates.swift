@@ -17,15 +17,19 @@ struct SemanticDuplicates: InMemoryCheck {
         "duplicates.semantic.surplus_warn", 0.02,
         "share of rows that paraphrase another at which the check warns; most collections of texts have a few",
         within: 0...1)
-    var thresholds: [Threshold] { [Self.warnSurplus] }
+    static let maxBytes = SearchLimit("duplicates.semantic.max_bytes", Rewordings.defaultMaxBytes, "bytes of text")
+    var thresholds: [Threshold] { [Self.warnSurplus, Self.maxBytes.threshold] }
+
+    private static let gapSubject = "paraphrases within a split"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
+        let rewordings = data.rewordings(within: Self.maxBytes)
         let found = data.splits.indices.compactMap { split in
-            data.rewordings.pairs(of: split, in: split).map { RewordedRows($0, of: split, in: split) }
+            rewordings.pairs(of: split, in: split).map { RewordedRows($0, of: split, in: split) }
         }
         guard let worst = found.max(by: { share($0, data) < share($1, data) }) else {
-            return .skipped(Rewordings.reasonForTooFew)
+            return rewordings.outcomeForTooFew(of: Self.gapSubject)
         }
         let table = table(data)
         let findings = found.map {
@@ -37,14 +41,17 @@ struct SemanticDuplicates: InMemoryCheck {
             Measurement(
                 verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
                 isMinor: findings.affect(lessThan: 0.1),
-                summary: summary(worst, data) + data.rewordings.method(of: found),
-                values: ["splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source)],
+                summary: summary(worst, data) + rewordings.method(of: found),
+                values: [
+                    "splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source),
+                    "is_approximate": .bool(rewordings.isApproximate(found)),
+                ],
                 examples: worst.pairs.prefix(data.settings.exampleLimit).map {
-                    data.rewordings.example($0, of: worst.split, in: worst.split)
+                    rewordings.example($0, of: worst.split, in: worst.split)
                 },
                 figures: [table.figure("Paraphrases by split", found)],
                 rows: { found.flatMap { flaggedRows($0, data) } },
-                findings: findings))
+                findings: findings, gaps: rewordings.gaps(of: Self.gapSubject, in: data.splits.indices)))
     }
 
     private func flaggedRows(_ found: RewordedRows, _ data: MeasuredData) -> [FlaggedRow] {

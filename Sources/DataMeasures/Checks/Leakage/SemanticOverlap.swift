@@ -20,41 +20,48 @@ struct SemanticOverlap: InMemoryCheck {
         "leakage.semantic.rows_warn", 0.005,
         "share of a split's rows with a paraphrase in another split at which the check warns; people who write about "
             + "one subject produce a few by chance", within: 0...1)
-    var thresholds: [Threshold] { [Self.warnShare] }
+    static let maxBytes = SearchLimit("leakage.semantic.max_bytes", Rewordings.defaultMaxBytes, "bytes of text")
+    var thresholds: [Threshold] { [Self.warnShare, Self.maxBytes.threshold] }
+
+    private static let gapSubject = "paraphrases across splits"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
+        let rewordings = data.rewordings(within: Self.maxBytes)
         let betweenSplits = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .compactMap { from, other in
-                data.rewordings.pairs(of: from, in: other).map { RewordedRows($0, of: from, in: other) }
+                rewordings.pairs(of: from, in: other).map { RewordedRows($0, of: from, in: other) }
             }
-        let overlaps = betweenSplits + overlapsWithReference(data)
-        guard !overlaps.isEmpty else { return .skipped(Rewordings.reasonForTooFew) }
+        let overlaps = betweenSplits + overlapsWithReference(rewordings, data)
+        guard !overlaps.isEmpty else { return rewordings.outcomeForTooFew(of: Self.gapSubject) }
         let found = overlaps.filter { !$0.pairs.isEmpty }.sorted { share($0, data) > share($1, data) }
         let examples = found.flatMap { overlap in overlap.pairs.map { (overlap, $0) } }
         let table = table(data)
         let isReworded = found.contains { isNotable($0, data) }
         let rows = data.input.tables.reduce(0) { $0 + $1.rowCount }
-        let isIncomplete = Double(data.rewordings.rowsCutOff) > data[Self.warnShare] * Double(rows)
+        let isIncomplete = Double(rewordings.rowsCutOff) > data[Self.warnShare] * Double(rows)
         let findings =
             found.map {
                 data.finding(Verdict(warns: isNotable($0, data)), rows: $0.rows.count, from: $0.split, other: $0.other)
             }
-            + [data.finding(Verdict(warns: isIncomplete), rows: data.rewordings.rowsCutOff, kind: "cut_off")]
+            + [data.finding(Verdict(warns: isIncomplete), rows: rewordings.rowsCutOff, kind: "cut_off")]
         return .measured(
             Measurement(
                 verdict: isReworded || isIncomplete ? .warn : .pass,
                 summary: (found.isEmpty
                     ? "no paraphrases were found" : found.map { summary($0, data) }.joined(separator: "; "))
-                    + data.rewordings.method(of: overlaps),
+                    + rewordings.method(of: overlaps),
                 advice: isIncomplete && !isReworded
                     ? "Paraphrases of the texts that were cut off cannot be found. Use a model that reads longer "
                         + "texts, or name the part that differs with \(option: .text)."
                     : "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
                         + "of each pair, or keep both in one split.",
-                values: ["pairs": table.values(overlaps), "vectors": ReportValue(data.settings.embeddings?.source)],
+                values: [
+                    "pairs": table.values(overlaps), "vectors": ReportValue(data.settings.embeddings?.source),
+                    "is_approximate": .bool(rewordings.isApproximate(overlaps)),
+                ],
                 examples: examples.prefix(data.settings.exampleLimit).map {
-                    data.rewordings.example($1, of: $0.split, in: $0.other)
+                    rewordings.example($1, of: $0.split, in: $0.other)
                 },
                 figures: [table.figure("Paraphrases between splits", overlaps)],
                 extent: data.splitPairs.map { pair in found.first { ($0.split, $0.other) == pair }?.rows.count ?? 0 },
@@ -63,16 +70,16 @@ struct SemanticOverlap: InMemoryCheck {
                 isRepairable: !isIncomplete && data.settings.embeddings == nil && !data.roles.textIsAnswer
                     && found.allSatisfy { $0.other < data.splits.count },
                 rows: { flaggedRows(found, data) },
-                findings: findings))
+                findings: findings, gaps: rewordings.gaps(of: Self.gapSubject, in: data.input.tables.indices)))
     }
 
     /// Leaves out the rows that `leakage.reference` reports.
-    private func overlapsWithReference(_ data: MeasuredData) -> [RewordedRows] {
+    private func overlapsWithReference(_ rewordings: Rewordings, _ data: MeasuredData) -> [RewordedRows] {
         guard data.input.reference != nil else { return [] }
         let reference = data.splits.count
         lazy var items = try? BenchmarkItems(PartitionedData(PartitionedDataset(data.input), settings: data.settings))
         return data.splits.indices.compactMap { split in
-            guard let pairs = data.rewordings.pairs(of: split, in: reference) else { return nil }
+            guard let pairs = rewordings.pairs(of: split, in: reference) else { return nil }
             let matches = pairs.isEmpty || data.textColumns.isEmpty ? nil : items?.matches(in: split, of: data)
             let verbatim = Set(matches?.filter(\.isWhole).map(\.row) ?? [])
             return RewordedRows(pairs.filter { !verbatim.contains($0.rows[0]) }, of: split, in: reference)
