@@ -62,21 +62,33 @@ extension PartitionedData {
         return oncePerPart("model_sample") { drawn.map { ModelSample($0.data, rows: $0.rows, layout: layout) } }
     }
 
+    /// The splits of which `consecutiveRows` takes only blocks.
+    var splitsSampledInBlocks: [Int] { splits.indices.filter { splits[$0].rowCount > maxConsecutiveRows(of: $0) } }
+
+    private func maxConsecutiveRows(of split: Int) -> Int { split == trainingSplit ? 6000 : 2000 }
+
     /// Rows of every split in the order of their files: all of a small one, and evenly spaced blocks of a large one.
-    func consecutiveRows() throws -> Gathered<ModelSample> {
+    ///
+    /// - Parameter more: By split, the ordinals of further rows to take. A run may pass only one such list.
+    func consecutiveRows(and more: [[Range<Int>]]? = nil) throws -> Gathered<ModelSample> {
+        let name = more == nil ? "blocks" : "blocks.more"
         let blockLength = 250
         let populations = splits.indices.map { split in
-            let limit = split == trainingSplit ? 6000 : Self.maxOtherRows
+            let limit = maxConsecutiveRows(of: split)
             let period = max(blockLength, (splits[split].rowCount * blockLength + limit - 1) / limit)
-            return Population(name: "blocks.\(split)", table: split) { part in
+            return Population(name: "\(name).\(split)", table: split) { part in
                 let own = part.splits[split]
-                let rows = (0..<own.rowCount).filter { own.ordinal($0) % period < blockLength }
+                let rows = (0..<own.rowCount).filter { row in
+                    let ordinal = own.ordinal(row)
+                    return ordinal % period < blockLength || more?[split].contains { $0.contains(ordinal) } == true
+                }
                 return Population.Candidates(rows: rows, hashes: rows.map { UInt64(own.ordinal($0)) })
             }
         }
-        try startEarly { try sample("blocks", from: populations, limit: Self.maxTrainingRows) }
+        let limit = 10_000 + (more?.joined().reduce(0) { $0 + $1.count } ?? 0)
+        try startEarly { try sample(name, from: populations, limit: limit) }
         let layout = try ModelColumns(self)
-        return try sample("blocks", from: populations, limit: Self.maxTrainingRows, columns: layout.columns).map {
+        return try sample(name, from: populations, limit: limit, columns: layout.columns).map {
             ModelSample($0.data, rows: $0.rows.map { $0.sorted() }, layout: layout)
         }
     }

@@ -10,7 +10,7 @@ internal import TextSimilarity
 /// The rows are numbered consecutively, split by split. Reading fills a cache, so this class is not thread-safe.
 final class ModelSample {
     /// Models read only the start of a longer text.
-    private static let maxTextBytes = 1200
+    static let maxTextBytes = 1200
 
     let data: MeasuredData
     /// The numbers of each split's rows.

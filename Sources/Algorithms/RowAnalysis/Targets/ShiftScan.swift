@@ -21,18 +21,19 @@ package struct ShiftScan {
     }
 
     package static let offsets = [-3, -2, -1, 1, 2, 3]
-    private static let distantOffsets = [-29, -17, 17, 29]
+    /// The most stretches that are named in one split.
+    package static let maxStretches = 5
+    /// With a lower `strength`, not even thousands of shifted rows stand out.
+    package static let minStrength = 0.1
     private static let neighbours = 10
     /// Rows this close in the file may be alike for other reasons, or share the shift, so they are no neighbours.
     private static let minNeighbourDistance = 7
     private static let maxCandidates = 3000
-    private static let minWindow = 32
-    private static let maxStretches = 5
 
     private let positions: [Int]
     /// Standardised fits by offset. The first view assumes that most neighbours are in place, and the second that they
     /// are shifted too.
-    private var views: [[Int: [Double]]] = []
+    private var views: [ShiftFits] = []
 
     /// - Parameter positions: The place of each row, ascending. Adjacent rows of a file differ by one.
     package init(inputs: RowSpace, targets: Targets, positions: [Int], threads: Int) {
@@ -62,52 +63,17 @@ package struct ShiftScan {
                     return similarity.sum(other, shifted)
                 }
             }
-            for fit in direct { fits.merge(fit) { zip($0, $1).map(+) } }
+            for fit in direct { fits.add(fit) }
             views.append(fits)
         }
     }
 
+    /// How well the inputs tell their own targets from those of nearby rows, in standard deviations for each row.
+    package var strength: Double { views.map(\.strength).max()! }
+
     /// The shifted stretches among some consecutive rows, strongest first.
     package func stretches(in rows: Range<Int>, offsets: [Int], minZ: Double) -> [Stretch] {
-        var found = [Stretch]()
-        var remaining = [rows]
-        while found.count < Self.maxStretches, let rows = remaining.popLast() {
-            let all = views.flatMap { view in offsets.compactMap { strongest(in: rows, offset: $0, view) } }
-            guard let best = all.max(by: { $0.z < $1.z }), best.z >= minZ else { continue }
-            found.append(best)
-            remaining += [rows.lowerBound..<best.rows.lowerBound, best.rows.upperBound + 1..<rows.upperBound]
-        }
-        return found.sorted { $0.z > $1.z }
-    }
-
-    /// Tries windows of 32, 64, … rows, and then finds the edges of the best.
-    private func strongest(in rows: Range<Int>, offset: Int, _ view: [Int: [Double]]) -> Stretch? {
-        guard rows.count >= Self.minWindow else { return nil }
-        let own = view[0]![rows]
-        let other = view[offset]![rows]
-        func sums(_ values: some Sequence<Double>) -> [Double] { values.reduce(into: [0]) { $0.append($0.last! + $1) } }
-        let ownSums = sums(own)
-        let otherSums = sums(other)
-        let squares = sums(zip(own, other).map { ($1 - $0) * ($1 - $0) })
-        var best = (z: 0.0, mean: 0.0, start: 0, size: 0)
-        for size in sequence(first: Self.minWindow, next: { $0 < rows.count ? min(2 * $0, rows.count) : nil }) {
-            for start in Array(stride(from: 0, to: rows.count - size, by: size / 4)) + [rows.count - size] {
-                func total(_ sums: [Double]) -> Double { sums[start + size] - sums[start] }
-                let fit = total(otherSums)
-                let gain = total(otherSums) - total(ownSums)
-                guard gain > fit / 2 else { continue }
-                // In a smooth series the gain hardly varies, so its variance counts as at least 1 a row.
-                let z = min(gain / max(total(squares), Double(size)).squareRoot(), fit / Double(size).squareRoot())
-                if z > best.z { best = (z, fit / Double(size), start, size) }
-            }
-        }
-        guard best.z > 0 else { return nil }
-        // Inside the stretch a row adds the mean fit, and outside nothing. The likeliest edges follow from that.
-        let middle = best.start + best.size / 2
-        func excess(_ edge: Int) -> Double { otherSums[edge] - ownSums[edge] / 2 - best.mean / 4 * Double(edge) }
-        let first = (0...middle).min { excess($0) < excess($1) }!
-        let end = (middle + 1...rows.count).max { excess($0) < excess($1) }!
-        return Stretch(rows: rows.lowerBound + first...rows.lowerBound + end - 1, offset: offset, z: best.z)
+        ShiftFits.stretches(of: views, in: rows, offsets: offsets, minZ: minZ)
     }
 
     private func moved(_ row: Int, by offset: Int) -> Int? {
@@ -116,7 +82,7 @@ package struct ShiftScan {
     }
 
     /// Those that compare an input with a target, if they tell anything at some offset.
-    private func directFits(_ targets: Targets) -> [[Int: [Double]]] {
+    private func directFits(_ targets: Targets) -> [ShiftFits] {
         guard case .texts(let words, let lengths) = targets else { return [] }
         let count = positions.count
         var comparer = SampleWords.Comparer(words)
@@ -124,29 +90,15 @@ package struct ShiftScan {
         return [
             standardised { row, others in comparer.similarities(of: others.map { $0.map { count + $0 } }, to: [row]) },
             standardised { row, others in others.map { $0.map { -abs(ranks[0][row] - ranks[1][$0]) } } },
-        ].filter { $0.values.contains { $0.reduce(0, +) > 0.1 * Double(count) } }
+        ].filter(\.isTelling)
     }
 
-    /// Computes a fit of each row to the targets of others, in standard deviations of chance and at most four.
-    private func standardised(_ fit: (_ row: Int, _ others: [Int?]) -> [Double?]) -> [Int: [Double]] {
+    /// - Parameter fit: Returns the fit of a row to the targets of some others.
+    private func standardised(_ fit: (_ row: Int, _ others: [Int?]) -> [Double?]) -> ShiftFits {
         // All offsets of a row come together, while its neighbours are in the processor's cache.
-        let offsets = [0] + Self.offsets + Self.distantOffsets
-        let byRow = positions.indices.map { row in fit(row, offsets.map { moved(row, by: $0) }) }
-        func fits(at offset: Int) -> [Double?] {
-            let index = offsets.firstIndex(of: offset)!
-            return byRow.map { $0[index] }
-        }
-        let chance = Self.distantOffsets.flatMap { fits(at: $0).compactMap { $0 } }
-        let mean = chance.reduce(0, +) / Double(max(1, chance.count))
-        let deviation = (chance.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / Double(max(1, chance.count)))
-            .squareRoot()
-        let clipped = { (fit: Double) in max(-4, min(4, (fit - mean) / (deviation + 1e-9))) }
-        // Clipping moves the mean of a skewed fit.
-        let bias = chance.reduce(0) { $0 + clipped($1) } / Double(max(1, chance.count))
-        return Dictionary(
-            uniqueKeysWithValues: ([0] + Self.offsets).map {
-                ($0, fits(at: $0).map { $0.map { clipped($0) - bias } ?? 0 })
-            })
+        let byRow = positions.indices.map { row in fit(row, ShiftFits.measuredOffsets.map { moved(row, by: $0) }) }
+        return ShiftFits(
+            standardising: ShiftFits.measuredOffsets.indices.map { index in byRow.map { $0[index] ?? .nan } })
     }
 }
 

@@ -1,10 +1,14 @@
 internal import DatasetReader
+internal import Glibc
 internal import MapReduce
 internal import RowAnalysis
 internal import TableIO
 
 /// `labels.alignment`: finds stretches of rows whose targets belong to other inputs, as after a line that one of two
 /// files lost. `ShiftScan` has the method.
+///
+/// The scan reads evenly spaced blocks of a large split. A cheaper pass over all rows then finds `SuspectStretches`,
+/// and the scan is repeated with those.
 struct LabelAlignment: Check {
     let id = "labels.alignment"
     let title = "Targets shifted against their inputs"
@@ -15,65 +19,114 @@ struct LabelAlignment: Check {
     static let failZ = Threshold(
         "labels.alignment.z_fail", 5,
         "z-score of a stretch's better fit at an offset at which the check fails; it allows for 10,000 stretches")
-    var thresholds: [Threshold] { [Self.failZ] }
+    /// About a minute's work: 200,000 rows take 0.1 CPU seconds, or 3 where they need the scan itself.
+    static let maxRows = SearchLimit("labels.alignment.max_rows", 100_000_000, "rows of all splits")
+    var thresholds: [Threshold] { [Self.failZ, Self.maxRows.threshold] }
 
     private static let minRows = 64
     /// So many untagged sentences in a row are more than one document without entities.
-    private static let minUntaggedRows = 100
+    static let minUntaggedRows = 100
+    /// The number of rows that have as many stretches as `failZ` allows for.
+    private static let rowsAllowedFor = 8000.0
+
+    /// What the rows of a sample show.
+    private struct Result: Codable {
+        var symptoms: [Symptom] = []
+        var guide = SuspectStretches.Guide()
+        var rowCount = 0
+    }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let target = data.labelColumn ?? data.schema.targetColumn else { return .missingInput(.label) }
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         guard data.schema.windows == nil else { return .skipped("the windows of a series hold one another's targets") }
         guard data.rowCount >= Self.minRows else { return .skipped("there are fewer than \(Self.minRows) rows") }
-        return try data.consecutiveRows().result(id) { measure($0, target: target) }.get()
-    }
-
-    private func measure(_ sample: ModelSample, target: String) -> CheckOutcome {
-        guard sample.hasWords || !sample.features.isEmpty else {
-            return .skipped("there are no texts or feature columns to compare")
-        }
-        let hasTags = sample.data.schema.shape == .tokens && sample.label == nil
-        var symptoms = hasTags ? untaggedStretches(sample, target) : shifts(sample, target)
-        if symptoms.isEmpty, !hasTags, sample.label == nil { symptoms = UnrelatedTargets.symptoms(in: sample) }
+        let blocks = try data.consecutiveRows().result(id) { examine($0, target: target, minZ: data[Self.failZ]) }
+        guard let first = try blocks.get() else { return .skipped("there are no texts or feature columns to compare") }
+        let isSample = !data.splitsSampledInBlocks.isEmpty
+        let rest = isSample && first.guide.allowsSearch ? try searchAllRows(data, target: target, first.guide) : nil
+        // The blocks may show a long stretch too, but not where it begins and ends.
+        let found = rest?.symptoms ?? []
         var measurement = Measurement(
-            symptoms, otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
-            exampleLimit: sample.data.settings.exampleLimit)
-        measurement.summary += Wording.sampleSuffix(
-            sample.ranges.last!.upperBound, of: sample.available.reduce(0, +), "row")
+            found.isEmpty ? first.symptoms : found,
+            otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
+            exampleLimit: data.settings.exampleLimit)
+        if let count = rest?.unsearchedRowCount, count > 0 {
+            measurement.gaps = [SearchGap(subject: "shifted targets", rows: .init(count: count, total: data.rowCount))]
+            measurement.summary += "; of \(Wording.count(count, "row")), only a sample was searched"
+        } else if isSample, rest == nil {
+            measurement.summary += Wording.sampleSuffix(first.rowCount, of: data.rowCount, "row")
+            if first.symptoms.isEmpty { measurement.summary += "; the inputs hardly tell one target from the next" }
+        }
         return .measured(measurement)
     }
 
-    private func shifts(_ sample: ModelSample, _ target: String) -> [Symptom] {
+    private func searchAllRows(_ data: PartitionedData, target: String, _ guide: SuspectStretches.Guide) throws
+        -> (symptoms: [Symptom], unsearchedRowCount: Int)
+    {
+        let (layout, splits) = (try ModelColumns(data), data.splitsSampledInBlocks)
+        let suspects = try data.parts.reduce("\(id).suspects") {
+            SuspectStretches(in: $0, splits: splits, target: target, layout, guide)
+        }.get()
+        let ordinals = data.splits.indices.map { suspects.ordinals(in: $0, inside: guide.rowsToConfirm) }
+        guard !ordinals.joined().isEmpty else { return ([], suspects.unsearchedRowCount) }
+        // The suspects are the extremes of more stretches, so chance gives them a higher score.
+        let minZ = (pow(data[Self.failZ], 2) + 2 * log(max(1, Double(data.rowCount) / Self.rowsAllowedFor)))
+            .squareRoot()
+        let second = try data.consecutiveRows(and: ordinals).result("\(id).confirmed") {
+            examine($0, target: target, minZ: minZ)
+        }
+        return (try second.get()?.symptoms ?? [], suspects.unsearchedRowCount)
+    }
+
+    /// Nil if there are no inputs.
+    private func examine(_ sample: ModelSample, target: String, minZ: Double) -> Result? {
+        guard sample.hasWords || !sample.features.isEmpty else { return nil }
+        var result = Result(rowCount: sample.ranges.last!.upperBound)
+        if sample.data.schema.shape == .tokens, sample.label == nil {
+            (result.symptoms, result.guide.outsideTag) = untaggedStretches(sample, target)
+            return result
+        }
+        if let scan = Self.scan(sample, target: target) {
+            result.guide = .init(strength: scan.strength, offsets: Self.offsets(sample, target: target))
+            result.symptoms = zip(sample.ranges, result.guide.offsets)
+                .flatMap { scan.stretches(in: $0, offsets: $1, minZ: minZ) }
+                .filter { Self.changesLabels($0, sample.label) }.map { symptom($0, target, sample) }
+        }
+        if result.symptoms.isEmpty, sample.label == nil { result.symptoms = UnrelatedTargets.symptoms(in: sample) }
+        return result
+    }
+
+    /// Nil if the target is a text, and no other text is its input.
+    static func scan(_ sample: ModelSample, target: String) -> ShiftScan? {
         let data = sample.data
         let space: RowSpace
         let targets: ShiftScan.Targets
-        let earlier: Set<Int>
         if let label = sample.label {
-            space = sample.space!
-            targets = .labels(label)
-            earlier = Self.offsetsOfLags(label, in: sample.features)
+            (space, targets) = (sample.space!, .labels(label))
         } else {
-            guard let input = data.roles.text?.column, input != target, sample.hasWords else { return [] }
+            guard let input = data.roles.text?.column, input != target, sample.hasWords else { return nil }
             let words = sample.words(of: [input, target])
-            let texts = [input, target].map { sample.texts($0) }
             space = .words(words)
-            targets = .texts(words, lengths: texts.flatMap { $0.map(\.count) })
-            earlier = Self.offsetsOfQuotations(of: texts[1], in: texts[0])
+            targets = .texts(words, lengths: [input, target].flatMap { sample.texts($0).map(\.count) })
         }
         // Splits lie far apart, so that no row has a neighbour in another one.
         let positions = (0..<sample.ranges.last!.upperBound).map(sample.place).map {
             $0.split << 40 + data.splits[$0.split].ordinal($0.row)
         }
-        let scan = ShiftScan(inputs: space, targets: targets, positions: positions, threads: sample.threads)
-        return sample.ranges.flatMap { rows in
-            let excluded = earlier.union(Self.offsetsIntoPast(rows, sample.times.first))
-            let offsets = ShiftScan.offsets.filter { !excluded.contains($0.signum()) }
-            return scan.stretches(in: rows, offsets: offsets, minZ: data[Self.failZ]).filter {
-                Self.changesLabels($0, sample.label)
-            }.map {
-                symptom($0, target, sample)
-            }
+        return ShiftScan(inputs: space, targets: targets, positions: positions, threads: sample.threads)
+    }
+
+    /// For each split, the offsets at which inputs cannot rightly know a target.
+    private static func offsets(_ sample: ModelSample, target: String) -> [[Int]] {
+        let first = 0..<min(sample.ranges.last!.upperBound, rowsForOffsets + 1)
+        let earlier =
+            sample.label.map { offsetsOfLags($0, in: sample.features) }
+            ?? offsetsOfQuotations(
+                of: sample.texts(target, in: first), in: sample.texts(sample.data.roles.text!.column, in: first))
+        return sample.ranges.map { rows in
+            let excluded = earlier.union(offsetsIntoPast(rows, sample.times.first))
+            return ShiftScan.offsets.filter { !excluded.contains($0.signum()) }
         }
     }
 
@@ -119,6 +172,8 @@ struct LabelAlignment: Check {
 
     // MARK: - Inputs that rightly know another row's target
 
+    private static let rowsForOffsets = 500
+
     /// The sign of the offsets that lead to earlier rows, if the rows are in the order of time.
     private static func offsetsIntoPast(_ rows: Range<Int>, _ time: SampleColumn?) -> Set<Int> {
         guard let codes = time?.codes else { return [] }
@@ -153,7 +208,7 @@ struct LabelAlignment: Check {
         rows: Int, minShare: Double, _ matches: (Int, Int) -> Bool, where isTelling: (Int, Int) -> Bool
     ) -> Set<Int> {
         let found = [-1, 1].filter { offset in
-            let tried = (1..<min(rows - 1, 500)).filter { isTelling($0, $0 + offset) }
+            let tried = (1..<min(rows - 1, rowsForOffsets)).filter { isTelling($0, $0 + offset) }
             return tried.count >= 10
                 && Double(tried.count { matches($0, $0 + offset) }) >= minShare * Double(tried.count)
         }
@@ -163,14 +218,16 @@ struct LabelAlignment: Check {
     // MARK: - Tags
 
     /// The longest run of sentences in each split whose tags are all the commonest one, if chance cannot explain it.
-    private func untaggedStretches(_ sample: ModelSample, _ target: String) -> [Symptom] {
+    private func untaggedStretches(_ sample: ModelSample, _ target: String) -> (
+        symptoms: [Symptom], commonestTag: [UInt8]?
+    ) {
         let tags = sample.texts(target).map { Set($0.split { $0 <= 0x20 }) }
         let counts = Dictionary(tags.joined().map { ($0, 1) }, uniquingKeysWith: +)
         guard let outside = counts.max(by: { ($0.value, $0.key.count) < ($1.value, $1.key.count) })?.key else {
-            return []
+            return ([], nil)
         }
         let isUntagged = tags.map { $0 == [outside] }
-        return sample.ranges.compactMap { rows in
+        let symptoms = sample.ranges.compactMap { rows -> Symptom? in
             let runs = rows.split { !isUntagged[$0] }
             guard let longest = runs.max(by: { $0.count < $1.count }), longest.count >= Self.minUntaggedRows else {
                 return nil
@@ -185,5 +242,6 @@ struct LabelAlignment: Check {
                     + "\(Wording.percent(tagged, of: others)) of the other rows have other tags",
                 advice: "Find out whether these rows were ever annotated. If not, annotate or drop them.")
         }
+        return (symptoms, Array(outside))
     }
 }
