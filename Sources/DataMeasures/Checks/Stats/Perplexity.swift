@@ -1,4 +1,3 @@
-internal import CoreAlgorithms
 internal import DatasetReader
 internal import Glibc
 internal import MapReduce
@@ -10,14 +9,15 @@ internal import TableIO
 ///
 /// Texts are scored by an interpolated Kneser–Ney trigram model in 5-fold cross-validation. Texts that are equal after
 /// normalisation count once per split and share a fold, so no model scores a text that it was trained on. An outlier
-/// has at least five words and a log perplexity more than five robust standard deviations above the median. At most
-/// 10,000 texts are sampled, by hash.
+/// has at least five words and a log perplexity more than five robust standard deviations above the median. The models and
+/// the share of outliers come from at most 10,000 texts, which are sampled by hash. A list of rows has the outliers among
+/// all texts.
 ///
 /// Among formulaic texts, any freely worded sentence is an outlier. There, only those with mostly unknown words warn.
 struct Perplexity: Check {
     let id = "stats.perplexity"
     let title = "Text outliers (perplexity)"
-    let approach = CheckApproach.search
+    let approach = CheckApproach.estimate
     let problemTitle = "Texts that may be gibberish"
     let traits: Set<CheckTrait> = []
     let advice = "Review these texts, and drop gibberish, tables, markup and texts in the wrong language."
@@ -30,7 +30,6 @@ struct Perplexity: Check {
         "stats.perplexity.rows_warn", 0.001, "share of outliers at which the check warns")
     var thresholds: [Threshold] { [Self.maxDeviations, Self.warnShare] }
 
-    private static let folds = 5
     private static let maxTexts = 10_000
     private static let minTexts = 100
     private static let minWords = 5
@@ -56,7 +55,8 @@ struct Perplexity: Check {
             return .skipped("there are fewer than \(Self.minTexts) distinct texts")
         }
         guard sample.vocabulary < KneserNey.maxVocabulary else { return .skipped("there are too many distinct words") }
-        let scores = Self.scores(sample, threads: data.settings.threads)
+        let models = FoldLanguageModels(sample, threads: data.settings.threads)
+        let scores = models.perplexitiesOfSample
         let longTexts = scores.indices.filter { sample.texts[$0].words.count >= Self.minWords }
         let limit = Self.limit(longTexts.map { log(scores[$0]) }, data[Self.maxDeviations])
         let outliers = longTexts.filter { log(scores[$0]) > limit }.sorted { (scores[$1], $0) < (scores[$0], $1) }
@@ -72,7 +72,6 @@ struct Perplexity: Check {
                 + "(median \(median))"
                 + (alarming.count < outliers.count
                     ? "; \(Wording.count(alarming.count)) with mostly unknown words" : "")
-        let flagged = outliers.map { flaggedRow(sample.texts[$0], scores[$0], column: name) }
         return .measured(
             Measurement(
                 verdict: alarming.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
@@ -80,7 +79,8 @@ struct Perplexity: Check {
                     + Wording.sampleSuffix(sample.texts.count, of: sample.available.reduce(0, +), "distinct text"),
                 values: [
                     "column": .text(name), "texts": .integer(sample.texts.count),
-                    "of_texts": .integer(sample.available.reduce(0, +)), "folds": .integer(Self.folds),
+                    "of_texts": .integer(sample.available.reduce(0, +)),
+                    "folds": .integer(FoldLanguageModels.foldCount),
                     "perplexity": overall.reported, "limit": .number(exp(limit)), "odd": .integer(outliers.count),
                     "odd_interval": WilsonInterval.of(outliers.count, in: sample.texts.count),
                     "splits": .list(data.splits.indices.map { split in self.split(split, scores, sample, data) }),
@@ -89,7 +89,12 @@ struct Perplexity: Check {
                     example(sample.texts[$0], scores[$0], data)
                 },
                 figures: [histogram(scores.map { log10($0) })],
-                rows: { flagged },
+                rows: {
+                    let rows = models.rows(
+                        of: data.splits.map { $0.table[name]! }, above: limit, minWords: Self.minWords,
+                        outliers: outliers, alarming: alarming)
+                    return flagged(rows, column: name)
+                },
                 findings: [
                     data.finding(
                         Verdict(warns: !alarming.isEmpty), .init(rows: alarming.count, of: sample.texts.count),
@@ -97,42 +102,28 @@ struct Perplexity: Check {
                 ]))
     }
 
-    private func flaggedRow(_ text: TextSample.Text, _ score: Double, column: String) -> FlaggedRow {
-        FlaggedRow(split: text.table, row: text.row, reason: .init("outlier", column: column), score: score)
+    /// Lists rows with the highest perplexity first.
+    private func flagged(_ rows: [(table: Int, row: Int, perplexity: Double)], column: String) -> [FlaggedRow] {
+        let reason = FlaggedRow.Reason("outlier", column: column)
+        return rows.sorted { $0.perplexity > $1.perplexity }
+            .map { FlaggedRow(split: $0.table, row: $0.row, reason: reason, score: $0.perplexity) }
     }
 
     private func example(_ text: TextSample.Text, _ score: Double, _ data: MeasuredData) -> ReportValue {
         ReportValue(data.example(split: text.table, row: text.row), adding: ["perplexity": .number(score)])
     }
 
-    private static func fold(of text: TextSample.Text) -> Int { Int(text.hash % UInt64(folds)) }
-
     /// Those of some texts in which over two thirds of the words occur in no other fold.
     private static func foreign(_ indices: [Int], in sample: TextSample) -> [Int] {
         guard !indices.isEmpty else { return [] }
         var foldsOfWord = [UInt8](repeating: 0, count: sample.vocabulary)
-        for text in sample.texts { for word in text.words { foldsOfWord[Int(word)] |= 1 << fold(of: text) } }
+        for text in sample.texts {
+            for word in text.words { foldsOfWord[Int(word)] |= 1 << FoldLanguageModels.fold(ofHash: text.hash) }
+        }
         return indices.filter { index in
             let words = sample.texts[index].words
             return words.count { foldsOfWord[Int($0)].nonzeroBitCount == 1 } * 3 > words.count * 2
         }
-    }
-
-    /// The perplexity of each text under a model trained on the other folds.
-    private static func scores(_ sample: TextSample, threads: Int) -> [Double] {
-        let folds = sample.texts.map(fold)
-        let foldScores = parallelMap(Self.folds, threads: threads) { fold in
-            let trainingTexts: [ArraySlice<Int32>] = sample.texts.indices.filter { folds[$0] != fold }.map {
-                sample.texts[$0].words
-            }
-            let model = KneserNey(trainingTexts)
-            return sample.texts.indices.filter { folds[$0] == fold }.map {
-                ($0, model.perplexity(sample.texts[$0].words))
-            }
-        }
-        var scores = [Double](repeating: 0, count: sample.texts.count)
-        for (index, score) in foldScores.joined() { scores[index] = score }
-        return scores
     }
 
     /// The log perplexity above which a text is an outlier. The spread has a floor, in case all scores are alike.
