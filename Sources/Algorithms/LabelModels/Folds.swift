@@ -16,23 +16,21 @@ package struct Folds: Sendable {
     package let shares: [Double]
     /// Equal for related rows.
     let clusters: [Int]
-    private let folds: [Int]
+    let foldOfRow: [Int]
 
     /// - Parameters:
     ///   - labels: The class of each row. The rows must be in random order.
     ///   - relations: A code for each row. Rows with the same code are related, unless it is negative.
     package init(labels: [Int], classCount: Int, relations: [[Int]]) {
         let clusters = Self.clusters(of: labels.count, relations)
-        var members = [[Int]](repeating: [], count: labels.count)
-        for (row, cluster) in clusters.enumerated() { members[cluster].append(row) }
         var sizes = [[Int]](repeating: Array(repeating: 0, count: Self.count), count: classCount)
         var folds = [Int](repeating: 0, count: labels.count)
-        for rows in members.filter({ !$0.isEmpty }).sorted(by: { ($1.count, $0[0]) < ($0.count, $1[0]) }) {
-            func crowding(_ fold: Int) -> Int { rows.reduce(0) { $0 + sizes[labels[$1]][fold] } }
+        Self.forEachCluster(clusters) { rows in
+            func crowding(_ fold: Int) -> Int { rows.reduce(0) { $0 + sizes[labels[Int($1)]][fold] } }
             let fold = (0..<Self.count).min { crowding($0) < crowding($1) }!
             for row in rows {
-                folds[row] = fold
-                sizes[labels[row]][fold] += 1
+                folds[Int(row)] = fold
+                sizes[labels[Int(row)]][fold] += 1
             }
         }
         classes = sizes.indices.filter { sizes[$0].reduce(0, +) - sizes[$0].max()! >= Self.minTrainingRows }
@@ -41,35 +39,31 @@ package struct Folds: Sendable {
         let rows = labels.indices.filter { numbers[labels[$0]] >= 0 }
         shares = classes.map { Double(sizes[$0].reduce(0, +)) / Double(rows.count) }
         (self.rows, self.labels) = (rows, rows.map { numbers[labels[$0]] })
-        (self.clusters, self.folds) = (rows.map { clusters[$0] }, rows.map { folds[$0] })
+        (self.clusters, foldOfRow) = (rows.map { clusters[$0] }, rows.map { folds[$0] })
     }
 
     private static func clusters(of count: Int, _ relations: [[Int]]) -> [Int] {
         var sets = UnionFind(count: count)
         for codes in relations {
-            var lastRows = [Int: Int32](minimumCapacity: count)
-            for (row, code) in codes.enumerated() where code >= 0 {
-                if let last = lastRows.updateValue(Int32(row), forKey: code) { sets.union(last, Int32(row)) }
+            let order = RadixSort.sortedIndices(codes.map { UInt64(truncatingIfNeeded: $0 &+ 1) })
+            for (last, row) in zip(order, order.dropFirst()) where codes[Int(row)] >= 0 {
+                if codes[Int(last)] == codes[Int(row)] { sets.union(last, row) }
             }
         }
         return (0..<Int32(count)).map { Int(sets.find($0)) }
     }
 
-    /// The logits of every row, each from a model that has not seen its fold.
-    ///
-    /// - Parameter predict: Trains on some rows, and returns the logits of the others, row by row.
-    func logits(threads: Int, _ predict: @Sendable (_ training: [Int], _ heldOut: [Int]) -> [Float]) -> [Float] {
-        let heldOut = (0..<Self.count).map { fold in folds.indices.filter { folds[$0] == fold } }
-        let parts = parallelMap(Self.count, threads: threads) { fold in
-            heldOut[fold].isEmpty ? [] : predict(folds.indices.filter { folds[$0] != fold }, heldOut[fold])
+    /// Calls `body` with the rows of each cluster: the largest first, and otherwise in the order of their first rows.
+    private static func forEachCluster(_ clusters: [Int], _ body: (ArraySlice<Int32>) -> Void) {
+        var members = [(count: Int, first: Int)](repeating: (0, 0), count: clusters.count)
+        for row in clusters.indices.reversed() { members[clusters[row]] = (members[clusters[row]].count + 1, row) }
+        let order = RadixSort.sortedIndices(
+            clusters.map { UInt64(clusters.count - members[$0].count) << 32 | UInt64(members[$0].first) })
+        var start = 0
+        while start < order.count {
+            let end = start + members[clusters[Int(order[start])]].count
+            body(order[start..<end])
+            start = end
         }
-        let width = classes.count
-        var logits = [Float](repeating: 0, count: rows.count * width)
-        for (rows, part) in zip(heldOut, parts) {
-            for (index, row) in rows.enumerated() {
-                for label in 0..<width { logits[row * width + label] = part[index * width + label] }
-            }
-        }
-        return logits
     }
 }

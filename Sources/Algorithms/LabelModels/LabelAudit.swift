@@ -30,8 +30,14 @@ package struct LabelAudit: Sendable {
     /// Whether the doubts are more than the model's own mistakes explain.
     package let isSignificant: Bool
 
-    package init(_ predictions: HeldOutLogits) {
-        let (folds, fit) = (predictions.folds, NoiseFit(predictions, maxRate: Self.maxRate))
+    /// - Parameter sampleSize: The number of rows on which the model is calibrated and the noise is tested. Among many
+    ///   more rows, the slightest misfit of the model would be significant.
+    package init(_ predictions: HeldOutLogits, sampleSize: Int) {
+        let (folds, sample) = (predictions.folds, predictions.prefix(sampleSize))
+        let sampleFit = NoiseFit(sample, maxRate: Self.maxRate)
+        let fit =
+            sample.rowCount == predictions.rowCount
+            ? sampleFit : NoiseFit(predictions, sharpness: sampleFit.sharpness, maxRate: Self.maxRate)
         var (doubts, mixUps, correct, noticed) = ([Doubt](), MixUps(folds), 0, 0.0)
         predictions.forEachRow(sharpness: fit.sharpness) { row, probabilities in
             let source = NoiseFit.Source(probabilities, shares: folds.shares)
@@ -49,11 +55,11 @@ package struct LabelAudit: Sendable {
                 if chances.doubt(at: Self.typicalRate) >= Self.minDoubt { noticed += chances.ifWrong }
             }
         }
-        let (count, mixedUp) = (Double(folds.rows.count), mixUps.doubts)
+        let (count, mixedUp) = (Double(predictions.rowCount), mixUps.doubts)
         self.doubts = Set(doubts + mixedUp).sorted { ($0.confidence, $0.row) < ($1.confidence, $1.row) }
         (accuracy, sensitivity) = (Double(correct) / count, noticed / count)
         skill = 1 - fit.logLikelihood / count / folds.shares.reduce(0) { $0 + $1 * log($1) }
-        isSignificant = !mixedUp.isEmpty || Self.isSignificant(fit, doubts, predictions)
+        isSignificant = !mixedUp.isEmpty || Self.isSignificant(sampleFit, doubts.filter { $0.row < sampleSize }, sample)
     }
 
     private static func isSignificant(_ fit: NoiseFit, _ doubts: [Doubt], _ predictions: HeldOutLogits) -> Bool {

@@ -1,5 +1,5 @@
 /// Multinomial logistic regression by stochastic gradient descent. Only stopping early regularises it.
-package struct LinearClassifier {
+package struct LinearClassifier: Sendable {
     private typealias Lanes = SIMD8<Float>
 
     private static let epochs = 3

@@ -1,6 +1,6 @@
 package import SemanticSimilarity
 
-package struct LinearInput {
+package struct LinearInput: Sendable {
     let index: Int32
     let value: Float
 
@@ -18,6 +18,13 @@ extension SparseVectors: LinearInputs {
     package func entries(of row: Int) -> [LinearInput] {
         entries[range(of: Int32(row))].map { LinearInput(index: $0.index, value: $0.weight) }
     }
+}
+
+struct StoredInputs: LinearInputs {
+    let dimension: Int
+    let rows: [[LinearInput]]
+
+    func entries(of row: Int) -> [LinearInput] { rows[row] }
 }
 
 /// Embeddings less their mean. Some models put all texts into a narrow cone, where gradient descent would crawl.

@@ -53,7 +53,7 @@ struct NoiseFit {
     }
 
     /// Finds the likeliest rate by bisection, as the log-likelihood is concave in it.
-    private init(_ predictions: HeldOutLogits, sharpness: Float, maxRate: Double) {
+    init(_ predictions: HeldOutLogits, sharpness: Float, maxRate: Double) {
         let folds = predictions.folds
         var rows: [Chances] = []
         predictions.forEachRow(sharpness: sharpness) { row, probabilities in

@@ -105,11 +105,12 @@ def test_no_output_advises_what_was_done_or_misses_what_was_not_asked(tmp_path):
     assert cleaned.startswith("Read ") and "checks" not in cleaned.lower()
 
 
-def test_cleaning_takes_the_option_that_its_warning_suggests(tmp_path):
+def test_cleaning_drops_wrong_labels_with_and_without_thorough(tmp_path):
     table = pandas.DataFrame(numpy.random.default_rng(1).normal(size=(10_100, 2)), columns=["a", "b"])
     table["label"] = (table["a"] > 0) ^ (table.index % 100 == 0)
     cleaning = ("clean", write(table, tmp_path / "data.csv"), "--no-split", "--drop", "labels.errors", "--out")
-    assert "only with --thorough" in quorum(*cleaning, tmp_path / "quick").stderr
+    assert "--thorough" not in quorum(*cleaning, tmp_path / "quick").stderr
+    assert 80 < len(pandas.read_csv(tmp_path / "quick/changes.csv")) < 120
     quorum(*cleaning, tmp_path / "clean", "--thorough").check_returncode()
     assert 80 < len(pandas.read_csv(tmp_path / "clean/changes.csv")) < 120
     (cleaned,) = quorum_data.clean(table, drop="labels.errors", divide=False, thorough=True)

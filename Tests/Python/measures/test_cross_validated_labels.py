@@ -125,15 +125,10 @@ def test_it_never_fails_drops_or_relabels(check, tmp_path):
     assert sorted(kept.text + kept.label) == sorted(NOISY.text + NOISY.label)
 
 
-def test_a_large_table_needs_thorough(check):
-    table = mislabeled(readings(10_001))
-    assert "--thorough" in check(table)["summary"]
-    assert check(table, "--thorough")["values"]["rows"] == len(table)
-
-
 def test_a_job_in_parts_says_that_it_did_not_run(tmp_path):
     report = Job(tmp_path / "job").start(*write_parts(tmp_path, {"train": NOISY}, 2), *OPTIONS).finish().report()
     assert report["checks"][0]["verdict"] == "skipped" and "only on one machine" in report["checks"][0]["summary"]
+    assert [gap["cause"] for gap in report["checks"][0]["not_searched"]] == ["distributed_job"]
 
 
 def test_a_clean_training_split_does_not_hide_a_noisy_test_split(check, tmp_path):

@@ -11,16 +11,19 @@ struct CrossValidatedLabels {
         "share of randomly replaced labels that Quorum's own model must be able to notice; a weaker one judges none",
         within: 0...1)
 
-    /// Where one class dominates, a model is sure of most rows without having learned anything.
-    private static let minSkill = 0.1
+    /// About a minute's work: 200,000 rows with 100 labels take 8 CPU seconds.
+    static let maxPredictions = SearchLimit("labels.errors.max_predictions", 200_000_000, "labeled rows times labels")
+
     private static let minRows = 100
     private static let maxClasses = 1000
     private static let alternative = "give a model's probabilities with \(option: .probabilities, "PREFIX")"
 
     private let data: MeasuredData
     private let labeled: LabeledRows
-    private let model: LabelModel
-    private let audit: LabelAudit
+    private let trained: TrainedLabelModel
+
+    private var model: LabelModel { trained.model }
+    private var audit: LabelAudit { trained.audit }
 
     static func measure(_ data: PartitionedData, label: String) throws -> CheckOutcome {
         let kind = try data.labelKind()!
@@ -28,32 +31,38 @@ struct CrossValidatedLabels {
             return .skipped(reason)
         }
         guard let whole = try data.inMemory else {
-            return .skipped("without probabilities, this check runs only on one machine, in quorum measure")
+            return .omitted(
+                "without probabilities, this check runs only on one machine, in quorum measure",
+                SearchGap(subject: LabelErrors.gapSubject, cause: .distributedJob))
         }
         let models = try LabelModel.all(for: data, whole)
-        let rows = data.splits.indices.filter(data.hasLabels).reduce(0) { $0 + data.splits[$1].rowCount }
-        let affordable = models.prefix { data.settings.isThorough || rows <= $0.maxDefaultRows(classes: kind.count) }
-        let untried = models.dropFirst(affordable.count).first.map {
-            "above \(Wording.count($0.maxDefaultRows(classes: kind.count), "row")) like these, \($0.name) is trained "
-                + "only with \(option: .thorough)"
-        }
-        let noModel = untried ?? "there are no texts, vectors or feature columns to learn from; \(alternative)"
-        guard !affordable.isEmpty else { return .skipped(noModel) }
+        let noModel = "there are no texts, vectors or feature columns to learn from; \(alternative)"
+        guard !models.isEmpty else { return .skipped(noModel) }
 
-        let labeled = LabeledRows(whole)
-        guard labeled.labels.count > 1, labeled.rows.count >= max(minRows, labeled.total / 2) else {
-            return .skipped("the labels have too few rows to learn from, apart from copies and rows of the same group")
+        let labeled = LabeledRows(whole, maxRows: data[maxPredictions] / kind.count)
+        guard labeled.labels.count > 1, labeled.rows.count >= max(minRows, (labeled.total - labeled.beyondLimit) / 2)
+        else {
+            return skipped(
+                "the labels have too few rows to learn from, apart from copies and rows of the same group",
+                isForSize: labeled.beyondLimit > 0)
         }
-        let results = affordable.compactMap { model in
-            model.predictions(for: labeled, in: whole).map {
-                Self(data: whole, labeled: labeled, model: model, audit: LabelAudit($0))
-            }
+        let candidates = models.compactMap { TrainedLabelModel($0, for: labeled, in: whole) }
+        guard var best = candidates.max(by: { $0.audit.skill < $1.audit.skill }) else { return .skipped(noModel) }
+        if best.isAdequate { best.auditAllRows() }
+        let result = Self(data: whole, labeled: labeled, trained: best)
+        guard best.isAdequate else {
+            return skipped(
+                "\(result.performance), too weak to judge them; \(result.remedy)",
+                isForSize: labeled.beyondLimit > 0 || candidates.contains(where: \.wasStoppedByLimit))
         }
-        guard let best = results.max(by: { $0.audit.skill < $1.audit.skill }) else { return .skipped(noModel) }
-        guard best.audit.skill >= minSkill, best.audit.sensitivity >= data[minSensitivity] else {
-            return .skipped("\(best.performance), too weak to judge them; \(untried ?? best.remedy)")
-        }
-        return .measured(best.measurement(note: untried))
+        return .measured(result.measurement)
+    }
+
+    /// - Parameter isForSize: Whether the check might have run without its limit.
+    private static func skipped(_ reason: String, isForSize: Bool) -> CheckOutcome {
+        guard isForSize else { return .skipped(reason) }
+        return .omitted(
+            "\(reason); all rows are used only with \(option: .thorough)", SearchGap(subject: LabelErrors.gapSubject))
     }
 
     private static func reasonToSkip(_ data: PartitionedData, classes: Int) throws -> String? {
@@ -67,7 +76,9 @@ struct CrossValidatedLabels {
     private var baseline: Double { labeled.folds.shares.max()! }
 
     private var performance: String {
-        "\(model.name) predicts \(Wording.percent(audit.accuracy)) of the labels "
+        let isSample = trained.trainingRowCount < labeled.rows.count
+        return model.name + (isSample ? ", trained on \(Wording.count(trained.trainingRowCount, "row"))," : "")
+            + " predicts \(Wording.percent(audit.accuracy)) of the labels "
             + "(guessing: \(Wording.percent(baseline)))"
     }
 
@@ -75,7 +86,7 @@ struct CrossValidatedLabels {
         if case .words = model { "try \(option: .embed, "MODEL"), or \(Self.alternative)" } else { Self.alternative }
     }
 
-    private func measurement(note: String?) -> Measurement {
+    private var measurement: Measurement {
         let issues = audit.doubts.map { doubt in
             LabelIssues.Issue(
                 split: labeled.rows[doubt.row].split, row: labeled.rows[doubt.row].index,
@@ -83,11 +94,13 @@ struct CrossValidatedLabels {
         }
         let found = LabelIssues(issues: issues, labels: labeled.labels)
         let areMany = Double(issues.count) >= data[LabelErrors.warnShare] * Double(labeled.rows.count)
+        let noisySplit = noisySplit
+        let unsearched = SearchGap.Rows(count: labeled.beyondLimit, total: labeled.total)
         return Measurement(
             verdict: areMany && audit.isSignificant || noisySplit != nil ? .warn : .pass,
             // The doubts of a model that avoids less than half of the mistakes of guessing are mostly its own mistakes.
             isMinor: noisySplit == nil && 2 * audit.accuracy < 1 + baseline,
-            summary: ([headline, performance] + omissions + [note].compactMap { $0 }).joined(separator: "; "),
+            summary: ([headline, performance] + omissions).joined(separator: "; "),
             advice: "Have people review these rows in the order listed, starting with test splits. The model is "
                 + "simple, so do not drop or relabel rows on its word alone. If the labels are recorded outcomes, "
                 + "these rows may only be surprising.",
@@ -97,7 +110,10 @@ struct CrossValidatedLabels {
                 return .object(cells + found.details(of: issue))
             },
             figures: found.figures, rows: { found.flaggedRows(column: data.labelColumn, areSurplus: false) },
-            findings: [data.finding(.warn, .init(rows: issues.count, of: labeled.rows.count), column: data.labelColumn)]
+            findings: [
+                data.finding(.warn, .init(rows: issues.count, of: labeled.rows.count), column: data.labelColumn)
+            ],
+            gaps: unsearched.count > 0 ? [SearchGap(subject: LabelErrors.gapSubject, rows: unsearched)] : []
         )
     }
 
@@ -131,7 +147,10 @@ struct CrossValidatedLabels {
     }
 
     private var omissions: [String] {
-        [(labeled.rare, "with a rare label"), (labeled.withoutVector, "without a vector")].filter { $0.0 > 0 }
+        [
+            (labeled.rare, "with a rare label"), (labeled.withoutVector, "without a vector"),
+            (labeled.beyondLimit, "beyond the limit on size"),
+        ].filter { $0.0 > 0 }
             .map { "\(Wording.count($0, "row")) \($1) left out" }
     }
 
@@ -145,6 +164,7 @@ struct CrossValidatedLabels {
             "model": [
                 "input": .text(model.input), "folds": .integer(Folds.count), "accuracy": .number(audit.accuracy),
                 "baseline": .number(baseline), "skill": .number(audit.skill), "sensitivity": .number(audit.sensitivity),
+                "training_rows": .integer(trained.trainingRowCount),
             ],
         ]
     }

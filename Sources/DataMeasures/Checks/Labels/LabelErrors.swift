@@ -13,7 +13,8 @@ internal import TableIO
 /// The probabilities must be out-of-sample, for example from cross-validation. The result matches cleanlab's
 /// `find_label_issues(filter_by="confident_learning")`, and cleanlab's other filters are reported too.
 ///
-/// Without probabilities, Quorum cross-validates a simple model of its own, and at most warns.
+/// Without probabilities, Quorum cross-validates a simple model of its own, and at most warns. In a large
+/// dataset, that model learns from a sample and judges all rows.
 struct LabelErrors: Check {
     let id = "labels.errors"
     let title = "Likely wrong labels"
@@ -39,8 +40,13 @@ struct LabelErrors: Check {
             + "which the check warns; they are probably another kind of score",
         within: 0...1)
     var thresholds: [Threshold] {
-        [Self.warnShare, Self.failShare, Self.maxExcluded, Self.maxUnnormalised, CrossValidatedLabels.minSensitivity]
+        [
+            Self.warnShare, Self.failShare, Self.maxExcluded, Self.maxUnnormalised, CrossValidatedLabels.minSensitivity,
+            CrossValidatedLabels.maxPredictions.threshold,
+        ]
     }
+
+    static let gapSubject = "wrong labels"
 
     /// A finding whose examples do not have their cells yet. `shown` lists their rows.
     private struct Outcome: Codable {
@@ -60,7 +66,9 @@ struct LabelErrors: Check {
         guard let prefix = data.roles.probabilities else { return try CrossValidatedLabels.measure(data, label: label) }
         let columns = Set(data.splits.flatMap(\.columnNames).filter { $0.hasPrefix(prefix) } + [label])
         guard let rows = data.allRows(id, columns: columns) else {
-            return .skipped("the probabilities are too many for one task; measure a part of the rows")
+            return .omitted(
+                "the probabilities are too many for one task; measure a part of the rows",
+                SearchGap(subject: Self.gapSubject, cause: .distributedJob))
         }
         let outcome = try rows.result(id) { rows in
             var shown: [RowAddress] = []

@@ -35,30 +35,43 @@ enum LabelModel {
         }
     }
 
-    /// The most rows that it is trained on without `--thorough`.
-    func maxDefaultRows(classes: Int) -> Int {
-        switch self {
-        case .vectors: 20_000_000 / classes
-        case .words: min(50_000, 1_000_000 / classes)
-        case .columns(let features): min(10_000, 150_000 / features.count / (classes > 2 ? classes : 1))
-        }
+    /// The number of rows to learn from at first, which takes a fraction of a second unless there are many classes.
+    func usualTrainingRows(classes: Int) -> Int {
+        let quick =
+            switch self {
+            case .vectors: 20_000_000 / classes
+            case .words: min(50_000, 1_000_000 / classes)
+            case .columns: min(10_000, max(3000, 600_000 / costOfRow(classes: classes)))
+            }
+        return max(quick, TrainingSample.rowsPerClass * classes)
     }
 
-    /// Nil if there is nothing to learn from.
-    func predictions(for labeled: LabeledRows, in data: MeasuredData) -> HeldOutLogits? {
+    /// The work of learning from one row, in units that take about as long as one prediction of one class.
+    func costOfRow(classes: Int) -> Int {
+        guard case .columns(let features) = self else { return classes }
+        return features.count * (classes > 2 ? classes : 1)
+    }
+
+    /// Prepares the inputs, and returns a function that trains on a sample. Nil if there is nothing to learn from.
+    func trainer(for labeled: LabeledRows, in data: MeasuredData) -> ((TrainingSample) -> FoldModels)? {
         let (rows, folds, threads) = (labeled.rows, labeled.folds, data.settings.threads)
         switch self {
         case .vectors(let embeddings):
-            return HeldOutLogits(vectors: embeddings.vectors, at: rows.map(\.position), folds, threads: threads)
+            return { FoldModels(vectors: embeddings.vectors, at: rows.map(\.position), folds, $0, threads: threads) }
         case .words(let columns):
-            let texts = PackedTexts(copying: rows.map { ($0.split, $0.index) }, from: columns.map(PackedTexts.init))
-            return HeldOutLogits(texts: texts, folds, threads: threads)
+            let sources = columns.map(PackedTexts.init)
+            let texts: @Sendable ([Int]) -> PackedTexts = { chosen in
+                PackedTexts(copying: chosen.map { (rows[$0].split, rows[$0].index) }, from: sources)
+            }
+            return { FoldModels(texts: texts, folds, $0, threads: threads) }
         case .columns(let features):
             let (columns, places) = (features.map { data.columns(named: $0.name) }, rows.map { ($0.split, $0.index) })
             let cells = parallelMap(features.count, threads: threads) {
                 Feature(sampled: columns[$0], kind: features[$0].kind).binned(at: places)
             }.filter { !Self.restatesLabel($0, folds) }
-            return cells.isEmpty ? nil : HeldOutLogits(columns: BinnedFeatures(cells), folds, threads: threads)
+            guard !cells.isEmpty else { return nil }
+            let binned = BinnedFeatures(cells)
+            return { FoldModels(columns: binned, folds, $0, threads: threads) }
         }
     }
 
