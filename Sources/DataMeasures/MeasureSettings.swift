@@ -23,7 +23,7 @@ public struct MeasureSettings: Sendable {
     public package(set) var audio: (any AudioReading)?
     /// The picture decoder, or nil to skip the picture checks.
     package var pictures: (any PictureReading)?
-    /// Whether to run the checks that a large dataset otherwise skips to save time.
+    /// Whether searches go on beyond their limits, even where that takes over a minute.
     public var isThorough = false
     /// Whether to tally the data, so that the report can be compared with an earlier one, or serve as a baseline.
     public var takesSnapshot = true

@@ -62,7 +62,7 @@ struct EvaluateCommand: AsyncParsableCommand {
     @Flag(help: "Treat rows as independent. The result then says nothing about new speakers or other groups.")
     var ignoreGroups = false
 
-    @Flag(help: "Also run the leakage checks that a large dataset skips to save time.")
+    @Flag(help: "Search all rows for leaks, even where that takes over a minute.")
     var thorough = false
 
     @Option(help: ArgumentHelp("The number of example rows for each model and slice.", valueName: "n"))

@@ -38,7 +38,7 @@ struct CleanCommand: AsyncParsableCommand {
     @OptionGroup(title: "Memory")
     var memory: MemoryOptions
 
-    @Flag(help: "Let --drop also run the checks that a large dataset skips to save time.")
+    @Flag(help: "Search all rows, even where that takes over a minute.")
     var thorough = false
 
     @Flag(help: "Print no summary and no progress.")

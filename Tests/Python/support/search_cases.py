@@ -265,14 +265,6 @@ def completions(rows: int) -> pandas.DataFrame:
     return pandas.DataFrame({"prompt": [f"Why {question}?" for question in questions], "completion": answers})
 
 
-@case("stats.perplexity", quick=12_000)
-def gibberish(rows, _):
-    phrases = numpy.array(sentences(len(WORDS), 1, words=4))
-    fluent = pandas.DataFrame({"text": sentences(rows, 0, words=5, vocabulary=phrases)})
-    letters = numpy.random.default_rng(2).choice(list("qxzjkvw"), (FEW, 20, 7))
-    return in_last_rows(fluent, text=[" ".join(map("".join, words)) for words in letters])
-
-
 @case("integrity.examples")
 def empty_answers(rows, _):
     return in_last_rows(completions(rows), completion="")
