@@ -1,6 +1,7 @@
 """The recall and CPU time of `leakage.neighbours` by the size of train, beside rensa and DuckDB's word count.
 
-Quorum's time is that of the whole command, with reading the files and listing the rows. Exits with 1 if a target is missed.
+Quorum's time is that of the whole command, with reading the files and listing the rows.
+Exits with 1 if a target is missed.
 """
 
 import argparse
@@ -45,7 +46,7 @@ def edited(text: str, way: int, random: Generator) -> str:
     words = text.split()
     fresh = running_words().gather(random.integers(len(running_words()), size=len(words) + 6)).to_list()
     if way == 2:
-        return " ".join(words[len(words) * 3 // 10:])
+        return " ".join(words[len(words) * 3 // 10 :])
     if way == 3:
         return " ".join(fresh[:6] + words)
     for place in random.choice(len(words), max(2, round(0.15 * len(words))) if way else 1, replace=False):
@@ -62,7 +63,9 @@ def write(folder: Path, rows: int) -> None:
     polars.DataFrame({"text": test}).write_ndjson(folder / "test.jsonl")
     with open(folder / "train.jsonl", "wb") as file:
         for start in range(LEAKED_ROWS, rows, ROWS_PER_BLOCK):
-            polars.DataFrame({"text": texts(random, min(ROWS_PER_BLOCK, rows - start), MEDIAN_WORDS)}).write_ndjson(file)
+            polars.DataFrame({"text": texts(random, min(ROWS_PER_BLOCK, rows - start), MEDIAN_WORDS)}).write_ndjson(
+                file
+            )
         polars.DataFrame({"text": copies}).write_ndjson(file)
 
 
@@ -81,8 +84,13 @@ def measure(rows: int, rounds: int) -> Result:
         listed = runs[0][1].filter(polars.col("split") == "test")["position"]
         found = int((listed < LEAKED_ROWS).sum())
         return Result(
-            rows, found, len(listed) - found, min(seconds for seconds, _ in runs),
-            peer("count_words", data, "text", rounds=rounds)[1], *peer("find_near_copies", data, str(LEAKED_ROWS), rounds=1))
+            rows,
+            found,
+            len(listed) - found,
+            min(seconds for seconds, _ in runs),
+            peer("count_words", data, "text", rounds=rounds)[1],
+            *peer("find_near_copies", data, str(LEAKED_ROWS), rounds=1),
+        )
 
 
 def main() -> None:
@@ -94,8 +102,20 @@ def main() -> None:
     report(
         f"{LEAKED_ROWS} edited copies among {TEST_ROWS:,} test rows",
         ["training rows", "found", "other rows", "CPU s", "DuckDB, s", "ratio", "rensa found", "rensa, s"],
-        [[f"{each.rows:,}", each.found, each.others, each.seconds, each.duckdb_seconds, each.seconds / each.duckdb_seconds,
-          each.rensa_found, each.rensa_seconds] for each in results])
+        [
+            [
+                f"{each.rows:,}",
+                each.found,
+                each.others,
+                each.seconds,
+                each.duckdb_seconds,
+                each.seconds / each.duckdb_seconds,
+                each.rensa_found,
+                each.rensa_seconds,
+            ]
+            for each in results
+        ],
+    )
     misses = [f"the recall at {each.rows:,} rows" for each in results if each.found < MIN_RECALL * LEAKED_ROWS]
     large = [each for each in results if each.rows >= MIN_TIMED_ROWS]
     misses += [f"the time at {each.rows:,} rows" for each in large if each.seconds > MAX_RATIO * each.duckdb_seconds]

@@ -39,7 +39,9 @@ def result(data, check=LEAKS, *options):
 
 def listed(data, check=LEAKS, *options):
     """The check's result, and its flagged rows."""
-    return result(data, check, "--rows", data.parent / "rows", *options), pandas.read_csv(data.parent / f"rows/{check}.csv")
+    return result(data, check, "--rows", data.parent / "rows", *options), pandas.read_csv(
+        data.parent / f"rows/{check}.csv"
+    )
 
 
 def positions(rows, split):
@@ -86,7 +88,9 @@ def test_a_leak_of_edited_table_rows_fails_at_any_size(size, columns, changed, t
 def test_noise_on_every_number_hides_no_leak(size, tmp_path):
     test = measurements(1, 1000, 10)
     noisy = test[:40] + numpy.random.default_rng(3).normal(0, 0.8, (40, 10)).round(3)
-    check, rows = listed(write_splits(tmp_path / "data", train=pandas.concat([measurements(2, size, 10), noisy]), test=test))
+    check, rows = listed(
+        write_splits(tmp_path / "data", train=pandas.concat([measurements(2, size, 10), noisy]), test=test)
+    )
     assert check["verdict"] == "fail" and len(positions(rows, "test") & set(range(40))) >= 30
 
 
@@ -112,7 +116,7 @@ def test_a_system_prompt_makes_no_twins_and_hides_none(tmp_path):
 
 
 def test_texts_agree_with_brute_force(tmp_path):
-    """Training has as many twins as test, at every similarity, so that the check passes and counts all that it guarantees."""
+    """Training has as many twins as test, at every similarity, so the check passes and counts them all."""
     random = Random(4)
     families = sentences(random, 100, 3, 40)
     rows = [edited(random, text, random.uniform(0, 0.4)) for text in families for _ in range(14)]
@@ -141,8 +145,13 @@ def test_table_rows_agree_with_brute_force(size, tmp_path):
 
 def templated(random, count):
     frames = [text.split() for text in sentences(Random(0), 6, 12, 12)]
-    return [" ".join(f"{word} {random.choice(VOCABULARY[30 * slot:30 * slot + 30])}" if slot % 2 else word
-                     for slot, word in enumerate(random.choice(frames))) for _ in range(count)]
+    return [
+        " ".join(
+            f"{word} {random.choice(VOCABULARY[30 * slot : 30 * slot + 30])}" if slot % 2 else word
+            for slot, word in enumerate(random.choice(frames))
+        )
+        for _ in range(count)
+    ]
 
 
 def test_templated_texts_pass_and_the_report_shows_their_twins(tmp_path):
@@ -171,7 +180,9 @@ def test_exact_duplicates_in_train_excuse_no_leak(tmp_path):
     assert (check["verdict"], len(positions(rows, "test")), len(positions(rows, "train"))) == ("fail", 30, 180)
 
 
-@pytest.mark.parametrize("share, length, leaked, verdict", [(0.12, 20, 30, "warn"), (0.12, 20, 80, "fail"), (0.02, 50, 30, "fail")])
+@pytest.mark.parametrize(
+    "share, length, leaked, verdict", [(0.12, 20, 30, "warn"), (0.12, 20, 80, "fail"), (0.02, 50, 30, "fail")]
+)
 def test_edited_duplicates_in_train_excuse_no_leak(share, length, leaked, verdict, tmp_path):
     random = Random(8)
     test, train = sentences(random, 1000, length, length), sentences(random, 3000, length, length)
@@ -203,7 +214,9 @@ def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, t
         table = pandas.concat([measurements(1, 300, 10)] * 12).assign(gauge_a=measurements(2, 3600, 1).to_numpy())
     table = table.sample(frac=1, random_state=0)
     report = measure(write_splits(tmp_path / "data", train=table[500:], test=table[:500]), "--checks", LEAKS)
-    assert [(each["severity"], each["rows"], each["repair"]) for each in report["problems"]] == [("warn", 500, "leaves")]
+    assert [(each["severity"], each["rows"], each["repair"]) for each in report["problems"]] == [
+        ("warn", 500, "leaves")
+    ]
 
 
 @pytest.mark.parametrize("fillers", [40, 80, 160])
@@ -245,7 +258,9 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
     test, sound = sentences(random, 500), sentences(random, 12_000)
     copies = [edited(random, text) for text in test[:30] + test[:1] * 8]
     write_splits(tmp_path / "data", train=texts(sound + copies), test=texts(test))
-    report = subprocess.run([quorum_binary(), "measure", "data"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    report = subprocess.run(
+        [quorum_binary(), "measure", "data"], cwd=tmp_path, capture_output=True, text=True, check=False
+    )
     command = shlex.split(next(line for line in report.stdout.splitlines() if line.startswith("Repair: ")))[2:]
     done = subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, text=True, check=True)
     assert "remain" not in done.stderr
@@ -257,12 +272,17 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
 def test_plain_cleaning_keeps_altered_copies_and_counts_them(tmp_path):
     data = leaking_texts(tmp_path, 2000)
     assert f"altered copies remain across the splits, for 30 held-out rows; to drop them, add --drop {LEAKS}" in clean(
-        data, "--out", tmp_path / "out")
+        data, "--out", tmp_path / "out"
+    )
     assert len(pandas.read_csv(tmp_path / "out/train.csv")) == 2030
 
-    pandas.concat(pandas.read_csv(data / f"{name}.csv") for name in ("train", "test")).to_csv(tmp_path / "all.csv", index=False)
+    pandas.concat(pandas.read_csv(data / f"{name}.csv") for name in ("train", "test")).to_csv(
+        tmp_path / "all.csv", index=False
+    )
     assert "altered copies remain, in 30 pairs of rows" in clean(tmp_path / "all.csv", "--out", tmp_path / "divided")
-    assert "remain" not in clean(tmp_path / "all.csv", "--no-split", "--drop", DUPLICATES, "--out", tmp_path / "dropped")
+    assert "remain" not in clean(
+        tmp_path / "all.csv", "--no-split", "--drop", DUPLICATES, "--out", tmp_path / "dropped"
+    )
     assert len(pandas.read_csv(tmp_path / "dropped/data.csv")) == 3000
 
 
@@ -276,7 +296,9 @@ def test_edited_duplicates_only_warn(kind, tmp_path):
         table = measurements(1, 12_000, 10)
         table = pandas.concat([table, with_changed_cells(table[:4000], 1)])
     check, rows = listed(write_splits(tmp_path / "data", train=table), DUPLICATES)
-    assert check["verdict"] == "warn" and "4,000 of 16,000 rows in train are edited copies of another" in check["summary"]
+    assert (
+        check["verdict"] == "warn" and "4,000 of 16,000 rows in train are edited copies of another" in check["summary"]
+    )
     assert positions(rows, "train") == set(range(4000)) | set(range(12_000, 16_000))
     assert set(rows[rows["surplus"]]["position"]) == set(range(12_000, 16_000))
 
@@ -287,9 +309,12 @@ def test_a_twin_with_another_label_or_target_is_not_dropped(tmp_path):
     twins = [edited(random, prompt, 0.03) for prompt in prompts[:40]]
     tables = {
         "labeled": pandas.DataFrame({"text": prompts + twins, "label": ["yes"] * 310 + ["no"] * 30}),
-        "answered": pandas.DataFrame({
-            "prompt": prompts[:40] + sentences(random, 260, 8, 8) + twins,
-            "completion": replies[:300] + replies[:10] + replies[300:]}),
+        "answered": pandas.DataFrame(
+            {
+                "prompt": prompts[:40] + sentences(random, 260, 8, 8) + twins,
+                "completion": replies[:300] + replies[:10] + replies[300:],
+            }
+        ),
     }
     for name, table in tables.items():
         table.to_csv(tmp_path / f"{name}.csv", index=False)
@@ -310,8 +335,12 @@ def test_a_search_beyond_its_limit_says_so_and_calls_no_leak_small(tmp_path):
     check = measure(*limited)["checks"][0]
     searched = check["values"]["pairs"][0]["of_rows"]
     assert check["verdict"] == "fail" and check["values"]["is_sample"] and 200 < searched < 600
-    assert f"Not searched, to save time: edited copies across splits in {1000 - searched} of 1,000 rows." in said(*limited)
-    assert "200 of 1,000 test rows" in said(*limited, "--thorough") and "Not searched" not in said(*limited, "--thorough")
+    assert f"Not searched, to save time: edited copies across splits in {1000 - searched} of 1,000 rows." in said(
+        *limited
+    )
+    assert "200 of 1,000 test rows" in said(*limited, "--thorough") and "Not searched" not in said(
+        *limited, "--thorough"
+    )
 
 
 @pytest.mark.parametrize("kind", ["texts", "table"])
@@ -324,7 +353,11 @@ def test_threads_row_order_and_parts_change_nothing(kind, tmp_path):
         test, train = measurements(1, 400, 10), measurements(2, 3000, 10)
         train = pandas.concat([train, with_changed_cells(pandas.concat([test[:20], test[:20], train[:100]]), 1)])
     both = ("--checks", f"{LEAKS},{DUPLICATES}")
-    checks, _ = measure_both_ways(tmp_path, {"train": train.sample(frac=1, random_state=1), "test": test}, *both, suffix=".csv")
+    checks, _ = measure_both_ways(
+        tmp_path, {"train": train.sample(frac=1, random_state=1), "test": test}, *both, suffix=".csv"
+    )
     assert checks[LEAKS]["values"]["pairs"][0]["close_rows"] == 20 and checks[DUPLICATES]["verdict"] == "warn"
     ordered = measure(write_splits(tmp_path / "data", train=train, test=test), *both, "--threads", 1)
-    assert {check["id"]: check["values"] for check in ordered["checks"]} == {name: checks[name]["values"] for name in checks}
+    assert {check["id"]: check["values"] for check in ordered["checks"]} == {
+        name: checks[name]["values"] for name in checks
+    }
