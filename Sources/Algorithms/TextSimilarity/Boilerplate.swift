@@ -15,6 +15,7 @@ package enum Boilerplate {
     ///   - textCount: The number of texts in both corpora.
     @inline(__always)
     static func isBoilerplate(_ a: Int32, _ b: Int32, of textCount: Int) -> Bool {
-        max(a, b) > maxTexts || (a + b >= minTexts && Int(a + b) * 2 > textCount)
+        // Chance divides the texts with one instruction, so those of both corpora count if each has several.
+        max(a, b) > maxTexts || (min(a, b) > 1 && a + b > maxTexts) || (a + b >= minTexts && Int(a + b) * 2 > textCount)
     }
 }

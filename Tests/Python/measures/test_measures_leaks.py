@@ -77,10 +77,14 @@ def run_counts(texts, n):
     return collections.Counter(run for words in texts for run in set(runs(words, n)))
 
 
+def is_common(first, second):
+    return max(first, second) > 10 or min(first, second) > 1 and first + second > 10
+
+
 def boilerplate(words, n, texts, own):
     """The places of words in runs that both sides have, and one of them in more than ten texts."""
     return {i + k for i, run in enumerate(runs(words, n))
-            if run in texts and max(texts[run], own[run]) > 10 for k in range(n)}
+            if run in texts and is_common(texts[run], own[run]) for k in range(n)}
 
 
 def test_passages_equal_brute_force(tmp_path):
