@@ -8,6 +8,7 @@ from collections import Counter, defaultdict
 
 import pytest
 
+from support.edited_copies import edited, sentences
 from support.forms import FormTeam, choice
 from support.gate import sentence
 from support.lifecycle import quorum
@@ -145,6 +146,19 @@ def test_new_chats_follow_their_opening_and_move_no_group(site_on_each_database,
 
     assert [after[f"mark-{n}"] for n in range(80)] == [before[f"mark-{n % 40}"] for n in range(80)]
     assert not version.get("notes")
+
+
+def test_edited_copies_share_a_split_and_later_ones_move_no_task(site, tmp_path):
+    chance = random.Random(1)
+    originals = sentences(chance, 300)
+    copies = [edited(chance, text) for text in originals]
+    project = Labeled(site, None).add(marked([{"text": text} for text in originals + copies[:200]]))
+    before = project.splits(project.freeze(), tmp_path / "v1", "--columns=all")
+    assert [before[f"mark-{n}"] for n in range(300, 500)] == [before[f"mark-{n}"] for n in range(200)]
+
+    project.add(marked([{"text": text} for text in copies[200:]], 500))
+    after = project.splits(project.freeze(), tmp_path / "v2", "--columns=all")
+    assert [after[f"mark-{n}"] for n in range(600)] == [before[f"mark-{n % 300}"] for n in range(600)]
 
 
 def test_a_chat_with_a_short_first_message_stays_with_its_continuation(site, tmp_path):

@@ -61,6 +61,16 @@ struct EditedCopies: Check {
                 gaps: search.gaps))
     }
 
+    /// Returns the pairs of rows of an undivided dataset that would raise an alarm whatever the controls show.
+    func ties(within whole: MeasuredData) -> [[Int]] {
+        let data = PartitionedData(Job().parts { _ in whole }, of: whole.outline, settings: whole.settings)
+        // These throw only in distributed jobs.
+        guard !data.schema.hasBackground, data.rowCount >= TwinSpace.minRows, try! data.reasonForNoTwins() == nil,
+            let space = try! data.twinSpaces(scope: nil).first
+        else { return [] }
+        return try! TwinsWithinSplit(0, space, data).copies.map { [$0.row, $0.twinRow].sorted() }
+    }
+
     /// Returns the sets of rows that would have to share a split for the check not to fail.
     func ties(in data: PartitionedData) throws -> [[RowAddress]] {
         guard try data.reasonForNoTwins() == nil, let search = try TwinsAcrossSplits(data),

@@ -27,7 +27,7 @@ package struct TiedRows {
         let parts = PartOverlap().ties(in: data)
         nearDuplicates = NearOverlap().ties(in: data)
         failing = ExactOverlap().ties(in: data) + parts.failing + NGramOverlap().ties(in: data)
-        warning = parts.warning
+        warning = parts.warning + EditedCopies().ties(within: data)
     }
 
     /// Returns the further sets that the checks find between these splits. Checks that compare a split with training
