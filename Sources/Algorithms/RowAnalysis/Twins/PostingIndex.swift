@@ -68,9 +68,10 @@ struct PostingIndex: Sendable {
         entries.withUnsafeBufferPointer { entries in
             var count = 0
             for index in probes.indices {
-                if index + 16 < probes.count {
-                    prefetch_cache_line(entries.baseAddress! + Int(probes[index + 16].start))
-                }
+                let ahead = probes[min(index + 24, probes.count - 1)]
+                prefetch_cache_line(entries.baseAddress! + Int(ahead.start))
+                prefetch_cache_line(entries.baseAddress! + Int(ahead.start &+ (ahead.end &- ahead.start) / 2))
+                prefetch_cache_line(entries.baseAddress! + Int(ahead.end))
                 let probe = probes[index]
                 if count + Int(probe.end &- probe.start) >= postings.count {
                     let larger = UnsafeMutableBufferPointer<UInt32>.allocate(

@@ -16,7 +16,7 @@ package struct TwinSearch: Sendable {
 
     package struct Options: Sendable {
         /// A key may list more rows while a look-up in each streamed row stays below this many comparisons in all.
-        private static let freeComparisons = (leaks: 30_000_000, duplicates: 8_000_000)
+        private static let freeComparisons = (leaks: 30_000_000, duplicates: 6_000_000)
 
         let purpose: Purpose
         /// The number of streamed rows in all parts of the split.

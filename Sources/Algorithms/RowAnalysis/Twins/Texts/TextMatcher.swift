@@ -1,3 +1,4 @@
+internal import CByteScans
 internal import CoreAlgorithms
 
 /// Finds the indexed texts that share many word pairs with a streamed text.
@@ -14,8 +15,16 @@ struct TextMatcher: TwinMatcher {
     private static let maxReportedDistance = 667
     /// A pair in so few texts is always indexed, which saves comparing it later.
     private static let maxRareTexts = 2
+    private static let maxPendingCandidates = 1024
 
-    private struct Text {
+    /// A streamed row and an indexed text that share several indexed pairs.
+    private struct Candidate {
+        let row: UInt32
+        let query: UInt32
+        let hits: UInt32
+    }
+
+    private struct Text: BitwiseCopyable {
         var size: UInt32 = 0
         /// Where the text's pairs that are not indexed lie in `unindexedPairs`.
         var unindexedStart: UInt32 = 0
@@ -62,7 +71,8 @@ struct TextMatcher: TwinMatcher {
                 kept += 1
             }
         }
-        index = PostingIndex(Array(entries[..<kept]))
+        entries.removeLast(entries.count - kept)
+        index = PostingIndex(entries)
         (self.texts, unindexedPairs, isCovered) = (texts, unindexed, slack.map { $0 >= 0 })
     }
 
@@ -86,33 +96,47 @@ struct TextMatcher: TwinMatcher {
     }
 
     func match(_ block: EncodedRows, scratch hits: UnsafeMutableBufferPointer<UInt32>, into sink: inout MatchSink) {
-        var pairs = CodeSet()
+        var candidates: [Candidate] = []
         index.forEachRow(keys: block.codes, starts: block.starts) { row, postings in
             guard !sink.isRedundant[row] else { return }
             for query in postings { hits[Int(query)] &+= 1 }
-            let range = block.range(of: row)
-            var hasPairs = false
-            for query in postings.lazy.map({ Int($0) }) {
-                var shared = Int(exchange(&hits[query], with: 0))
-                guard shared >= 2, case let text = texts[query], shared >= Self.minIndexedHits(size: Int(text.size))
-                else { continue }
-                let total = Int(text.size) + range.count
-                let maxShared = min(range.count, shared + Int(text.unindexedCount))
-                guard Self.distance(shared: maxShared, total: total) <= Self.maxReportedDistance,
-                    Self.distance(shared: maxShared, total: total) <= sink.bounds.distance(of: query)
-                else { continue }
-                if !hasPairs {
-                    pairs.reset(capacity: range.count)
-                    for index in range { pairs.insert(block.codes[index]) }
-                    hasPairs = true
-                }
-                for index in Int(text.unindexedStart)..<Int(text.unindexedStart + text.unindexedCount) {
-                    shared &+= pairs.contains(unindexedPairs[index]) ? 1 : 0
-                }
-                let distance = Self.distance(shared: shared, total: total)
-                guard shared >= Self.minSharedPairs, distance <= Self.maxReportedDistance else { continue }
-                sink.add(TwinMatch(query: query, row: row, content: block.contents[row], distance: distance))
+            for query in postings {
+                let count = exchange(&hits[Int(query)], with: 0)
+                if count >= 2 { candidates.append(Candidate(row: UInt32(row), query: query, hits: count)) }
             }
+            guard candidates.count >= Self.maxPendingCandidates else { return }
+            verify(candidates, in: block, into: &sink)
+            candidates.removeAll(keepingCapacity: true)
+        }
+        verify(candidates, in: block, into: &sink)
+    }
+
+    /// Counts all pairs that the candidates share. Taking many at once lets their pairs be loaded ahead.
+    private func verify(_ candidates: [Candidate], in block: EncodedRows, into sink: inout MatchSink) {
+        let candidateTexts = [Text].tabulating(candidates.count) { texts[Int(candidates[$0].query)] }
+        var pairs = CodeSet()
+        var rowOfPairs = -1
+        for (index, (candidate, text)) in zip(candidates, candidateTexts).enumerated() {
+            let ahead = Int(candidateTexts[min(index + 8, candidates.count - 1)].unindexedStart)
+            unindexedPairs.withUnsafeBufferPointer { prefetch_cache_line($0.baseAddress.map { $0 + ahead }) }
+            let (row, query, range) = (Int(candidate.row), Int(candidate.query), block.range(of: Int(candidate.row)))
+            var shared = Int(candidate.hits)
+            let total = Int(text.size) + range.count
+            let minDistance = Self.distance(shared: min(range.count, shared + Int(text.unindexedCount)), total: total)
+            guard shared >= Self.minIndexedHits(size: Int(text.size)), minDistance <= Self.maxReportedDistance,
+                minDistance <= sink.bounds.distance(of: query)
+            else { continue }
+            if row != rowOfPairs {
+                pairs.reset(capacity: range.count)
+                for index in range { pairs.insert(block.codes[index]) }
+                rowOfPairs = row
+            }
+            for index in Int(text.unindexedStart)..<Int(text.unindexedStart + text.unindexedCount) {
+                shared &+= pairs.contains(unindexedPairs[index]) ? 1 : 0
+            }
+            let distance = Self.distance(shared: shared, total: total)
+            guard shared >= Self.minSharedPairs, distance <= Self.maxReportedDistance else { continue }
+            sink.add(TwinMatch(query: query, row: row, content: block.contents[row], distance: distance))
         }
     }
 
