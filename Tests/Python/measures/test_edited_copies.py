@@ -211,7 +211,9 @@ def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, t
     if kind == "texts":
         table = texts([edited(random, text, 0.03) for text in sentences(random, 300, 30, 40) * 12])
     else:
-        table = pandas.concat([measurements(1, 300, 10)] * 12).assign(gauge_a=measurements(2, 3600, 1).to_numpy())
+        table = pandas.concat([measurements(1, 300, 10)] * 12).assign(
+            source=[f"run {row // 300}" for row in range(3600)]
+        )
     table = table.sample(frac=1, random_state=0)
     report = measure(write_splits(tmp_path / "data", train=table[500:], test=table[:500]), "--checks", LEAKS)
     assert [(each["severity"], each["rows"], each["repair"]) for each in report["problems"]] == [
@@ -233,6 +235,29 @@ def test_the_columns_beside_a_text_are_searched_too(leaked, verdict, tmp_path):
     splits = {"train": pandas.concat([measurements(2, 2000), with_changed_cells(test[:leaked], 1)]), "test": test}
     commented = {name: table.assign(text=sentences(Random(name), len(table))) for name, table in splits.items()}
     assert result(write_splits(tmp_path / "data", **commented))["verdict"] == verdict
+
+
+@pytest.mark.parametrize("size", [3000, 10_000, 30_000])
+def test_a_dense_table_passes_however_many_rows_have_a_twin_by_chance(size, tmp_path):
+    """Five columns follow from one size, as the weight, the price and the dimensions of a stone do."""
+    random = numpy.random.default_rng(size)
+    weights = random.lognormal(0, 0.5, (size + 1000, 1))
+    table = pandas.DataFrame((weights * random.normal(1, 0.005, (size + 1000, 5))).round(4)).add_prefix("extent_")
+    table = table.join(pandas.DataFrame(random.integers(0, 8, (size + 1000, 4))).add_prefix("grade_"))
+    data = write_splits(tmp_path / "data", train=table[1000:], test=table[:1000])
+    assert [check["verdict"] for check in measure(data, "--checks", f"{LEAKS},{DUPLICATES}")["checks"]] == ["pass"] * 2
+
+
+@pytest.mark.parametrize("in_train, in_test, rows", [(7, 5, 0), (10, 1, 1), (5, 5, 5)])
+def test_an_instruction_that_chance_divides_is_no_shared_passage(in_train, in_test, rows, tmp_path):
+    random = Random(18)
+    instruction = sentences(random, 1, 30, 30)[0]
+    splits = {
+        name: texts([f"{instruction} {text}" for text in sentences(random, count)] + sentences(random, 100))
+        for name, count in {"train": in_train, "test": in_test}.items()
+    }
+    pairs = result(write_splits(tmp_path / "data", **splits), "leakage.ngram")["values"]["pairs"]
+    assert next(pair["rows"] for pair in pairs if pair["from"] == "test") == rows
 
 
 def test_a_small_test_split_is_searched(tmp_path):

@@ -1,3 +1,5 @@
+internal import Glibc
+
 /// The levels at which twins are counted, for texts or for one table.
 package struct TwinLevels: Sendable {
     /// A twin *stands alone* up to this closeness. A row of a template has many neighbours at nearly one distance.
@@ -8,8 +10,8 @@ package struct TwinLevels: Sendable {
     private static let minTellingPairs = 10
     /// Fewer pairs are enough if no second text comes near.
     private static let minPairsOfOnlyTwin = 6
-    /// Rows with this much entropy can take 16 million values.
-    private static let minDistinctiveBits = 24.0
+    /// Rows with this much entropy can take a million values.
+    private static let minDistinctiveBits = 20.0
 
     /// Nil for texts.
     private let maxDifferences: Int?
@@ -60,17 +62,37 @@ package struct TwinLevels: Sendable {
                     .similarity(minSimilarity, sharedPairs: few).alone(withinCloseness: 0.45),
                 ], clustered: [.similarity(max(0.7, minSimilarity), sharedPairs: many)])
         }
-        // Chance makes more twins with each further difference. So a level qualifies if few rows have one more.
+        guard hasDistinctiveRows, maxDifferences > 0 else {
+            return UnexplainedTwins(evident: [], strong: [], telling: [], clustered: [])
+        }
+        let (rounded, edited) = (TwinLevel.atMost(0, .differences), TwinLevel.atMost(1, .exactDifferences))
         var (telling, clustered) = ([TwinLevel](), [TwinLevel]())
-        for (limit, ranking) in [(0, TwinRanking.differences), (1, .differences), (1, .exactDifferences)]
-        where limit < maxDifferences && hasDistinctiveRows {
-            let level = TwinLevel.atMost(limit, ranking)
-            let count = rows.count(at: [level])
-            let further = rows.count(at: [.atMost(limit + 1, ranking)]) - count
-            if 2 * further < rows.count(at: [level.outsideClusters]) { telling.append(level.outsideClusters) }
-            if ranking == .exactDifferences, 2 * further < count { clustered.append(level) }
+        if maxDifferences > 1 {
+            let next = TwinLevel.atMost(2, .exactDifferences)
+            if Self.exceeds(edited.outsideClusters, next, beyond: [edited], in: rows) {
+                telling.append(edited.outsideClusters)
+            }
+            if Self.exceeds(edited, next, beyond: [edited], in: rows) { clustered.append(edited) }
+        }
+        if Self.exceeds(rounded.outsideClusters, .atMost(1, .differences), beyond: [rounded] + clustered, in: rows) {
+            telling.append(rounded.outsideClusters)
         }
         return UnexplainedTwins(evident: [], strong: telling, telling: telling, clustered: clustered)
+    }
+
+    /// Returns whether a level has over twice the twins of the next, which allows one more difference.
+    ///
+    /// Chance makes several times more twins with each further difference. The rates are those of a Poisson process, so
+    /// that they stay comparable where most rows have a twin.
+    ///
+    /// - Parameter beyond: Rows with a twin at one of these levels do not count for the next.
+    private static func exceeds(_ level: TwinLevel, _ next: TwinLevel, beyond: [TwinLevel], in rows: SearchedRows)
+        -> Bool
+    {
+        func rate(_ count: Int, of total: Int) -> Double { -log(1 - Double(count) / Double(total + 1)) }
+        let known = rows.count(at: beyond)
+        return rate(rows.count(at: [level]), of: rows.count) > 2
+            * rate(rows.count(at: beyond + [next]) - known, of: rows.count - known)
     }
 
     /// The twins that stand alone, which are listed once others have shown that there are copies. Tables have none.
