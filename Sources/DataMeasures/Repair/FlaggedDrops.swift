@@ -29,6 +29,12 @@ struct FlaggedDrops {
             guard check.id != ExactDuplicates().id else { return }
             for row in rows() {
                 let leaksIntoKept = row.reason.otherSplit.map(kept.contains) ?? false
+                // The other side loses its rows instead.
+                if row.reason.otherSplit != nil, !leaksIntoKept, kept.contains(input.splits[row.split].name),
+                    check.likeness != nil, input.splits.contains(where: { $0.name == row.reason.otherSplit })
+                {
+                    continue
+                }
                 guard row.isSurplus || leaksIntoKept || check.traits.contains(.flagsDoubts) else { continue }
                 guard checks.contains(check.id) || rules.contains(where: { $0.name == row.reason.kind }) else {
                     continue

@@ -50,37 +50,52 @@ struct LeakedTwins {
         (self.plan, self.split, searchedCount, uncoveredCount) = (plan, split, rows.count, rows.uncoveredCount)
         let levels = plan.space.levels
         let minRows = data[Self.minShare] * Double(rows.count)
-        func count(at levels: [TwinLevel]) -> TwinCount { TwinCount(of: rows, controls: controls, at: levels) }
-        /// Returns 0 unless there are enough such twins for an alarm.
-        func alarmingCount(at levels: [TwinLevel], shareFactor: Double = 1) -> Int {
-            let count = trustsLoneTwins ? rows.count(at: levels) : 0
-            return Double(count) > max(shareFactor * minRows, Self.minLoneTwins) ? count : 0
-        }
+        let comparison = TwinComparison(rows, controls: controls)
         let tests = levels.tested.map { level in
-            let test = TwinExcess(of: rows, over: controls, at: level)
-            return (count: test.count, z: test.z, verdict: Self.verdict(of: test, minRows: minRows, in: data))
+            let count = comparison.count(at: [level])
+            let z = comparison.z(of: count)
+            return (count: count, z: z, verdict: Self.verdict(of: count, z: z, minRows: minRows, in: data))
         }
         let strongest = tests.max { ($0.verdict, $0.z) < ($1.verdict, $1.z) }!
-        let unexplained = levels.unexplained(in: rows)
+        let unexplained = trustsLoneTwins ? levels.unexplained(in: rows) : .none
+
+        /// Returns 0 unless there are enough such twins for an alarm.
+        func alarmingCount(at levels: [TwinLevel], shareFactor: Double = 1) -> Int {
+            let count = rows.count(at: levels)
+            return Double(count) > max(shareFactor * minRows, Self.minLoneTwins) ? count : 0
+        }
         let fails =
             alarmingCount(at: unexplained.evident) > 0
             || alarmingCount(at: unexplained.strong, shareFactor: Self.shareFactors.strong) > 0
-        let lone = trustsLoneTwins ? unexplained.telling + unexplained.strong : []
-        let clusteredCount = alarmingCount(at: unexplained.clustered, shareFactor: Self.shareFactors.clustered)
+        let lone = unexplained.telling + unexplained.strong
+        // The strata excuse a row with five or more copies, so such rows are compared with all controls.
+        let overall = TwinComparison(rows, controls: controls, isStratified: false)
+        let clustersExceedChance = overall.z(of: overall.count(at: unexplained.clustered)) >= data[Self.failZ]
+        let clusteredCount = alarmingCount(
+            at: unexplained.clustered, shareFactor: clustersExceedChance ? 1 : Self.shareFactors.clustered)
         isClustered = clusteredCount > 2 * rows.count(at: lone) && Double(clusteredCount) > 2 * strongest.count.excess
         let certain = lone + (isClustered || fails ? unexplained.clustered : [])
         let certainCount = alarmingCount(at: isClustered ? certain : lone)
         verdict = max(strongest.verdict, Verdict(fails: fails, warns: certainCount > 0))
         z = strongest.z
 
-        var listed = count(at: verdict > .pass ? certain : [levels.guaranteed])
+        var listed = comparison.count(at: verdict > .pass ? certain : [levels.guaranteed])
+        /// Lists further levels if their new twins are mostly in excess, or if few rows are then listed by chance.
+        func widen(by further: TwinCount, maxChanceShare: Double) {
+            let wider = comparison.union(listed, further)
+            let newByChance = wider.expected - listed.expected
+            let isMostlyExcess = Double(wider.found - listed.found) >= 2 * (newByChance + 1)
+            if isMostlyExcess || newByChance < 1 || wider.expected <= maxChanceShare * Double(rows.count) {
+                listed = wider
+            }
+        }
         if strongest.verdict > .pass {
-            listed = strongest.count.union(listed)
+            listed = comparison.union(strongest.count, listed)
             for test in tests.sorted(by: { $0.z > $1.z }) where test.z >= data[Self.warnZ] {
-                listed.widen(by: test.count, maxExpected: Self.maxChanceShare.any * Double(rows.count))
+                widen(by: test.count, maxChanceShare: Self.maxChanceShare.any)
             }
             for level in [0.6, 0.5].flatMap(levels.lone) {
-                listed.widen(by: count(at: [level]), maxExpected: Self.maxChanceShare.loneTexts * Double(rows.count))
+                widen(by: comparison.count(at: [level]), maxChanceShare: Self.maxChanceShare.loneTexts)
             }
         }
         (found, expected) = (listed.found, listed.expected)
@@ -95,20 +110,11 @@ struct LeakedTwins {
         plan.families(of: twins.sorted { $0.row < $1.row }, in: split, whole)
     }
 
-    private static func verdict(of test: TwinExcess, minRows: Double, in data: some MeasurementContext) -> Verdict {
-        if test.count.excess >= minRows { return Verdict(fails: test.z >= data[failZ], warns: test.z >= data[warnZ]) }
-        let isCertain = test.z >= data[failZ] && test.count.excess >= test.count.expected
+    private static func verdict(of count: TwinCount, z: Double, minRows: Double, in data: some MeasurementContext)
+        -> Verdict
+    {
+        if count.excess >= minRows { return Verdict(fails: z >= data[failZ], warns: z >= data[warnZ]) }
+        let isCertain = z >= data[failZ] && count.excess >= count.expected
         return Verdict(warns: isCertain && data.settings.thresholds[minShare.name] == nil)
-    }
-}
-
-extension TwinCount {
-    /// Adds further levels if their new twins are mostly in excess, or if few rows are then listed by chance.
-    fileprivate mutating func widen(by further: TwinCount, maxExpected: Double) {
-        let wider = union(further)
-        let newByChance = wider.expected - expected
-        if Double(wider.found - found) >= 2 * (newByChance + 1) || newByChance < 1 || wider.expected <= maxExpected {
-            self = wider
-        }
     }
 }

@@ -20,7 +20,9 @@ struct TwinsAcrossSplits {
             let plan = TwinPlan("twins.leaks.\(index)", for: heldOut, in: training, space, limit: Self.limit, data)
             let groups = try plan.run()
             // The columns beside a text often describe its source, which many different texts have.
-            let trustsLoneTwins = index == 0 && !data.schema.hasBackground
+            // A table that is split by time has the same things on both sides on purpose.
+            let isSplitByTime = !space.columnNames.isEmpty && data.roles.time?.choice == .given
+            let trustsLoneTwins = index == 0 && !data.schema.hasBackground && !isSplitByTime
             let splits = zip(heldOut, groups).map { split, rows in
                 LeakedTwins(
                     split: split, rows, controls: groups.last!, foundBy: plan, trustsLoneTwins: trustsLoneTwins,

@@ -260,6 +260,24 @@ def test_an_instruction_that_chance_divides_is_no_shared_passage(in_train, in_te
     assert next(pair["rows"] for pair in pairs if pair["from"] == "test") == rows
 
 
+@pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (40, "fail")])
+@pytest.mark.parametrize("crowd", ["narrow", "missing"])
+def test_a_test_split_with_another_mix_of_rows_is_no_leak_and_hides_none(crowd, leaked, verdict, tmp_path):
+    """Rows that lie close together are a fiftieth of train, and half of test."""
+
+    def mixed(seed, usual, crowded):
+        rows = measurements(seed + 10, crowded, 10)
+        if crowd == "narrow":
+            rows = (50 + (rows - 50) / 20).round(3)
+        else:
+            rows.iloc[:, 4:] = numpy.nan
+        return pandas.concat([measurements(seed, usual, 10), rows])
+
+    test = mixed(1, 500, 500)
+    train = pandas.concat([mixed(2, 15_000, 300), with_changed_cells(test[:leaked], 1)])
+    assert result(write_splits(tmp_path / "data", train=train, test=test))["verdict"] == verdict
+
+
 def test_a_small_test_split_is_searched(tmp_path):
     random = Random(16)
     test = sentences(random, 12)

@@ -8,13 +8,15 @@ package struct SearchedRows: Mergeable, Sendable {
         let content: UInt64
         /// The number of word pairs or cells.
         let size: Int
+        /// The `CellRarity` of a table row in a search for leaks, and otherwise 0.
+        let rarity: Int
         var neighbourhood: Neighbourhood
     }
 
     package internal(set) var count = 0
     /// The number of rows for which the search's guarantee does not hold.
     package internal(set) var uncoveredCount = 0
-    /// The rows that have any neighbour, by ordinal.
+    /// The rows that have any neighbour or a rarity, by ordinal.
     var rows = Packed<Row>()
     /// The distance that stands in for a fifth neighbour that was not found.
     let farDistance: Int
@@ -53,7 +55,7 @@ package struct SearchedRows: Mergeable, Sendable {
     /// Corrects the result for queries that were streamed too, and so have found themselves.
     package mutating func removeOwnRows() {
         for index in rows.elements.indices { rows.elements[index].neighbourhood.removeOwnRow() }
-        rows.elements.removeAll { $0.neighbourhood.isEmpty }
+        rows.elements.removeAll { $0.neighbourhood.isEmpty && $0.rarity == 0 }
     }
 
     /// Returns the number of rows that have a twin at one of the levels.

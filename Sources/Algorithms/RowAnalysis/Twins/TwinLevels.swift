@@ -62,9 +62,7 @@ package struct TwinLevels: Sendable {
                     .similarity(minSimilarity, sharedPairs: few).alone(withinCloseness: 0.45),
                 ], clustered: [.similarity(max(0.7, minSimilarity), sharedPairs: many)])
         }
-        guard hasDistinctiveRows, maxDifferences > 0 else {
-            return UnexplainedTwins(evident: [], strong: [], telling: [], clustered: [])
-        }
+        guard hasDistinctiveRows, maxDifferences > 0 else { return UnexplainedTwins() }
         let (rounded, edited) = (TwinLevel.atMost(0, .differences), TwinLevel.atMost(1, .exactDifferences))
         var (telling, clustered) = ([TwinLevel](), [TwinLevel]())
         if maxDifferences > 1 {
@@ -77,7 +75,7 @@ package struct TwinLevels: Sendable {
         if Self.exceeds(rounded.outsideClusters, .atMost(1, .differences), beyond: [rounded] + clustered, in: rows) {
             telling.append(rounded.outsideClusters)
         }
-        return UnexplainedTwins(evident: [], strong: telling, telling: telling, clustered: clustered)
+        return UnexplainedTwins(strong: telling, telling: telling, clustered: clustered)
     }
 
     /// Returns whether a level has over twice the twins of the next, which allows one more difference.
@@ -104,11 +102,13 @@ package struct TwinLevels: Sendable {
 /// The levels at which chance does not explain a twin, from the most certain down. Any may be empty.
 package struct UnexplainedTwins: Sendable {
     /// Copies beyond doubt.
-    package let evident: [TwinLevel]
+    package var evident: [TwinLevel] = []
     /// Twins that stand so far out that a template hardly makes them. They are among the `telling` ones, or nearly so.
-    package let strong: [TwinLevel]
+    package var strong: [TwinLevel] = []
     /// Twins that stand out from the row's other neighbours.
-    package let telling: [TwinLevel]
+    package var telling: [TwinLevel] = []
     /// Very similar rows, however many there are. Those can be the variants of one record, or share a rare template.
-    package let clustered: [TwinLevel]
+    package var clustered: [TwinLevel] = []
+
+    package static var none: UnexplainedTwins { UnexplainedTwins() }
 }

@@ -39,6 +39,7 @@ package struct TwinSearch: Sendable {
     private let queries: TwinQueries
     private let encoder: TwinEncoder
     private let matcher: any TwinMatcher
+    private let cellRarity: CellRarity?
     /// For each query, the first query with the same content. Only those are indexed.
     private let firstEqual: [Int32]
 
@@ -56,6 +57,7 @@ package struct TwinSearch: Sendable {
             case .table(let cells): RowMatcher(queries.rows, rows: distinct, encoder: cells, options: options)
             }
         (self.queries, self.encoder) = (queries, encoder)
+        cellRarity = if options.purpose == .leaks, case .table(let cells) = encoder.kind { cells.rarity } else { nil }
     }
 
     /// Returns what lies near the queries, for each of their groups.
@@ -90,13 +92,14 @@ package struct TwinSearch: Sendable {
             let first = Int(firstEqual[query])
             groups[member.group].count += 1
             if !isCovered[first] { groups[member.group].uncoveredCount += 1 }
-            guard places[first] >= 0 else { continue }
-            var neighbourhood = found[Int(places[first])]
+            let rarity = cellRarity?.rarity(of: query, in: queries.rows) ?? 0
+            guard places[first] >= 0 || rarity > 0 else { continue }
+            var neighbourhood = places[first] >= 0 ? found[Int(places[first])] : Neighbourhood()
             neighbourhood.renumberRows(ordinal)
             groups[member.group].rows.elements.append(
                 SearchedRows.Row(
                     ordinal: member.ordinal, content: queries.rows.contents[query],
-                    size: queries.rows.range(of: query).count, neighbourhood: neighbourhood))
+                    size: queries.rows.range(of: query).count, rarity: rarity, neighbourhood: neighbourhood))
         }
         for group in groups.indices { groups[group].sortRows() }
         return groups

@@ -19,6 +19,9 @@ struct EditedCopies: Check {
         [LeakedTwins.warnZ, LeakedTwins.failZ, LeakedTwins.minShare, TwinsAcrossSplits.limit.threshold]
     }
 
+    /// No repair is offered that would drop more of training. Cleaning refuses to drop over half.
+    private static let maxRepairLoss = 0.4
+
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let reason = try data.reasonForNoTwins() { return .skipped(reason) }
         guard let search = try TwinsAcrossSplits(data) else {
@@ -35,6 +38,9 @@ struct EditedCopies: Check {
         let coverage = data.sentences(
             onUncovered: search.splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited copies"
         )
+        let flagged = try data.parts.whole.map { whole in leaks.flatMap { flaggedRows($0, whole) } }
+        let lostRows = Set((flagged ?? []).lazy.filter { $0.split == data.trainingSplit }.map(\.row)).count
+        let isAffordable = Double(lostRows) <= Self.maxRepairLoss * Double(data.splits[data.trainingSplit].rowCount)
         let table = table(data)
         return .measured(
             Measurement(
@@ -51,8 +57,8 @@ struct EditedCopies: Check {
                     leaks.first { Set([$0.split, data.trainingSplit]) == [pair.from, pair.other] }?.leakedCount ?? 0
                 },
                 possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
-                isRepairable: !altered.isEmpty && !altered.contains(where: \.isClustered),
-                rows: try data.flaggedRows { whole in leaks.flatMap { flaggedRows($0, whole) } },
+                isRepairable: !altered.isEmpty && isAffordable && !altered.contains(where: \.isClustered),
+                rows: flagged.map { rows in { rows } },
                 findings: search.splits.map {
                     data.finding(
                         $0.verdict, .init(rows: $0.leakedCount, of: $0.searchedCount),

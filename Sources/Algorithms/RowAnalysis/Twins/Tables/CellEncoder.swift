@@ -62,14 +62,15 @@ struct CellEncoder: Codable, Sendable {
 
     let columns: [Column]
     private(set) var keys = RowKeys()
+    private(set) var rarity = CellRarity()
 
     /// - Parameter sample: The columns of some rows of each split.
     init?(learningFrom sample: [[CellColumn]]) {
         columns = sample[0].indices.compactMap { index in Self.column(index, learningFrom: sample.map { $0[index] }) }
         guard !columns.isEmpty else { return nil }
-        keys = RowKeys(
-            learningFrom: sample.reduce(into: EncodedRows()) { $0.append(encode($1)) },
-            scales: columns.map(\.scale))
+        let encoded = sample.reduce(into: EncodedRows()) { $0.append(encode($1)) }
+        keys = RowKeys(learningFrom: encoded, scales: columns.map(\.scale))
+        rarity = CellRarity(learningFrom: encoded, width: columns.count)
     }
 
     /// Distances are divided by this, so that they fit a `TwinMatch`.
