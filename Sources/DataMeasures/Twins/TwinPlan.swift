@@ -7,8 +7,8 @@ internal import RowAnalysis
 /// The queries are indexed in batches, and the whole streamed split is read once for each batch. A row's batch follows
 /// from its hash, so that any part of the batches is a random sample of the queries.
 struct TwinPlan {
-    /// A batch of this many word pairs or cells takes about 500 MB while it is indexed.
-    private static let maxBatchSize = 24_000_000
+    /// A batch of this many word pairs or cells takes about 600 MB while it is indexed.
+    private static let maxBatchSize = 28_000_000
     /// A job sends its only batch to every task in the plan, with four bytes for each word pair or cell.
     private static let maxBroadcastSize = 4_000_000
     /// Controls are training rows that are searched for like held-out ones. Long rows make do with fewer.

@@ -27,7 +27,7 @@ struct TwinSpace: Codable {
     private static let minFeaturesBesideText = 4
 
     let content: Content
-    let encoder: TwinEncoder
+    var encoder: TwinEncoder
 
     var levels: TwinLevels { TwinLevels(encoder) }
 

@@ -24,6 +24,8 @@ struct TwinsWithinSplit {
     let gap: SearchGap?
 
     init(_ split: Int, _ space: TwinSpace, _ data: PartitionedData) throws {
+        var space = space
+        space.encoder = space.encoder.forDuplicates
         let plan = TwinPlan("twins.duplicates.\(split)", for: [split], in: split, space, limit: Self.limit, data)
         let groups = try plan.run()
         let rows = groups[0]

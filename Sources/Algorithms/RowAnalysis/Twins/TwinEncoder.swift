@@ -21,7 +21,7 @@ package struct TwinEncoder: Codable, Sendable {
         case table(CellEncoder)
     }
 
-    let kind: Kind
+    private(set) var kind: Kind
 
     /// Returns nil for a table in which no column varies.
     ///
@@ -42,6 +42,15 @@ package struct TwinEncoder: Codable, Sendable {
         } else {
             return nil
         }
+    }
+
+    /// The encoder for a search within a split, in which `TwinLevels.unexplained` counts at most two differences.
+    package var forDuplicates: TwinEncoder {
+        guard case .table(var cells) = kind else { return self }
+        cells.keys.limitDifferences(to: 2)
+        var encoder = self
+        encoder.kind = .table(cells)
+        return encoder
     }
 
     /// The number of index entries that an average row takes, which decides a search's time and memory.

@@ -61,7 +61,7 @@ struct CellEncoder: Codable, Sendable {
     }
 
     let columns: [Column]
-    private(set) var keys = RowKeys()
+    var keys = RowKeys()
     private(set) var rarity = CellRarity()
 
     /// - Parameter sample: The columns of some rows of each split.

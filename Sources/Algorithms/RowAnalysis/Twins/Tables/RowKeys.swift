@@ -53,6 +53,14 @@ struct RowKeys: Codable, Sendable {
         meanCount = max(1, entries(of: rows, in: sample).count / max(1, rows.count))
     }
 
+    /// Drops blocks until twins may differ in at most so many cells, which makes far fewer keys.
+    mutating func limitDifferences(to limit: Int) {
+        guard limit < maxDifferences else { return }
+        let earlierCount = countPerRow
+        (maxDifferences, blocks) = (limit, Array(blocks.prefix(limit + 2)))
+        meanCount = max(1, meanCount * countPerRow / earlierCount)
+    }
+
     var countPerRow: Int { blocks.count * (blocks.count - 1) / 2 }
 
     @inline(__always)

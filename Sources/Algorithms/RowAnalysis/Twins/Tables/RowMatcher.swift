@@ -42,16 +42,15 @@ struct RowMatcher: TwinMatcher {
         var entries = encoder.keys.entries(of: rows, in: queries)
         RadixSort.sort(&entries)
         if options.indexesAllRows { PostingIndex.removeUniqueKeys(from: &entries) }
-        var kept: [UInt64] = []
-        kept.reserveLargeCapacity(entries.count)
-        var start = 0
-        for run in PostingIndex.runs(in: entries, longerThan: options.maxPostings) {
+        var (kept, start) = (0, 0)
+        for run in PostingIndex.runs(in: entries, longerThan: options.maxPostings) + [entries.count..<entries.count] {
             for entry in entries[run] { isCovered[entry.row] = false }
-            kept += entries[start..<run.lowerBound]
+            for index in start..<run.lowerBound { entries[kept + index - start] = entries[index] }
+            kept += run.lowerBound - start
             start = run.upperBound
         }
-        kept += entries[start...]
-        (index, self.isCovered) = (PostingIndex(kept), isCovered)
+        entries.removeLast(entries.count - kept)
+        (index, self.isCovered) = (PostingIndex(entries), isCovered)
     }
 
     /// Packs the low byte of each code into vectors, and starts a new vector for each row.
