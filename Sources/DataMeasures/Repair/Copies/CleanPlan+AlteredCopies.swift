@@ -31,9 +31,9 @@ extension CleanPlan {
                 }
             }
         }
-        let warning: Message =
+        let warning =
             "altered copies remain across the splits, for \(Wording.count(count, "held-out row")); to drop them, add \(option: .drop) \(EditedCopies().id)"
-        return (count > 0 ? [warning.text] : []) + search.gaps.sentences()
+        return (count > 0 ? [warning] : []) + search.gaps.sentences()
     }
 
     private func warnings(within data: PartitionedData, _ whole: MeasuredData, _ places: [Int32]) throws -> [String] {
@@ -41,8 +41,8 @@ extension CleanPlan {
         let remaining = found.redundantCopies(in: whole).filter { places[$0.row] >= 0 && places[$0.twinRow] >= 0 }
         let crossing = remaining.count { places[$0.row] != places[$0.twinRow] }
         let across = splits.count > 1 ? ", \(Wording.count(crossing)) of them across the splits" : ""
-        let warning: Message =
+        let warning =
             "altered copies remain, in \(Wording.count(remaining.count, "pair")) of rows\(across); to drop them, add \(option: .drop) \(EditedDuplicates().id)"
-        return (remaining.isEmpty ? [] : [warning.text]) + [found.gap].compactMap(\.self).sentences()
+        return (remaining.isEmpty ? [] : [warning]) + [found.gap].compactMap(\.self).sentences()
     }
 }
