@@ -158,9 +158,11 @@ public enum Measures {
         let snapshot = settings.takesSnapshot ? try! DataSnapshot(data) : nil
         let reading = try! ReadingReport(data)
         let elapsed = clock.now - start
-        return Report(
+        var report = Report(
             of: data, results, copiedRows: copiedRows, reading: reading, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
+        report.example = AssembledExample(input, split: data.trainingSplit, settings: settings)
+        return report
     }
 
     /// The order in which checks run, which is not that of the report.
@@ -240,5 +242,10 @@ extension Report {
         self.snapshot = snapshot
         thresholds = data.settings.thresholds
         ranAllChecks = data.settings.checks == nil
+        exampleColumns = ExampleColumns(data.outline)
+        let account = data.outline.account
+        doubtful = DoubtfulReading(
+            account.proposal, questions: ReadingCheck.open(data.outline.questions, of: account, results: results),
+            columns: exampleColumns)
     }
 }

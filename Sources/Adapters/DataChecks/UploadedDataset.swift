@@ -41,7 +41,7 @@ struct UploadedDataset {
         _ chosen: DataCheck.Settings, _ file: SettingsFile?, cleaningInto folder: String, renamed: [String: String]
     ) throws -> Dataset {
         let tables = chosen.files.filter { file?.auxiliaryFiles.contains($0.name) != true }
-        var splits = file?.splits ?? []
+        var splits = file?.description.listedSplits ?? []
         if splits.isEmpty, tables.count > 1 {
             splits = Split.allCases.map { split in (split.rawValue, tables.filter { $0.split == split }.map(\.name))
             }

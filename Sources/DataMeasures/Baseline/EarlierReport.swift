@@ -1,4 +1,4 @@
-internal import DatasetReader
+package import DatasetReader
 internal import Foundation
 internal import QuorumCore
 
@@ -18,7 +18,25 @@ struct EarlierReport {
     let splits: [RecordedSplit]
     let targets: [String]?
 
-    init(contentsOf path: String) throws(DatasetError) {
+    /// Stands for a subset that the earlier report lacks.
+    static let absent = EarlierReport(checks: [], splits: [], targets: nil)
+
+    subscript(check id: String) -> Check? { checks.first { $0.id == id } }
+
+    /// The earlier version of a split. The name of the only split does not matter.
+    func split(_ name: String, among count: Int) -> RecordedSplit? {
+        count == 1 && splits.count == 1 ? splits[0] : splits.first { $0.name == name }
+    }
+}
+
+/// The file of an earlier report or baseline, which is about one dataset or about several subsets.
+package struct EarlierFile {
+    let path: String
+    /// The record of each subset. A dataset without subsets has an empty name.
+    let subsets: [String: ReportValue]
+
+    package init(contentsOf path: String) throws(DatasetError) {
+        self.path = path
         let json = try? JSONSerialization.jsonObject(with: Data(try TextFile.text(path).utf8))
         guard FilePattern.exists(path) else {
             throw DatasetError(
@@ -26,13 +44,40 @@ struct EarlierReport {
                 "there is no such baseline; check the path, or write it first with \(option: .writeBaseline)")
         }
         let root = json.map(ReportValue.init(json:))
-        guard let root, [Report.schema, Report.baselineSchema].contains(root["schema"]?.stringValue),
-            let listed = root["checks"]?.arrayValue
-        else {
+        guard let root, [Report.schema, Report.baselineSchema].contains(root["schema"]?.stringValue) else {
+            throw Self.notAReport(path)
+        }
+        if case .object(let members) = root["subsets"] {
+            subsets = Dictionary(members.map { ($0.name, $0.value) }) { first, _ in first }
+        } else {
+            subsets = [root["subset"]?.stringValue ?? "": root]
+        }
+    }
+
+    /// The names of the splits, if the file is about a dataset without subsets.
+    package var splitNames: Set<String>? { (try? subsets[""].map { try EarlierReport($0, path: path) }).map { Set($0.splits.map(\.name)) } }
+
+    /// - Throws: If the data has no subsets, but the file is about some.
+    func report(ofSubset name: String) throws(DatasetError) -> EarlierReport {
+        guard let record = subsets[name] ?? subsets[""] else {
+            guard name.isEmpty else { return .absent }
             throw DatasetError(
                 "not_a_report", path,
-                "this is not a report; use a file written by quorum measure --json or --write-baseline")
+                "it is about subsets, but the data was read as one dataset; read the data as before, or write the baseline again"
+            )
         }
+        return try EarlierReport(record, path: path)
+    }
+
+    fileprivate static func notAReport(_ path: String) -> DatasetError {
+        DatasetError(
+            "not_a_report", path, "this is not a report; use a file written by quorum measure --json or --write-baseline")
+    }
+}
+
+extension EarlierReport {
+    fileprivate init(_ root: ReportValue, path: String) throws(DatasetError) {
+        guard let listed = root["checks"]?.arrayValue else { throw EarlierFile.notAReport(path) }
         checks = listed.compactMap { check in
             guard let id = check["id"]?.stringValue, let verdict = check["verdict"]?.stringValue.flatMap(Verdict.init)
             else { return nil }
@@ -54,32 +99,32 @@ struct EarlierReport {
         }
         self.splits = splits?.compactMap(\.self) ?? []
     }
-
-    subscript(check id: String) -> Check? { checks.first { $0.id == id } }
-
-    /// The earlier version of a split. The name of the only split does not matter.
-    func split(_ name: String, among count: Int) -> RecordedSplit? {
-        count == 1 && splits.count == 1 ? splits[0] : splits.first { $0.name == name }
-    }
 }
 
 extension Report {
     static let baselineSchema = "quorum.baseline/1"
 
     /// The parts of the report that a comparison needs. They quote no rows or values, so they can be committed.
-    package func baseline() -> [UInt8] {
+    package func baseline() -> [UInt8] { subset.isEmpty ? Self.baseline(recorded) : Self.baseline(ofSubsets: [self]) }
+
+    /// One file with the baseline of each subset.
+    static func baseline(ofSubsets reports: [Report]) -> [UInt8] {
+        baseline([.init(name: "subsets", value: .object(reports.map { .init(name: $0.subset, value: .object($0.recorded)) }))])
+    }
+
+    private static func baseline(_ members: [ReportValue.Member]) -> [UInt8] {
+        let header: ReportValue = ["schema": .text(baselineSchema), "quorum_version": .text(QuorumVersion.current)]
+        return header.adding(members).json()
+    }
+
+    private var recorded: [ReportValue.Member] {
         let checks: [ReportValue] = checks.map { check in
             [
                 "id": .text(check.id), "verdict": .text(check.verdict.rawValue),
                 "findings": .list(check.findings.map { .object($0.recorded) }),
             ]
         }
-        let value: ReportValue = [
-            "schema": .text(Self.baselineSchema), "quorum_version": .text(QuorumVersion.current),
-            "checks": .list(checks),
-            "snapshot": snapshot?.value ?? .null,
-        ]
-        return value.json()
+        return [.init(name: "checks", value: .list(checks)), .init(name: "snapshot", value: snapshot?.value ?? .null)]
     }
 }
 

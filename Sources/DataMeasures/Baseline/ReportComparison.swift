@@ -39,8 +39,18 @@ public struct ReportComparison: Equatable, Sendable {
 
     /// - Parameter path: The path of an earlier JSON report, or of a compact baseline.
     public init(_ report: Report, with path: String) throws(DatasetError) {
+        self.init(report, since: try EarlierFile(contentsOf: path).report(ofSubset: report.subset), path: path)
+    }
+
+    /// The comparison of a whole collection, which can only gain or lose subsets.
+    init(path: String, changes: [CheckResult]) {
         self.path = path
-        let earlier = try EarlierReport(contentsOf: path)
+        self.changes = changes
+        (checks, figures, regressions, earlierChecks) = ([], [], [], [])
+    }
+
+    init(_ report: Report, since earlier: EarlierReport, path: String) {
+        self.path = path
         let ids = report.checks.map(\.id) + earlier.checks.map(\.id).filter { report[check: $0] == nil }
         checks = ids.map { id in
             Check(
@@ -105,19 +115,32 @@ public struct ReportComparison: Equatable, Sendable {
         return words.isEmpty ? nil : words.joined(separator: "/")
     }
 
-    /// A line for each change of the data, for each changed verdict with regressions first, for each other check with
-    /// new findings, and one for all checks that were not run again.
-    var lines: [String] {
-        let changed = changes.filter { $0.verdict > .pass }
-        let lost = Set(changes.filter { $0.id == DataChange.checks.id }.flatMap(\.findings).compactMap(\.kind))
-        let ran = checks.filter { $0.after != nil && !lost.contains($0.id) }
-        var lines = changed.map { "\($0.id): \($0.verdict.rawValue)  \($0.summary)" }
+    /// The checks that ran before, and whose loss is a change.
+    private var lost: Set<String> {
+        Set(changes.filter { $0.id == DataChange.checks.id }.flatMap(\.findings).compactMap(\.kind))
+    }
+
+    /// A line for each change of the data, for each changed verdict with regressions first, and for each other check
+    /// with new findings.
+    var changedLines: [String] {
+        let lost = lost
+        // Every check is new to a subset that is new.
+        let ran = checks.filter { $0.after != nil && !lost.contains($0.id) && (!earlierChecks.isEmpty || $0.isWorse) }
+        var lines = changes.filter { $0.verdict > .pass }.map { "\($0.id): \($0.verdict.rawValue)  \($0.summary)" }
         lines += (ran.filter(\.isWorse) + ran.filter { !$0.isWorse }).map { check in
             "\(check.id): \(check.before?.rawValue ?? "not run") → \(check.after?.rawValue ?? "")  "
                 + check.summaryAfter
         }
-        lines += regressions.filter { regression in !ran.contains { $0.id == regression.check && $0.isWorse } }
+        return lines
+            + regressions.filter { regression in !ran.contains { $0.id == regression.check && $0.isWorse } }
             .map { "\($0.check): \($0.detail(from: .warn)!)" }
+    }
+
+    /// The changed lines, one for all checks that were not run again, and what has stayed the same.
+    var lines: [String] {
+        let changed = changes.filter { $0.verdict > .pass }
+        let lost = lost
+        var lines = changedLines
         if lines.isEmpty { lines.append("no verdict changed") }
         let notRun = checks.filter { $0.after == nil && !lost.contains($0.id) }.map(\.id)
         if !notRun.isEmpty { lines.append("not run again: " + notRun.joined(separator: ", ")) }

@@ -29,6 +29,8 @@ struct Acceptance: Codable, Equatable, Sendable {
     /// The id of a check or of a `ProblemFamily`.
     let check: String
     let column: String?
+    /// The name or glob of the subsets in which it holds; nil for all.
+    let subset: String?
     /// Nil for any.
     let splits: Set<String>?
     let kind: String?
@@ -40,6 +42,8 @@ struct Acceptance: Codable, Equatable, Sendable {
     var line: Int
 
     static var today: String { Date.now.formatted(.iso8601.year().month().day()) }
+
+    func holds(inSubset name: String) -> Bool { subset.map { SubsetPattern.matches($0, name) } ?? true }
 
     /// Nil unless this acceptance names the finding.
     func standing(of finding: Finding, check: String, on day: String) -> Standing? {
@@ -91,6 +95,7 @@ extension Acceptance {
         let reason = mapping["reason"]
         let size = mapping["size"]
         column = try mapping["column"]?.text()
+        subset = try mapping["subset"]?.text()
         kind = try mapping["kind"]?.text()
         splits = try mapping["splits"].map { Set(try $0.texts()) }
         until = try mapping["until"].map(Self.day)

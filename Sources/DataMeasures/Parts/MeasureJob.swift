@@ -58,7 +58,11 @@ package struct MeasureJob: Codable {
     }
 
     /// The report of a job that is done. It has no checks if the job cleans.
-    package func report(_ plan: Plan) throws -> Report { try rounds().output(of: plan)(plan.seconds) }
+    package func report(_ plan: Plan) throws -> Report {
+        var report = try rounds().output(of: plan)(plan.seconds)
+        report.subset = layout.subset
+        return report
+    }
 
     /// The number of files that `report(on:threads:)` takes; nil if the job cleans, or a split has several parts.
     package var directInputCount: Int? { cleaning == nil && layout.isOnePartPerTable ? layout.partCount : nil }
@@ -66,7 +70,9 @@ package struct MeasureJob: Codable {
     /// Makes the job's report in this process, without rounds.
     package func report(on inputs: [String], threads: Int) throws -> Report {
         let dataset = try Dataset(layout, inputs: inputs, roles: roles, options: options, threads: threads)
-        return Measures.run(dataset, settings: settings(threads: threads))
+        var report = Measures.run(dataset, settings: settings(threads: threads))
+        report.subset = layout.subset
+        return report
     }
 
     /// The measurement, whose output makes the report when it is given the running time.

@@ -48,16 +48,27 @@ struct Problem: Equatable, Sendable {
     var repair: Repair
     /// The entries of `accept` that would accept it.
     var acceptances: [String]
+    /// In a report of several subsets, the subsets that have the problem. It is empty if the problem is about the whole.
+    var subsets: [String]?
+
+    /// The title with the problem's size, such as `Duplicates, in 12 % of test`.
+    var heading: String { title + (size.map { ", in " + $0 } ?? "") }
+
+    var size: String? {
+        guard let subsets, !subsets.isEmpty else { return extent?.phrase }
+        return Wording.count(subsets.count, "subset")
+    }
 
     var verdict: Verdict { Verdict(fails: severity == .fail, warns: severity == .warn) }
 
     var value: ReportValue {
         func texts(_ texts: [String]) -> ReportValue { .list(texts.map { .text($0) }) }
-        return [
+        let value: ReportValue = [
             "id": .text(id), "title": .text(title), "severity": .text(severity.rawValue), "checks": texts(checks),
             "splits": texts(splits), "rows": ReportValue(extent?.rows), "of_rows": ReportValue(extent?.total),
             "statement": .text(statement), "details": texts(details), "quotes": .list(quotes.map(\.value)),
             "advice": ReportValue(advice), "repair": .text(repair.rawValue), "accept": texts(acceptances),
         ]
+        return value.adding(subsets.map { [.init(name: "subsets", value: texts($0))] } ?? [])
     }
 }

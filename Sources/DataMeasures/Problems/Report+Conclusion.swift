@@ -1,6 +1,7 @@
 extension Report {
     /// Whether to train on the data.
     func conclusion(_ problems: [Problem]) -> String {
+        if doubtful != nil, isComplete { return DoubtfulReading.conclusion }
         if verdict == .skipped { return checks.isEmpty ? "No checks were run." : "Nothing could be measured." }
         if !isComplete { return "This report is incomplete." }
         if verdict == .fail { return "Do not train on this yet." }
@@ -14,7 +15,7 @@ extension Report {
 
     /// The sentences after the conclusion: the first problem and its size, and what was not searched.
     func reason(_ problems: [Problem]) -> String {
-        ([firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(separator: " ")
+        ([doubtful?.reason ?? firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(separator: " ")
     }
 
     private func firstProblem(of problems: [Problem]) -> String {
@@ -42,7 +43,15 @@ extension Report {
 
     /// The command that cleans the data, with a phrase that says what it achieves. Nil if that is nothing.
     func repair(_ problems: [Problem]) -> (promise: String, command: String)? {
-        let listed = problems.filter { $0.severity > .minor }
+        guard let repairCommand, let promise = problems.promiseOfRepair else { return nil }
+        return (promise, repairCommand)
+    }
+}
+
+extension [Problem] {
+    /// What the repair achieves for these problems, by their numbers. Nil if that is nothing.
+    var promiseOfRepair: String? {
+        let listed = filter { $0.severity > .minor }
         let effects = [Problem.Repair.solves, .reduces].compactMap { effect -> String? in
             let numbers = listed.indices.filter { listed[$0].repair == effect }.map { String($0 + 1) }
             guard !numbers.isEmpty else { return nil }
@@ -50,7 +59,6 @@ extension Report {
                 + (listed.count == 1
                     ? " this problem" : " problem\(numbers.count > 1 ? "s" : "") \(Wording.series(numbers))")
         }
-        guard let repairCommand, !effects.isEmpty else { return nil }
-        return ("This command writes cleaned files, which " + effects.joined(separator: ", and "), repairCommand)
+        return effects.isEmpty ? nil : "This command writes cleaned files, which " + effects.joined(separator: ", and ")
     }
 }

@@ -24,6 +24,13 @@ extension CleanPlan {
     package func write(_ input: Dataset, to folder: String, inInputFormat: Bool, withCard: Bool = true)
         throws(DatasetError) -> [String]
     {
+        try writeFolder(input, to: folder, inInputFormat: inInputFormat, withCard: withCard).notes
+    }
+
+    /// - Returns: The notes, and the card that describes the folder.
+    func writeFolder(_ input: Dataset, to folder: String, inInputFormat: Bool, withCard: Bool)
+        throws(DatasetError) -> (notes: [String], card: CleanCard)
+    {
         let own = CleanFormat(of: input, byContent: true)
         let isNamedDelimited = CleanFormat(of: input, byContent: false)?.isDelimited == true
         let format = inInputFormat ? own ?? .parquet : isNamedDelimited ? .csv : .parquet
@@ -54,7 +61,7 @@ extension CleanPlan {
             }
             try CSVFile.write(ChangeLog.table(of: self, input), to: "\(staged.path)/changes.csv")
             try staged.publish()
-            return notes.sorted()
+            return (notes.sorted(), card)
         } catch let error as FileError {
             throw DatasetError(error)
         } catch let error as TableError {

@@ -74,6 +74,14 @@ public struct CleanPlan: Sendable {
         _ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool,
         accepted: AcceptedFindings? = nil
     ) throws(DatasetError) {
+        try self.init(input, settings: settings, options: options, joiningSimilar: joiningSimilar, accepted: accepted, leaked: [])
+    }
+
+    /// - Parameter leaked: The rows to drop because another subset holds them out.
+    init(
+        _ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool,
+        accepted: AcceptedFindings?, leaked: Set<RowAddress>
+    ) throws(DatasetError) {
         let accepted = accepted ?? AcceptedFindings(in: input, settings: settings)
         var settings = settings
         if joiningSimilar { settings.isThorough = true }
@@ -84,6 +92,10 @@ public struct CleanPlan: Sendable {
             if !options.dropped.isEmpty {
                 let kept = data.splits.indices.filter { rules.isPreserved[$0] }.map { data.splits[$0].name }
                 rules.flagged = try FlaggedDrops(options.dropped, from: input, keeping: kept, settings: settings)
+            }
+            if !leaked.isEmpty {
+                rules.flagged = rules.flagged ?? FlaggedDrops()
+                rules.flagged!.add(leaked, reason: "a subset holds out the same row or a related one")
             }
             self = if joiningSimilar { try Self.joiningSimilar(data, rules) } else { try CleanPlan(data, rules, nil) }
             let deduplicated = data.splits.indices.filter { !rules.isPreserved[$0] && !rules.keepsDuplicates[$0] }

@@ -49,7 +49,7 @@ struct CleanRules {
                 "not_supported", archive.path,
                 "a clean copy of a tar archive would lack its recordings; unpack it and list them in a manifest first")
         }
-        try Self.requireAllData(data)
+        try Self.requireSoundReading(data.outline.account, acceptances: data.settings.acceptances)
         let droppedChecks = try FlaggedDrops.resolve(options.dropped, data.settings).checks
         let dropsDuplicates = droppedChecks.contains(ExactDuplicates().id)
         let accepted = accepted.revoking(droppedChecks)
@@ -113,21 +113,29 @@ struct CleanRules {
         return 2 * pairs / rows > max(20, 0.02 * rows)
     }
 
-    /// A cleaned copy would lack the files that were not read, unless the settings accept that.
-    private static func requireAllData(_ data: PartitionedData) throws(DatasetError) {
-        let check = ReadingCheck.files
-        let result = [check.result(of: check.outcome(data))].accepting(data.settings.acceptances)[0]
-        guard result.verdict == .fail else { return }
-        if let omission = data.outline.account.omissions.first {
+    /// Refuses a reading that joins files on a guess, or whose cleaned copy would lack the files that were not read.
+    ///
+    /// The settings can accept either.
+    static func requireSoundReading(_ account: ReadingAccount, acceptances: [Acceptance]) throws(DatasetError) {
+        let results = ReadingCheck.allCases.compactMap { $0.result(for: account) }.accepting(acceptances)
+        if let proposal = account.proposal,
+            let guess = ReadingCheck.open(account.questions, of: account, results: results).first(where: \.joinsFiles)
+        {
+            throw DatasetError(
+                "unconfirmed_reading", proposal.folder,
+                "cleaning joins no files on a guess. \(guess.text) Confirm or correct the reading with quorum init, and clean with \(option: .settings)"
+            )
+        }
+        guard results.first(where: { $0.id == ReadingCheck.files.id })?.verdict == .fail else { return }
+        if let omission = account.omissions.first {
             throw DatasetError(
                 "unread_data", omission.path, "a cleaned copy would lack some of it: \(omission.message)")
         }
-        let unread = data.outline.account.unread.filter(\.reason.mayHoldExamples)
-        guard let largest = unread.max(by: { $0.bytes < $1.bytes }) else { return }
+        guard let largest = account.missedFiles.first else { return }
         throw DatasetError(
             "unread_data", largest.path,
             "it was not read, so a cleaned copy would lack it; name the files of each split with \(option: .train), "
-                + "\(option: .validation) and \(option: .test)")
+                + "\(option: .validation) and \(option: .test), or list it under skip in a settings file")
     }
 
     private static func benchmark(_ data: PartitionedData) throws -> BenchmarkItems? {

@@ -9,6 +9,16 @@ struct FlaggedDrops {
     private var keptRows: [RowAddress: RowAddress] = [:]
     private(set) var warnings: [String] = []
 
+    init() {}
+
+    /// Also drops these rows, which no check has flagged.
+    mutating func add(_ rows: Set<RowAddress>, reason: String) {
+        for row in rows {
+            reasons[row] = reason
+            keptRows[row] = nil
+        }
+    }
+
     /// Runs the checks. Their surplus rows are dropped, whether or not they are enough for an alarm.
     ///
     /// Exact duplicates are left to `CopyRule`, because their check also finds rows that differ as stored.

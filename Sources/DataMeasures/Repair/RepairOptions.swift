@@ -41,9 +41,10 @@ extension Report {
         return allowsRepair && involvesTraining(finding) && !dropsAccepted ? check.repair : .leaves
     }
 
-    /// A repair would lose the data that was not read, and could hide a failure about labels without mending it.
+    /// A repair would act on a doubtful reading, would lose the data that was not read, and could hide a failure about
+    /// labels without mending it.
     private var allowsRepair: Bool {
-        !checks.contains { check in
+        doubtful == nil && !checks.contains { check in
             guard check.verdict == .fail else { return false }
             // The checks that read labels name the label's column also when the fault is in the features or the order.
             let failsOnLabel =

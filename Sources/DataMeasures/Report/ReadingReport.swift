@@ -19,6 +19,12 @@ struct ReadingReport: Equatable, Sendable {
     let rewritten: [String: Int]
     let roles: [Role]
 
+    /// The account of the files that belong to no subset of a collection.
+    init(_ account: ReadingAccount) {
+        self.account = account
+        (rewritten, roles) = ([:], [])
+    }
+
     init(_ data: PartitionedData) throws {
         account = data.outline.account
         roles = Self.roles(data.roles)

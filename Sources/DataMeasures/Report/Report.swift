@@ -34,6 +34,14 @@ public struct Report: Equatable, Sendable {
     /// The command that writes the dataset without its duplicates and leaks, if there is one.
     package var repairCommand: String?
 
+    /// The name of the subset that was measured; empty if the data has no subsets.
+    package var subset = ""
+    /// Nil in a distributed job.
+    var example: AssembledExample? { didSet { doubtful?.example = example } }
+    var exampleColumns: ExampleColumns?
+    /// Set if the reading rests on guesses that the user should check first.
+    var doubtful: DoubtfulReading?
+
     var heldOutSplits: [String] = []
     var labelColumn: String?
     /// What the settings file declared, if one was used.

@@ -15,7 +15,8 @@ enum ReportNotes {
         let skipped = checks.filter { check in
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
-        return (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + leftOut(data.outline)
+        return (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + questions(data.outline)
+            + leftOut(data.outline)
             + (comparesRows ? ComparisonNotes.sentences(data) : [])
             + label(data) + kindOfSplit(checks) + checks.flatMap(\.notes) + reference(data)
             + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
@@ -24,7 +25,13 @@ enum ReportNotes {
     /// Those of the sentences that the account of files and roles states too.
     static func repeatingAccount(_ data: PartitionedData, _ checks: [CheckResult]) -> [String] {
         guard !data.outline.account.sources.isEmpty else { return [] }
+        let asksElsewhere = !checks.isEmpty || data.outline.account.proposal != nil
         return leftOut(data.outline) + label(data) + (checks.isEmpty ? [] : data.outline.account.doubts)
+            + (asksElsewhere ? questions(data.outline) : [])
+    }
+
+    private static func questions(_ input: DatasetOutline) -> [String] {
+        input.account.questions.map { String($0.text.dropLast()) }
     }
 
     private static func leftOut(_ input: DatasetOutline) -> [String] {

@@ -10,4 +10,9 @@ extension ReportValue {
 
     /// The elements of a list, or `nil` for any other kind of value.
     public var arrayValue: [ReportValue]? { if case .list(let elements) = self { elements } else { nil } }
+
+    /// Returns an object with further members. Any other kind of value is returned as it is.
+    func adding(_ members: [Member]) -> ReportValue {
+        if case .object(let own) = self { .object(own + members) } else { self }
+    }
 }

@@ -15,6 +15,11 @@ package struct FlaggedRowFolder {
         do { staged = try StagedFolder(for: path) } catch { throw DatasetError(error) }
     }
 
+    /// Returns the folder for the rows of one subset. Publish it before this one.
+    package func folder(ofSubset name: String) throws(DatasetError) -> FlaggedRowFolder {
+        try FlaggedRowFolder(staged.path + "/" + name)
+    }
+
     /// Writes a check's rows in dataset order, and numbers their groups from 0.
     func write(_ rows: consuming [FlaggedRow], check: String, splits: [Dataset.Split]) throws(DatasetError) {
         rows.sort { ($0.split, $0.row) < ($1.split, $1.row) }

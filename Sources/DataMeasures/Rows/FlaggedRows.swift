@@ -74,14 +74,6 @@ package struct FlaggedRows {
     }
 }
 
-extension Array where Element: Hashable {
-    /// The elements without repeats, in order.
-    package var distinct: Self {
-        var seen: Set<Element> = []
-        return filter { seen.insert($0).inserted }
-    }
-}
-
 extension Dataset {
     /// What a model is given for a row: its text, or else a line for each column.
     package func inputText(at address: FlaggedRows.Address) -> String? {

@@ -12,13 +12,18 @@ package struct Declarations: Codable, Equatable, Sendable {
 
     /// The report's notes about the file.
     func notes(_ checks: [CheckResult]) -> [String] {
+        let leftOut = !checks.isEmpty && rules.contains { rule in !checks.contains { $0.id == RuleCheck(rule).id } }
+        return ["the settings in \(path) were used" + (leftOut ? ", but \(option: .checks) leaves out rules" : "")]
+            + notesOnIdleAcceptances(checks)
+    }
+
+    /// A note for each acceptance whose check has run without making its finding.
+    func notesOnIdleAcceptances(_ checks: [CheckResult]) -> [String] {
         let used = checks.flatMap { $0.findings.compactMap { $0.standing?.acceptance } }
         let unused = acceptances.filter { acceptance in
             !used.contains(acceptance) && checks.contains { $0.id == acceptance.check }
         }
-        let leftOut = !checks.isEmpty && rules.contains { rule in !checks.contains { $0.id == RuleCheck(rule).id } }
-        return ["the settings in \(path) were used" + (leftOut ? ", but \(option: .checks) leaves out rules" : "")]
-            + unused.map { acceptance in
+        return unused.map { acceptance in
                 let hasOthers = checks.contains { $0.id == acceptance.check && $0.verdict > .pass }
                 return "line \(acceptance.line) of \(path) accepts a finding that \(acceptance.check) did not make; "
                     + (hasOthers

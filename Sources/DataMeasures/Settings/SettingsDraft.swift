@@ -10,20 +10,14 @@ package struct SettingsDraft {
     private let input: Dataset
     private let data: PartitionedData
     private let settings: MeasureSettings
-    /// The lines that say where the data is and how it is read.
-    private let source: [String]
+    private let source: SettingsSource
     private var columns: [ColumnDraft]
 
-    /// - Parameter source: Keys and their values. A list is written as one value if it has only one.
-    package init(_ input: Dataset, source: [(key: String, values: [String])], threads: Int) throws {
+    package init(_ input: Dataset, source: SettingsSource, threads: Int) throws {
         self.input = input
         settings = MeasureSettings(threads: threads)
         data = PartitionedData(PartitionedDataset(input), settings: settings)
-        let named = source.filter { $0.key.hasPrefix("splits.") }
-        self.source =
-            source.filter { !$0.key.hasPrefix("splits.") && !$0.values.isEmpty }.map(Self.line)
-            + (named.isEmpty ? [] : ["splits:"])
-            + named.map { "  " + Self.line(YAMLNode.inline(String($0.key.dropFirst("splits.".count))), $0.values) }
+        self.source = source
         columns = try ColumnDraft.all(in: data)
         // A unique key is weakened twice: to each split, and then to nothing.
         for _ in 0..<2 {
@@ -36,15 +30,18 @@ package struct SettingsDraft {
     }
 
     package var text: String {
-        let header = [
-            "# The settings of a dataset, for `quorum measure --settings FILE`. Paths start at this file's folder.",
-            "# Everything below was inferred from the data, so read it and correct it.",
-            "version: \(SettingsFile.version)  # of this file's format",
-        ]
         let rows = ["# The data has \(Wording.count(data.rowCount, "row")).", "rows: {min: \(minRows)}"]
-        return [header + source, roleLines, rows, columnLines, Self.examples + acceptedLayout, Self.baselineExample].map
-        { $0.joined(separator: "\n") + "\n" }
-        .joined(separator: "\n")
+        return source.text(
+            asking: questions, sections: [roleLines + suggestedParts, rows, columnLines, Self.examples + acceptedLayout])
+    }
+
+    /// What Quorum has had to guess. The file confirms the guesses, unless its reader corrects them.
+    package var questions: [ReadingQuestion] { data.outline.account.proposal == nil ? [] : data.outline.questions }
+
+    /// The lines to edit if there is a question about the input or the target.
+    private var suggestedParts: [String] {
+        questions.contains { [.input, .target].contains($0.topic) } && data.roles.schema.hasParts
+            ? ExampleColumns(data.outline).commentedLines : []
     }
 
     /// The lines of the data that will fail under these settings, until a person has looked at them.
@@ -67,12 +64,6 @@ package struct SettingsDraft {
         "# Known findings that are fine. The report prints the line for each of its findings.",
         "accept:",
         "  # - {check: drift.columns, column: price, size: 0.4, reason: \"Prices rose in March.\", until: 2030-06-30}",
-    ]
-
-    private static let baselineExample = [
-        "# To fail on changes too, run once with --write-baseline baseline.json, and commit that file.",
-        "# compare: baseline.json",
-        "# fail_on: [fail, new]",
     ]
 
     /// Accepts the titles, units, totals and empty rows that the files have now. A footnote could be the error message of
@@ -185,7 +176,7 @@ package struct SettingsDraft {
         return Dictionary(broken, uniquingKeysWith: +)
     }
 
-    private static func line(_ key: String, _ values: [String]) -> String {
+    static func line(_ key: String, _ values: [String]) -> String {
         "\(key): " + (values.count == 1 ? YAMLNode.inline(values[0]) : YAMLNode.inline(values))
     }
 }

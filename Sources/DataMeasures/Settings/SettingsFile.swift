@@ -12,18 +12,20 @@ package struct SettingsFile {
     /// Returns the files that a path in the settings stands for, or nil if it is out of reach.
     package typealias Locator = (_ path: String) -> [String]?
 
-    /// The version of the format, which `quorum init` writes. Raise it when a key changes its meaning.
-    static let version = 1
+    /// The latest version of the format. Raise it when a key changes its meaning.
+    ///
+    /// In version 1, a folder under `data` is always one dataset.
+    static let version = 2
     private static let errorCode = "bad_settings"
     private static let optionsOnly: Set = [
         "json", "html", "markdown", "write_clean", "clean_plan", "write_baseline", "embed", "embed_endpoint", "vectors",
         "heard", "recogniser", "recogniser_endpoint", "temporary", "memory", "threads", "project", "settings",
     ]
 
-    /// A file, pattern or folder with the whole dataset.
-    package private(set) var data: String?
-    package private(set) var splits: [(split: String, paths: [String])] = []
+    package private(set) var description = DatasetDescription()
     package private(set) var configuration: String?
+    /// The names or globs of the subsets to read; empty for all.
+    package private(set) var chosenSubsets: [String] = []
     package private(set) var references: [String] = []
     package private(set) var roles = ColumnRoles()
     package private(set) var reading = ReadingOptions()
@@ -41,6 +43,14 @@ package struct SettingsFile {
 
     /// Where each column that has a role is named.
     private var roleFields: [(column: String, field: YAMLField)] = []
+    let root: YAMLField
+    let locate: Locator
+
+    /// Whether the file was written before folders could have subsets.
+    package var predatesSubsets: Bool {
+        declarations.version ?? 1 < 2 && !description.needsSecondVersion && chosenSubsets.isEmpty
+            && declarations.acceptances.allSatisfy { $0.subset == nil }
+    }
 
     /// - Parameter folder: Where relative paths start. By default, that is the file's folder.
     package init(contentsOf path: String, folder: String? = nil) throws {
@@ -49,11 +59,14 @@ package struct SettingsFile {
     }
 
     /// The keys `data` and `audio_root` are ignored if `locate` cannot reach them. Any other path is then an error.
-    package init(contentsOf path: String, locate: Locator) throws {
+    package init(contentsOf path: String, locate: @escaping Locator) throws {
         try self.init(YAMLField(contentsOf: path, code: Self.errorCode), locate: locate)
+        try checkOverrides()
     }
 
-    init(_ root: YAMLField, locate: Locator) throws {
+    init(_ root: YAMLField, locate: @escaping Locator) throws {
+        self.root = root
+        self.locate = locate
         declarations = Declarations(path: root.file, rules: [], acceptances: [])
         guard !root.isNull else { return }
         for (key, _) in root.members ?? [] where Self.optionsOnly.contains(try key.text().replacing("-", with: "_")) {
@@ -79,6 +92,13 @@ package struct SettingsFile {
         // A file does not switch off its own rules.
         if let chosen = checks, !reader.rules.isEmpty { checks = chosen == "none" ? "rules" : chosen + ",rules" }
         declarations = Declarations(path: root.file, rules: reader.rules, acceptances: acceptances, version: version)
+    }
+
+    /// Drops the accepted findings that are those of other subsets.
+    mutating func keepAcceptances(ofSubset name: String) {
+        declarations = Declarations(
+            path: declarations.path, rules: declarations.rules,
+            acceptances: declarations.acceptances.filter { $0.holds(inSubset: name) }, version: declarations.version)
     }
 
     /// Adds the line to an error about a column that this file gives a role.
@@ -116,20 +136,12 @@ package struct SettingsFile {
             _ = try field(key)?.text()
             return try paths(field(key), isOptional: isOptional).first
         }
-        data = try path("data", isOptional: true)
-        splits = try ["train", "validation", "test"].map { ($0, try paths(field($0))) }.filter { !$0.1.isEmpty }
-        if let named = field("splits") {
-            guard let members = named.members else { throw named.expected("the files of each split, as {dev: a.csv}") }
-            for (key, value) in members {
-                let name = try key.text()
-                guard !splits.contains(where: { $0.split == name }) else { throw key.error("the split is named twice") }
-                splits.append((name, try paths(value)))
-            }
-        }
-        guard field("data") == nil || splits.isEmpty else {
-            throw field("data")!.error("the file also names the files of each split; keep only one of the two")
+        description = try DatasetDescription(reading: field) { path, isOptional in
+            _ = try path.text()
+            return try Self.paths(path, locate, isOptional: isOptional)
         }
         configuration = try field("config")?.text()
+        chosenSubsets = try field("subset")?.texts() ?? []
         references = try paths(field("reference"))
         terms = try path("terms")
         lexicon = try path("lexicon")

@@ -2,6 +2,16 @@ internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
+/// A line of the account of what was read.
+typealias AccountLine = (heading: String, text: String)
+
+extension Report {
+    /// The account, followed by one example unless a doubtful reading shows that in full.
+    func accountLines(isComplete: Bool) -> [AccountLine] {
+        reading.lines(isComplete: isComplete) + (doubtful == nil ? example.map { [("Example", $0.line)] } ?? [] : [])
+    }
+}
+
 extension ReadingReport {
     private static let maxListed = 4
 
@@ -9,7 +19,7 @@ extension ReadingReport {
     ///
     /// - Parameter isComplete: Whether to name every file, and also what is plainly not data.
     func lines(isComplete: Bool) -> [(heading: String, text: String)] {
-        guard !account.sources.isEmpty else { return [] }
+        guard !account.sources.isEmpty || !account.unread.isEmpty else { return [] }
         let limit = isComplete ? Int.max : Self.maxListed
         // The Python package replaces the whole paths of its temporary files with the names of their data frames.
         let folder = Surface.current == .python ? "" : commonFolder
@@ -25,11 +35,11 @@ extension ReadingReport {
                 .map { "\(name($0.path)) (\(Wording.count($0.rows, "row")))" }
             return (splits == [DataLayout.unnamed] ? "" : splits.joined(separator: ", ") + ": ") + list(files)
         }
-        let unread = UnreadFiles.Reason.allCases.filter { isComplete || $0.isData || $0 == .annotation }
-            .compactMap { reason -> String? in
+        let unread = UnreadFiles.Reason.allCases.filter { isComplete || $0.isData || $0 == .annotation || $0 == .joined }
+            .compactMap { reason -> (heading: String, text: String)? in
                 let files = account.unread.filter { $0.reason == reason }
                     .map { ($0.count > 1 ? "\(Wording.count($0.count)) files in " : "") + name($0.path) }
-                return files.isEmpty ? nil : "\(list(files)): \(reason.phrase)"
+                return files.isEmpty ? nil : (reason == .joined ? "Joined" : "Left out", "\(list(files)): \(reason.phrase)")
             }
         let skipped = account.sources.flatMap { source in
             source.skipped.filter { isComplete || $0.reason.isGuess || $0.reason == .comment }
@@ -38,7 +48,7 @@ extension ReadingReport {
         let cells = rewritten.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
             .map { "\(Wording.count($0.value, "cell")) of '\($0.key)'" }
         let lines: [(heading: String, text: String)] =
-            [("Read", read.joined(separator: "; "))] + unread.map { ("Left out", $0) } + [
+            [("Read", read.joined(separator: "; "))] + unread + [
                 ("Left out", list(skipped, separator: "; ")),
                 ("Rewrote", cells.isEmpty ? "" : list(cells) + ", into a standard form or as missing"),
                 ("Guessed", guesses),
@@ -46,7 +56,7 @@ extension ReadingReport {
         return lines.filter { !$0.text.isEmpty }
     }
 
-    private var guesses: String {
+    var guesses: String {
         let guessed = roles.filter { $0.choice != .given }
         guard !guessed.isEmpty else { return "" }
         var seen: Set<OptionName> = []

@@ -11,8 +11,8 @@ extension Report {
         let problems = problems
         var lines = ["# \(title)", "", "**\(conclusion(problems))** \(Self.escaped(reason(problems)))", ""]
         let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + remarks
-        lines += reading.lines(isComplete: false).flatMap { ["**\($0.heading):** \(Self.escaped($0.text))", ""] }
-        lines += markdown(of: problems) + ["## What was measured", "", "Checks: \(tally).", ""]
+        lines += Self.markdown(of: accountLines(isComplete: false), doubtful: doubtful, shownProblems, repair: repair(problems))
+        lines += ["## What was measured", "", "Checks: \(tally).", ""]
         if !notes.isEmpty { lines += notes.map { "- " + Self.escaped($0) } + [""] }
         lines += Self.table(
             ["Split", "Rows", "Columns", "File", "SHA-256"],
@@ -53,16 +53,28 @@ extension Report {
         return lines.joined(separator: "\n")
     }
 
-    private func markdown(of problems: [Problem]) -> [String] {
-        var lines: [String] = []
+    /// The sections that the report of a dataset shares with that of a collection.
+    static func markdown(
+        of account: [AccountLine], doubtful: DoubtfulReading?, _ problems: [Problem],
+        repair: (promise: String, command: String)?
+    ) -> [String] {
+        var lines = doubtful.map { $0.lines.map { "    " + TerminalText.plain($0) } + [""] } ?? []
+        lines += account.flatMap { ["**\($0.heading):** \(Self.escaped($0.text))", ""] }
+        if let doubtful {
+            if let example = doubtful.example, let heading = doubtful.exampleHeading {
+                lines += [escaped(heading), ""] + table(["Role", "Column", "Cell"], example.table)
+            }
+            lines += ["## Please check", ""] + zip(1..., doubtful.questions).map { "\($0). " + escaped($1.text) }
+            lines += ["", escaped(doubtful.nextStep), "", DoubtfulReading.heading(ofProblems: problems.count { $0.severity > .minor }), ""]
+        }
         for (index, problem) in problems.enumerated() where problem.severity > .minor {
-            let size = problem.extent.map { ", in " + Self.escaped($0.phrase) } ?? ""
+            let size = problem.size.map { ", in " + Self.escaped($0) } ?? ""
             lines += ["## \(index + 1). \(problem.title)\(size) (`\(problem.id)`): \(problem.severity.rawValue)", ""]
             lines += [Self.escaped(([problem.statement] + problem.details).joined(separator: " ")), ""]
             lines += problem.quotes.flatMap { ["> " + Self.escaped("\($0.place): \($0.phrase)"), ""] }
             if let advice = problem.advice { lines += ["**What to do:** \(Self.escaped(advice))", ""] }
         }
-        if let (promise, command) = repair(problems) {
+        if let (promise, command) = repair {
             lines += [promise + ":", "", "    " + TerminalText.plain(command), ""]
         }
         let minor = problems.filter { $0.severity == .minor }.map { "- " + Self.escaped($0.line) }
@@ -75,14 +87,14 @@ extension Report {
         }
     }
 
-    private static func table(_ columns: [String], _ rows: [[String]]) -> [String] {
+    static func table(_ columns: [String], _ rows: [[String]]) -> [String] {
         guard !rows.isEmpty else { return ["none", ""] }
         func line(_ cells: [String]) -> String { "| " + cells.map(escaped).joined(separator: " | ") + " |" }
         return [line(columns), "|" + String(repeating: " --- |", count: columns.count)] + rows.map(line) + [""]
     }
 
     /// Escapes Markdown syntax and replaces control characters.
-    private static func escaped(_ text: String) -> String {
+    static func escaped(_ text: String) -> String {
         var escaped = ""
         for scalar in TerminalText.plain(text).unicodeScalars {
             switch scalar {

@@ -53,6 +53,8 @@ extension Report {
 
     var value: ReportValue {
         guard case .object(var members) = plainValue else { return plainValue }
+        if !subset.isEmpty { members.append(.init(name: "subset", value: .text(subset))) }
+        members += doubtful?.members ?? []
         if let declared { members.append(.init(name: "settings_file", value: .text(declared.path))) }
         if let snapshot { members.append(.init(name: "snapshot", value: snapshot.value)) }
         if let comparison { members.append(.init(name: "comparison", value: comparison.reported)) }
@@ -60,7 +62,7 @@ extension Report {
         return .object(members)
     }
 
-    private static func gateValue(_ failures: [Gate.Failure]) -> ReportValue {
+    static func gateValue(_ failures: [Gate.Failure]) -> ReportValue {
         let table: FindingTable<Gate.Failure> = [
             .text("id") { $0.id }, .text("reason") { $0.reason }, .json("could_run") { .bool($0.couldRun) },
         ]
@@ -72,21 +74,7 @@ extension Report {
             "schema": .text(Self.schema),
             "quorum_version": .text(QuorumVersion.current),
             "notes": .list(notes.map { .text($0) }),
-            "inputs": .list(
-                inputs.map { input in
-                    [
-                        "split": .text(input.split), "path": ReportValue(input.path),
-                        "sha256": ReportValue(input.sha256), "rows": .integer(input.rows),
-                        "columns": .list(input.columns.map { .text($0) }),
-                        "files": .list(
-                            input.files.map { file in
-                                [
-                                    "path": .text(file.path), "sha256": ReportValue(file.sha256),
-                                    "rows": .integer(file.rows),
-                                ]
-                            }),
-                    ]
-                }),
+            "inputs": .list(inputs.map(\.value)),
             "reading": reading.value,
             "settings": settings,
             "not_searched": .list(sentencesOnGaps.map { .text($0) }),
@@ -94,6 +82,17 @@ extension Report {
             "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),
             "seconds": .number(seconds),
+        ]
+    }
+}
+
+extension Report.Input {
+    var value: ReportValue {
+        [
+            "split": .text(split), "path": ReportValue(path), "sha256": ReportValue(sha256), "rows": .integer(rows),
+            "columns": .list(columns.map { .text($0) }),
+            "files": .list(
+                files.map { ["path": .text($0.path), "sha256": ReportValue($0.sha256), "rows": .integer($0.rows)] }),
         ]
     }
 }

@@ -152,6 +152,8 @@ public struct Dataset: Sendable {
         package var skipped: [SkippedSummary]?
         /// Where its rows are. Only the process that has read the file knows that.
         package var records: FileRecords?
+        /// Whether a description has renamed or added columns, so that the file's records are not the rows.
+        package var isEdited = false
 
         private enum CodingKeys: CodingKey { case path, sha256, rows, skipped }
     }

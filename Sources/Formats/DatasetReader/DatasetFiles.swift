@@ -36,33 +36,61 @@ public enum DatasetFiles {
         _ path: String, roles: ColumnRoles, references: [String], configuration: String?, options: ReadingOptions,
         corpora: CorpusListing.Reader?, threads: Int
     ) throws(DatasetError) -> Dataset {
-        let raw: RawDataset
-        if configuration == nil,
-            let corpus = try RawDataset(corpusAt: path, roles: roles, options: options, reader: corpora)
-        {
-            raw = corpus
-        } else {
-            let layout = try DataLayout.find(path, configuration: configuration)
-            do {
-                raw = try RawDataset(reading: layout, options: options, threads: threads)
-            } catch {
-                // The wrong choice of files may be the cause.
-                guard FilePattern.isFolder(path), layout.splits.contains(where: { $0.files.count > 1 }) else {
-                    throw error
-                }
-                throw DatasetError(
-                    error.code, error.path,
-                    "\(error.reason); to read other files, name them with \(option: .train) and \(option: .test)")
-            }
+        let selection = DatasetCollection.Selection(configuration: configuration, needsOneDataset: true)
+        let collection = try collection(
+            DatasetDescription(data: path), selection: selection, roles: roles, options: options, corpora: corpora)
+        return try load(collection, roles: roles, references: references, options: options, threads: threads)
+    }
+
+    /// Finds the files of a description.
+    ///
+    /// - Parameter roles: A folder is read as a speech corpus only if that has the columns which they name.
+    package static func collection(
+        _ description: DatasetDescription, selection: DatasetCollection.Selection, roles: ColumnRoles,
+        options: ReadingOptions, corpora: CorpusListing.Reader?
+    ) throws(DatasetError) -> DatasetCollection {
+        try DatasetCollection(description, selection: selection) { folder, split throws(DatasetError) in
+            try RawDataset(corpusAt: folder, as: split, roles: roles, options: options, reader: corpora)
         }
-        if raw.splits.count > 1 { try requireNoSplitColumn(roles, path) }
+    }
+
+    /// Loads one dataset of a collection. Every dataset that comes from files is read here.
+    ///
+    /// - Parameter subset: The index of the subset; nil if the collection must be one dataset.
+    package static func load(
+        _ collection: DatasetCollection, subset: Int? = nil, roles: ColumnRoles, references: [String],
+        options: ReadingOptions, threads: Int
+    ) throws(DatasetError) -> Dataset {
+        let layout = if let subset { collection.subsets[subset] } else { try collection.onlyLayout() }
+        if let failure = layout.failure { throw failure }
+        let description = collection.description
+        var raw = RawDataset()
+        for corpus in layout.corpora { raw.append(corpus) }
+        do {
+            raw.append(try RawDataset(reading: layout, options: options, threads: threads))
+        } catch {
+            // The wrong choice of files may be the cause.
+            guard description.folder != nil || layout.account.proposal != nil, layout.splits.contains(where: { $0.files.count > 1 }) else { throw error }
+            throw DatasetError(
+                error.code, error.path,
+                "\(error.reason); to read other files, name them with \(option: .train) and \(option: .test)")
+        }
+        if !layout.corpora.isEmpty, raw.splits.allSatisfy({ layout.order.contains($0.name) }) {
+            raw.splits.sort { layout.order.firstIndex(of: $0.name)! < layout.order.firstIndex(of: $1.name)! }
+        }
+        if !layout.mayDivide { raw.account.markAsUsed(layout.files) }
+        if raw.splits.count > 1 || !layout.mayDivide {
+            try requireNoSplitColumn(roles, description.paths.joined(separator: ", "))
+        }
         if roles == ColumnRoles(), references.isEmpty, options.tables.vectorColumn == nil, options.opensPictureFiles,
-            let export = try ExportFolder(path), var tasks = Dataset(form: export, splits: raw.splits, threads: threads)
+            let folder = description.folder, let export = try ExportFolder(folder),
+            var tasks = Dataset(form: export, splits: raw.splits, threads: threads)
         {
             tasks.account = raw.account.adding(ReadingAccount(of: raw.splits))
             return tasks
         }
-        return try assemble(raw, roles: roles, references: references, options, mayDivide: true, threads: threads)
+        let roles = roles.adapted(toSubset: layout.subset, hasEdits: !layout.edits.isEmpty)
+        return try assemble(raw, roles: roles, references: references, options, mayDivide: layout.mayDivide, threads: threads)
     }
 
     /// Loads explicitly listed splits.
@@ -89,26 +117,10 @@ public enum DatasetFiles {
         _ splits: [(split: String, paths: [String])], roles: ColumnRoles, references: [String], options: ReadingOptions,
         corpora: CorpusListing.Reader?, threads: Int
     ) throws(DatasetError) -> Dataset {
-        try requireNoSplitColumn(roles, splits.flatMap(\.paths).joined(separator: ", "))
-        var raw = RawDataset()
-        var layout = DataLayout(splits: [])
-        for (name, paths) in splits {
-            if paths.count == 1,
-                let corpus = try RawDataset(
-                    corpusAt: paths[0], as: name, roles: roles, options: options, reader: corpora)
-            {
-                raw.append(corpus)
-            } else {
-                let listed = try DataLayout.listing(paths, as: name)
-                layout.splits += listed.splits
-                layout.account = layout.account.adding(listed.account)
-            }
-        }
-        raw.append(try RawDataset(reading: layout, options: options, threads: threads))
-        let order = splits.map(\.split)
-        raw.splits.sort { order.firstIndex(of: $0.name)! < order.firstIndex(of: $1.name)! }
-        raw.account.markAsUsed(raw.splits.flatMap(\.files).map(\.path))
-        return try assemble(raw, roles: roles, references: references, options, mayDivide: false, threads: threads)
+        if let empty = splits.first(where: \.paths.isEmpty) { throw DatasetError.noFiles(in: "", split: empty.split) }
+        let collection = try collection(
+            DatasetDescription(splits: splits), selection: .init(), roles: roles, options: options, corpora: corpora)
+        return try load(collection, roles: roles, references: references, options: options, threads: threads)
     }
 
     /// Reads one table, dropping the trailing empty rows that spreadsheets leave. Throws if no rows remain.

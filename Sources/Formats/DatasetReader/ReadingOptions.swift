@@ -14,6 +14,8 @@ public struct ReadingOptions: Hashable, Sendable {
     package var hashesFiles = true
     /// What a settings file says about columns, by name. It overrides what their cells suggest.
     package var declaredColumns: [String: DeclaredColumn] = [:]
+    /// What a description does to the table of each file.
+    var edits: [String: FileEdit] = [:]
 
     public init(tables: TableOptions = TableOptions(), exactLabels: Bool = false) {
         self.tables = tables

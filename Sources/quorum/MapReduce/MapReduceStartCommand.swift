@@ -78,13 +78,15 @@ struct MapReduceStartCommand: ParsableCommand {
                     "\(cleaning.joinSimilar ? "--join-similar" : "--drop") needs all rows on one machine; clean them there, "
                         + "or leave it out")
             }
-            let file = try described.read()
+            let whole = try described.read()
+            let layout = try layout(settings: whole)
+            let file = try whole?.settings(ofSubset: layout.subset)
             var command = self
-            if let file { command.fill(from: file) }
+            if let file { command.fill(from: file, hasSplits: !layout.mayDivide || parts.count > 1) }
             var settings = try checks.settings(memory: nil, file: file)
             settings.takesSnapshot = settings.checks != []
             var job = MeasureJob(
-                try command.layout(), roles: command.columns.roles,
+                layout, roles: layout.adapting(command.columns.roles),
                 options: ReadingOptions(tables: command.files.tables, exactLabels: command.exactLabels),
                 settings: settings,
                 cleaning: clean ? cleanOptions : nil)
@@ -96,35 +98,29 @@ struct MapReduceStartCommand: ParsableCommand {
         }
     }
 
-    private mutating func fill(from file: SettingsFile) {
-        if data == nil, splits.files.isEmpty, parts.isEmpty {
-            data = file.data
-            splits.fill(from: file)
-        }
-        if data.map(FilePattern.isFolder) == true { splits.configuration = splits.configuration ?? file.configuration }
-        let reference = columns.reference
-        columns.fill(from: file, hasSplits: !splits.files.isEmpty || parts.count > 1)
-        if referenceParts != nil { columns.reference = reference }
+    private mutating func fill(from file: SettingsFile, hasSplits: Bool) {
+        columns.fill(from: file, hasSplits: hasSplits)
         files.fill(from: file)
         exactLabels = exactLabels || file.reading.exactLabels
     }
 
-    private func layout() throws -> PartLayout {
-        guard [data != nil, !splits.files.isEmpty, !parts.isEmpty].count(where: { $0 }) == 1 else {
+    private func layout(settings: SettingsFile?) throws -> PartLayout {
+        let inputCount = [data != nil, !splits.files.isEmpty, !parts.isEmpty].count { $0 }
+        let references = columns.reference.isEmpty && referenceParts == nil ? settings?.references ?? [] : columns.reference
+        guard inputCount == 1 || inputCount == 0 && settings?.description.isEmpty == false else {
             throw CommandFailure(
                 "usage",
                 "pass exactly one of a pattern or folder, files per split (\(option: .train), \(option: .test)), and "
                     + "--parts"
             )
         }
-        guard parts.isEmpty ? referenceParts == nil : columns.reference.isEmpty else {
+        guard parts.isEmpty ? referenceParts == nil : references.isEmpty else {
             throw CommandFailure("usage", "use \(option: .reference) with files, and --reference-parts with --parts")
         }
-        if let data { return try PartLayout(data, configuration: splits.configuration, references: columns.reference) }
         guard parts.isEmpty else {
             return try PartLayout(counts: parts.map { ($0.split, $0.parts) }, referenceParts: referenceParts)
         }
-        try splits.checkNames()
-        return try PartLayout(splits.files, references: columns.reference)
+        let (description, selection) = try splits.resolving(data: data, settings: settings, readsSubsets: false)
+        return try PartLayout(description, selection: selection, references: references)
     }
 }

@@ -12,7 +12,8 @@ struct InitCommand: AsyncParsableCommand {
         commandName: "init",
         abstract: "Write a settings file for quorum measure, with column roles and rules inferred from a dataset.",
         discussion: """
-            The data passes the rules that are written. Read the file, correct it, add your own rules and commit it:
+            The file says which files are which splits and subsets, and the data passes its rules. Read the \
+            file, correct it, add your own rules and commit it:
 
               quorum init data/
               quorum measure --settings quorum.yaml
@@ -50,35 +51,66 @@ struct InitCommand: AsyncParsableCommand {
                     path: out)
             }
             try memory.apply(to: InputSize(data), json: json)
-            let threads = ProcessInfo.processInfo.activeProcessorCount
-            let draft = try SettingsDraft(await data.input(threads: threads), source: source, threads: threads)
-            let text = draft.text
+            let (text, warnings) = try draft()
             if json, out == StandardOutput.name { return print(try CommandOutput.json(["settings": text])) }
             try AtomicFile.write(Array(text.utf8), to: out)
             if json {
                 print(try CommandOutput.json(["path": out]))
             } else if out != StandardOutput.name {
-                for warning in draft.warnings { print("Warning: \(warning)") }
+                for warning in warnings { print(TerminalText.plain(warning)) }
                 print("Wrote \(out). Read and correct it, then run: quorum measure --settings \(ShellWord.quoted(out))")
             }
         }
     }
 
-    /// The keys that say where the data is and how it is read.
-    private var source: [(key: String, values: [String])] {
-        let splits = data.splits.files.map { split, paths in
-            (["train", "validation", "test"].contains(split) ? split : "splits." + split, paths)
+    /// The text of the file, and what its reader must know.
+    private func draft() throws -> (text: String, warnings: [String]) {
+        let threads = ProcessInfo.processInfo.activeProcessorCount
+        let source = try DataSource(data, settings: nil, readsSubsets: true)!
+        let collection = source.collection
+        let start = settingsSource(collection.description)
+        func asking(_ questions: [ReadingQuestion]) -> [String] { questions.map { "Please check: " + $0.text } }
+        guard collection.hasSubsets else {
+            do {
+                let draft = try SettingsDraft(try source.load(threads: threads), source: start, threads: threads)
+                return (draft.text, asking(draft.questions) + draft.warnings.map { "Warning: " + $0 })
+            } catch let error as DatasetError where error.code != "usage" && collection.proposal != nil && data.columns.roles == ColumnRoles() {
+                // The description is what the user needs to correct the reading.
+                let proposed = settingsSource(collection.proposal!)
+                return (proposed.text(asking: [], sections: []), ["Warning: the data cannot be read like this: \(error)"])
+            }
         }
-        let paths =
-            [("data", [data.file].compactMap(\.self))] + splits + [
-                ("reference", data.columns.reference), ("audio_root", [data.audioRoot].compactMap(\.self)),
-            ]
+        var draft = CollectionDraft(collection, source: start)
+        var warnings: [String] = []
+        for (index, layout) in collection.subsets.enumerated() {
+            do {
+                draft.add(try source.load(subset: index, threads: threads), subset: layout.subset)
+            } catch let error as DatasetError {
+                warnings.append("Warning: the subset \(layout.subset) cannot be read like this: \(error)")
+            }
+        }
+        return (draft.text, asking(draft.questions) + warnings)
+    }
+
+    /// The keys that say where the data is and how it is read.
+    private func settingsSource(_ description: DatasetDescription) -> SettingsSource {
+        let paths = [("reference", data.columns.reference), ("audio_root", [data.audioRoot].compactMap(\.self))]
         let options: [(String, String?)] = [
-            ("config", data.splits.configuration), ("header", data.files.header?.description),
+            ("config", description.folder == nil ? nil : data.splits.configuration), ("header", data.files.header?.description),
             ("separator", data.files.separator.map { String(Unicode.Scalar($0)) }), ("encoding", data.files.encoding),
             ("sheet", data.files.sheet), ("exact_labels", data.exactLabels ? "true" : nil),
         ]
-        return (omitPaths ? [] : paths.map { ($0, $1.map(relative)) }) + options.map { ($0, [$1].compactMap(\.self)) }
+        // The paths of a proposal are patterns below the folder.
+        let folder = DatasetDescription(data: data.file ?? "").folder
+        let prefix = folder.map(relative).map { $0 == "." ? "" : $0 + "/" }
+        let located = description.mappingPaths { path in
+            guard let folder, let prefix, path.hasPrefix(folder + "/") , path.count > folder.count + 1 else { return relative(path) }
+            return prefix + path.dropFirst(folder.count + 1)
+        }
+        return SettingsSource(
+            omitPaths ? DatasetDescription() : located,
+            options: (omitPaths ? [] : paths.map { ($0, $1.map(relative)) }) + [("subset", data.splits.subsets)]
+                + options.map { ($0, [$1].compactMap(\.self)) })
     }
 
     /// A path as seen from the folder of the settings file. An absolute one stays so, unless it lies in that folder.

@@ -1,3 +1,4 @@
+import DataMeasures
 import DatasetReader
 import LabelWorker
 
@@ -7,14 +8,17 @@ extension InputSize {
     }
 
     /// Mistakes in the options are left for reading to report.
-    init(_ data: DataOptions, embedding: EmbeddingOptions? = nil) {
-        let named = data.splits.files.flatMap(\.paths) + data.columns.reference
-        let layout = data.file.flatMap { try? DataLayout.find($0, configuration: data.splits.configuration) }
+    init(_ data: DataOptions, settings: SettingsFile? = nil, embedding: EmbeddingOptions? = nil) {
+        let named = try? data.splits.resolving(data: data.file, settings: settings, readsSubsets: true)
+        let references = data.columns.reference.isEmpty ? settings?.references ?? [] : data.columns.reference
         if let folder = try? data.frozen.location().folder {
             self.init(versionIn: folder)
-        } else if layout != nil || !data.splits.files.isEmpty, let others = try? DataLayout.files(named) {
+        } else if let (description, selection) = named, !description.isEmpty,
+            let files = description.candidateFiles(configuration: selection.configuration),
+            let others = try? DataLayout.files(references)
+        {
             let vectors = embedding?.column == nil ? embedding?.vectors ?? [] : []
-            self.init(files: (layout?.splits.flatMap(\.files) ?? []) + others + vectors)
+            self.init(files: files + others + vectors)
         } else {
             self = .unknown
         }

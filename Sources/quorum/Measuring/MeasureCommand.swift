@@ -25,8 +25,12 @@ struct MeasureCommand: AsyncParsableCommand {
               quorum measure data.csv --label y
               quorum measure speech/ --html report.html
               quorum measure --settings quorum.yaml
+              quorum measure 'tasks/{subset}/{split}.jsonl'
               quorum measure --train 'train-*.parquet' --test test.parquet
               quorum measure --data quorum-data --project Digits --version v1
+
+            A folder with several datasets, such as tasks or languages, is measured subset by subset. If a folder can \
+            be read in several ways, the report first asks about that, and quorum init keeps your answers.
 
             A single file is split by its 'split' column, if it has one, or by --split. Column roles that you do not \
             specify are inferred from names and values and listed in the report. Inter-annotator agreement is computed \
@@ -106,7 +110,7 @@ struct MeasureCommand: AsyncParsableCommand {
     /// With fewer rows, the whole report comes at once.
     private static let minRowsForEarlyNotice = 5000
 
-    private var shouldClean: Bool { writeClean != nil || cleanPlan != nil }
+    var shouldClean: Bool { writeClean != nil || cleanPlan != nil }
 
     /// Set by `quorum clean`.
     var isOnlyCleaning = false
@@ -124,8 +128,7 @@ struct MeasureCommand: AsyncParsableCommand {
             file = try described.read()
             var command = self
             if let file {
-                command.data.fill(from: file)
-                if size.plainBytes == 0 { try memory.requireRoom(for: InputSize(command.data)) }
+                if size.plainBytes == 0 { try memory.requireRoom(for: InputSize(data, settings: file)) }
                 // A run without checks is only for cleaning.
                 if checks.checks != "none" { command.output.fill(failOn: file.failOn, compare: file.compare) }
             }
@@ -143,71 +146,117 @@ struct MeasureCommand: AsyncParsableCommand {
         return_blocks_from(minReturnedBlockBytes)
     }
 
+    /// What a run has settled before it reads any data.
+    struct Run {
+        let file: SettingsFile?
+        let gate: Gate
+        let cleanOptions: CleanOptions
+        let rowFolder: FlaggedRowFolder?
+        let status: StatusLine
+        /// Whether nothing but a report may be printed.
+        let isSilent: Bool
+    }
+
     private func measure(_ file: SettingsFile?, _ status: StatusLine) async throws {
         let gate = try output.gate()
         let settings = try checks.settings(memory: memory.bytes, file: file)
-        try output.check(gate, against: settings)
         let cleanOptions = try cleaning.options(
             unrequested: shouldClean ? nil : "--write-clean or --clean-plan; add one")
-        try cleanOptions.validate(for: settings)
+        // The rules of subsets are only known once the subsets are.
+        if file?.description.hasOverrides != true {
+            try output.check(gate, against: settings)
+            try cleanOptions.validate(for: settings)
+        }
         let isSilent = try checkOutputs() || output.quiet
-        let rowFolder = try rows.map { try FlaggedRowFolder($0) }
+        let run = Run(
+            file: file, gate: gate, cleanOptions: cleanOptions, rowFolder: try rows.map { try FlaggedRowFolder($0) },
+            status: status, isSilent: isSilent)
         Self.tuneAllocator()
         status.show("Reading \(data.source)", fraction: 0)
-        let declared = file?.reading.declaredColumns ?? [:]
-        let otherFiles: [String?] = [
-            checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan,
-        ]
-        let recordsHashes = shouldClean || output.files.contains { $0.path != nil }
-        try await data.withInput(
-            threads: settings.threads, vectorColumn: embedding.column, declared: declared, hashesFiles: recordsHashes
-        ) {
-            input, recordings, tasks in
-            var input = input
-            input.account.markAsUsed(embedding.vectors + otherFiles.compactMap(\.self))
-            var settings = settings
-            if let recordings { settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings) }
-            settings.accept(try await data.frozen.acceptedProblems())
-            // A model takes far longer than the checks.
-            let (first, status) = status.divided(
-                at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)
-            settings.embeddings = try await embedding.embeddings(
-                of: input, threads: settings.threads, status: first)
-            settings.heard = try await recognition.texts(of: input, status: first)
-            settings.triesRepair = !shouldClean
-            settings.takesSnapshot =
-                output.compare != nil || output.writeBaseline != nil || output.json != nil && settings.checks != []
-            var report = try Measures.run(
-                input, settings: settings, writingRowsTo: rowFolder, onFailure: earlyNotice(on: status, about: input)
-            ) {
-                check, done, count in
-                let steps = count + (shouldClean ? 1 : 0)
-                status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))
+        guard
+            var source = try DataSource(
+                data, settings: file, readsSubsets: true, baseline: output.compare, vectorColumn: embedding.column)
+        else {
+            return try await data.frozen.withInput { input, recordings, tasks in
+                try await measure(input, subset: "", file: file, recordings: recordings, tasks: tasks, run)
             }
-            status.clear()
-            try recordings?.checkComplete()
-            if !shouldClean {
-                report.repairCommand =
-                    repairCall.map(report.repairOptions.completing(pythonCall:))
-                    ?? data.repairCommand(
-                        report.repairOptions, settings: described.settings, vectorColumn: embedding.column)
-            }
-            try output.write(&report, gate: gate)
-            try rowFolder?.publish()
-            if let findings, let rows {
-                try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
-            }
-            if !isSilent { output.printSummary(report, alsoWritten: rows, hasNoChecks: isOnlyCleaning) }
-            if shouldClean {
-                status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
-                let summary = try clean(input, settings, cleanOptions)
-                status.clear()
-                if !isSilent { print(summary) }
-            }
-            status.finish()
-            if let usageSummary = memory.usageSummary, !isSilent { print(usageSummary) }
-            try output.enforceGate(report, gate)
         }
+        source.hashesFiles = shouldClean || output.files.contains { $0.path != nil }
+        guard !source.collection.hasSubsets else { return try await measureSubsets(of: source, run) }
+        try await measure(
+            try source.load(threads: settings.threads), subset: source.onlySubset, file: try source.settings(), run)
+    }
+
+    /// Measures and cleans a dataset without subsets, or one subset by itself.
+    private func measure(
+        _ input: Dataset, subset: String, file: SettingsFile?, recordings: StoredRecordings? = nil,
+        tasks: [[TaskID]]? = nil, _ run: Run
+    ) async throws {
+        var input = input
+        input.account.markAsUsed(otherInputs(file))
+        // A model takes far longer than the checks.
+        let (first, status) = run.status.divided(at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)
+        let settings = try await settings(for: input, file: file, recordings: recordings, status: first)
+        var report = try Measures.run(
+            input, settings: settings, writingRowsTo: run.rowFolder, onFailure: earlyNotice(on: status, about: input)
+        ) { check, done, count in
+            let steps = count + (shouldClean ? 1 : 0)
+            status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))
+        }
+        report.subset = subset
+        status.clear()
+        try recordings?.checkComplete()
+        report.repairCommand = repairCommand(report.repairOptions, mayDivide: true)
+        try output.write(&report, gate: run.gate)
+        try run.rowFolder?.publish()
+        if let findings, let rows {
+            try Findings(of: report, rowsIn: rows, about: input, tasks: tasks).write(to: findings)
+        }
+        if !run.isSilent { output.printSummary(report, alsoWritten: rows, hasNoChecks: isOnlyCleaning) }
+        if shouldClean {
+            status.show("Cleaning", fraction: Double(report.checks.count) / Double(report.checks.count + 1))
+            let summary = try clean(input, settings, run.cleanOptions)
+            status.clear()
+            if !run.isSilent { print(summary) }
+        }
+        try finish(report, run)
+    }
+
+    /// The files that the run reads for another purpose than to measure them.
+    func otherInputs(_ file: SettingsFile?) -> [String] {
+        embedding.vectors + data.columns.reference + (file?.references ?? [])
+            + [checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan].compactMap(\.self)
+    }
+
+    /// The settings of the checks, with the embeddings and transcripts of a dataset if the options ask for them.
+    func settings(for input: Dataset, file: SettingsFile?, recordings: StoredRecordings? = nil, status: StatusLine)
+        async throws -> MeasureSettings
+    {
+        var settings = try checks.settings(memory: memory.bytes, file: file, audio: recordings)
+        settings.accept(try await data.frozen.acceptedProblems())
+        settings.embeddings = try await embedding.embeddings(of: input, threads: settings.threads, status: status)
+        settings.heard = try await recognition.texts(of: input, status: status)
+        settings.triesRepair = !shouldClean
+        settings.takesSnapshot =
+            output.compare != nil || output.writeBaseline != nil || output.json != nil && settings.checks != []
+        return settings
+    }
+
+    /// Returns nil if the run cleans the data itself.
+    func repairCommand(_ options: RepairOptions, mayDivide: Bool) -> String? {
+        guard !shouldClean else { return nil }
+        return repairCall.map(options.completing(pythonCall:))
+            ?? data.repairCommand(options, settings: described.settings, vectorColumn: embedding.column, mayDivide: mayDivide)
+    }
+
+    func finish(_ report: some GatedReport, _ run: Run) throws {
+        run.status.finish()
+        if let usageSummary = memory.usageSummary, !run.isSilent { print(usageSummary) }
+        try output.enforceGate(report, run.gate)
+    }
+
+    static func warn(_ notes: [String]) {
+        for note in notes { FileHandle.standardError.write(Data(("warning: " + TerminalText.plain(note) + "\n").utf8)) }
     }
 
     /// Shows a failure on a terminal while the other checks still run.
@@ -222,9 +271,7 @@ struct MeasureCommand: AsyncParsableCommand {
     private func clean(_ input: MeasureInput, _ settings: MeasureSettings, _ options: CleanOptions) throws -> String {
         let plan = try CleanPlan(input, settings: settings, options: options, joiningSimilar: cleaning.joinSimilar)
         let notes = try writeClean.map { try plan.write(input, to: $0, inInputFormat: cleanFormat == .input) } ?? []
-        for note in plan.warnings + notes {
-            FileHandle.standardError.write(Data(("warning: " + TerminalText.plain(note) + "\n").utf8))
-        }
+        Self.warn(plan.warnings + notes)
         if let cleanPlan { try AtomicFile.write(plan.csv(input), to: cleanPlan) }
         let dropped = plan.changes.count { $0.to == nil }
         let rows = zip(plan.splits, plan.rows).map { "\($0) \($1.count)" }.joined(separator: ", ")

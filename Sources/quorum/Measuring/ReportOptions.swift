@@ -65,7 +65,7 @@ struct ReportOptions: ParsableArguments {
     }
 
     /// Adds the comparison and the outcome of the gate to a report, and writes its files.
-    func write(_ report: inout Report, gate: Gate) throws {
+    func write(_ report: inout some GatedReport, gate: Gate) throws {
         let writeBaseline = baselinePath(for: report)
         // The first baseline is compared with itself, so that settings can name it before it exists.
         if let compare, let writeBaseline, !FilePattern.exists(compare),
@@ -74,22 +74,22 @@ struct ReportOptions: ParsableArguments {
             try AtomicFile.write(report.baseline(), to: writeBaseline)
         }
         if let compare, report.isComplete || FilePattern.exists(compare) {
-            report.comparison = try ReportComparison(report, with: compare)
+            try report.compare(with: compare)
         }
         if let writeBaseline { try AtomicFile.write(report.baseline(), to: writeBaseline) }
-        report.gateFailures = gate.failures(in: report)
+        report.apply(gate)
         if let html { try AtomicFile.write(report.html(), to: html) }
         if let markdown { try AtomicFile.write(Array(report.markdown().utf8), to: markdown) }
         if let json { try AtomicFile.write(report.json(), to: json) }
     }
 
     /// An incomplete report must not replace a baseline.
-    private func baselinePath(for report: Report) -> String? { report.isComplete ? writeBaseline : nil }
+    private func baselinePath(for report: some GatedReport) -> String? { report.isComplete ? writeBaseline : nil }
 
     /// - Parameter hasNoChecks: Whether the command offers none, so that their absence needs no mention.
-    func printSummary(_ report: Report, alsoWritten other: String? = nil, hasNoChecks: Bool = false) {
+    func printSummary(_ report: some GatedReport, alsoWritten other: String? = nil, hasNoChecks: Bool = false) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
-        let showsOnlyReading = hasNoChecks && report.checks.isEmpty
+        let showsOnlyReading = hasNoChecks && report.checkIDs.isEmpty
         print(
             showsOnlyReading ? report.readingText(style) : report.text(style, listsAllChecks: all, page: html),
             terminator: "")
@@ -126,12 +126,13 @@ struct ReportOptions: ParsableArguments {
     }
 
     /// Exits with 1 if the report fails `--fail-on`, and prints the reasons that the report itself does not show.
+    /// Call `write` first.
     ///
     /// - Throws: `DatasetError` if a check has stopped with an error, whatever the gate.
-    func enforceGate(_ report: Report, _ gate: Gate) throws {
+    func enforceGate(_ report: some GatedReport, _ gate: Gate) throws {
         try report.requireComplete()
-        try check(gate, against: Set(report.checks.map(\.id)))
-        let failures = gate.failures(in: report)
+        try check(gate, against: report.checkIDs)
+        let failures = report.gateFailures ?? []
         for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
             let message =
                 failure.couldRun

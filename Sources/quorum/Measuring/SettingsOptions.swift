@@ -23,25 +23,11 @@ struct SettingsOptions: ParsableArguments {
 // Each group of options takes from the file what the command line has left open.
 
 extension DataOptions {
-    /// Any option that names data replaces all the data that the file names.
-    mutating func fill(from settings: SettingsFile) {
-        if file == nil, splits.files.isEmpty, !frozen.isSpecified {
-            file = settings.data
-            splits.fill(from: settings)
-        }
-        if file.map(FilePattern.isFolder) == true {
-            splits.configuration = splits.configuration ?? settings.configuration
-        }
-        if !frozen.isSpecified { columns.fill(from: settings, hasSplits: !splits.files.isEmpty) }
+    mutating func fill(from settings: SettingsFile, hasSplits: Bool) {
+        if !frozen.isSpecified { columns.fill(from: settings, hasSplits: hasSplits) }
         files.fill(from: settings)
         exactLabels = exactLabels || settings.reading.exactLabels
         audioRoot = audioRoot ?? settings.reading.audioRoot
-    }
-}
-
-extension SplitOptions {
-    mutating func fill(from settings: SettingsFile) {
-        named = settings.splits.flatMap { split, paths in paths.map { NamedSplit(name: split, path: $0) } }
     }
 }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import DataMeasures
 import DatasetReader
 import QuorumCore
 
@@ -44,6 +45,36 @@ struct SplitOptions: ParsableArguments {
             "The dataset configuration to use, from the folder's README.md, or the fold.", valueName: "name"))
     var configuration: String?
 
+    @Option(
+        name: .customLong("subset"),
+        help: ArgumentHelp(
+            "Read only the subsets with this name or glob. '*' also reads all configurations or folds as subsets. "
+                + "May be repeated.", valueName: "glob"))
+    var subsets: [String] = []
+
+    /// The description that these options and an operand give; empty if they name no files.
+    ///
+    /// - Parameter data: A file, pattern or folder with the whole dataset.
+    func description(data: String?) throws -> DatasetDescription {
+        for split in named { try DataLayout.checkName(split.name, split.path) }
+        return data.map(DatasetDescription.init(data:)) ?? DatasetDescription(splits: files)
+    }
+
+    /// Combines these options with a settings file. Any option that names data replaces all data that the file names.
+    ///
+    /// - Parameter readsSubsets: Whether the command can read several subsets in one run.
+    func resolving(data: String?, settings: SettingsFile?, readsSubsets: Bool) throws -> (
+        description: DatasetDescription, selection: DatasetCollection.Selection
+    ) {
+        let own = try description(data: data)
+        let description = settings.map { own.isEmpty ? $0.description : $0.description.replacingData(with: own) } ?? own
+        let chosen = subsets.isEmpty ? settings?.chosenSubsets ?? [] : subsets
+        let selection = DatasetCollection.Selection(
+            configuration: configuration ?? (description.folder == nil ? nil : settings?.configuration), subsets: chosen,
+            needsOneDataset: chosen.isEmpty && (!readsSubsets || settings?.predatesSubsets == true))
+        return (description, selection)
+    }
+
     var files: [(split: String, paths: [String])] {
         var splits: [(split: String, paths: [String])] = [("train", train), ("validation", validation), ("test", test)]
         for split in named {
@@ -62,9 +93,5 @@ struct SplitOptions: ParsableArguments {
         throw ValidationError(
             "\(option: .config) chooses a configuration of a Hugging Face dataset; to check data against a settings "
                 + "file, measure it with \(option: .settings, ShellWord.quoted(configuration))")
-    }
-
-    func checkNames() throws {
-        for split in named { try DataLayout.checkName(split.name, split.path) }
     }
 }

@@ -16,6 +16,8 @@ struct StatusLine: PredictionStatus {
         width = isShown && !printsLines && style.canRedraw ? style.width : nil
     }
 
+    static let silent = StatusLine(isShown: false, printsLines: false)
+
     var isRedrawn: Bool { width != nil }
 
     /// A line for the work before `fraction`, and one for the rest. Each counts from 0 to 1.

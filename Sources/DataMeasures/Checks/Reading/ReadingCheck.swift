@@ -8,13 +8,10 @@ internal import TableIO
 enum ReadingCheck: String, CaseIterable, Check {
     case files, choices, lines
 
-    /// The share of a dataset's bytes that may stay unread.
-    private static let maxUnreadShare = 0.1
-    /// Fewer images beside a table are figures.
-    private static let minMediaFiles = 50
-
     /// The kind of finding for a file that could as well be read in another way.
     static let alternativesKind = "alternatives"
+    /// The kind of finding for a column that seems to have another name in another split.
+    static let renamedKind = "renamed"
 
     static let ids = Set(allCases.map(\.id))
 
@@ -40,26 +37,69 @@ enum ReadingCheck: String, CaseIterable, Check {
 
     func symptoms(_ data: some MeasurementContext) -> [Symptom] {
         switch self {
-        case .files: unreadData(data.outline) + unreadParts(data.outline.account)
-        case .choices: doubts(data.outline) + renamedColumns(data)
+        case .files: symptoms(data.outline.account, questions: [])
+        case .choices: symptoms(data.outline.account, questions: data.outline.questions) + renamedColumns(data)
         case .lines: data.settings.declared == nil ? [] : Self.linesLeftOut(data.outline.account)
         }
     }
 
-    private func unreadData(_ outline: DatasetOutline) -> [Symptom] {
-        let account = outline.account
-        let unread = account.unread.filter(\.reason.mayHoldExamples).sorted { $0.bytes > $1.bytes }
-        let bytes = unread.reduce(0) { $0 + $1.bytes }
-        let share = Double(bytes) / Double(max(1, bytes + account.readBytes))
-        guard share > Self.maxUnreadShare else { return [] }
+    /// The symptoms that need no rows.
+    func symptoms(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Symptom] {
+        switch self {
+        case .files: unreadData(account) + unreadParts(account)
+        case .choices: doubts(account, questions: questions)
+        case .lines: []
+        }
+    }
+
+    /// The result for a whole collection, or nil if the check finds nothing there.
+    func result(for account: ReadingAccount) -> CheckResult? {
+        let found = symptoms(account, questions: account.questions + account.questionsAboutUnread)
+        return found.isEmpty ? nil : result(of: .measured(Measurement(found, otherwise: "", exampleLimit: 0)))
+    }
+
+    /// The questions whose findings the user has not accepted.
+    static func open(_ questions: [ReadingQuestion], of account: ReadingAccount, results: [CheckResult])
+        -> [ReadingQuestion]
+    {
+        questions.filter { question in
+            let isFailure = Self.isFailure(question, in: account)
+            let findings = results.first { $0.id == (isFailure ? files : choices).id }?.findings ?? []
+            return !findings.contains { $0.isAccepted && (isFailure || $0.kind == kind(of: question)) }
+        }
+    }
+
+    private static func isFailure(_ question: ReadingQuestion, in account: ReadingAccount) -> Bool {
+        question.topic == .leftOut && !account.missedFiles.isEmpty
+    }
+
+    private static func kind(of question: ReadingQuestion) -> String {
+        switch question.topic {
+        case .leftOut: "splits"
+        case .versions, .media, .annotations, .input, .target: question.topic.rawValue
+        case .parts, .pooled, .join, .variants, .subsets, .synonyms, .training, .renamed, .examples: alternativesKind
+        }
+    }
+
+    private func unreadData(_ account: ReadingAccount) -> [Symptom] {
+        let missed = account.missedFiles
+        guard !missed.isEmpty else { return [] }
+        let questions = account.questionsAboutUnread.filter { $0.topic == .leftOut }.map(\.text)
+        let remedy =
+            missed.contains { $0.reason == .undescribed }
+            ? "Name these files in the settings, or list them under skip."
+            : "Confirm or correct the reading with quorum init, or name the files of each split with \(option: .train), "
+                + "\(option: .validation) and \(option: .test)."
         return [
             Symptom(
                 kind: "unread", verdict: .fail,
-                summary: "\(Wording.percent(share)) of the data was not read: \(Self.names(unread))",
-                advice: "The other results cover only what was read. Name the files of each split with "
-                    + "\(option: .train), \(option: .validation) and \(option: .test).",
-                values: .init(["bytes": .integer(bytes), "read_bytes": .integer(account.readBytes)]),
-                findings: [Finding(verdict: .fail, size: .init(Double(unread.count), unit: "files"))])
+                summary: "\(Wording.percent(account.unreadShare)) of the data was not read. "
+                    + questions.joined(separator: " ").dropLast(),
+                advice: "The other results cover only what was read. " + remedy,
+                values: .init([
+                    "bytes": .integer(missed.reduce(0) { $0 + $1.bytes }), "read_bytes": .integer(account.readBytes),
+                ]),
+                findings: [Finding(verdict: .fail, size: .init(Double(missed.count), unit: "files"))])
         ]
     }
 
@@ -71,41 +111,15 @@ enum ReadingCheck: String, CaseIterable, Check {
         }
     }
 
-    private func doubts(_ outline: DatasetOutline) -> [Symptom] {
-        let account = outline.account
-        var doubts = account.doubts.map { (kind: Self.alternativesKind, text: $0) }
-        let versions = account.unread.filter { $0.reason == .otherVersion }
-        if !versions.isEmpty {
-            let choice = "to measure them instead, name them with \(option: .train) and \(option: .test)"
-            doubts.append(("versions", "other versions of the files were left out: \(Self.names(versions)); \(choice)"))
+    private func doubts(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Symptom] {
+        let advice =
+            "Confirm or correct the reading with quorum init, or name the files with \(option: .train) and \(option: .test)."
+        return questions.filter { !Self.isFailure($0, in: account) }.map {
+            Symptom(kind: Self.kind(of: $0), summary: String($0.text.dropLast()), advice: advice)
         }
-        // A test set is often less than a tenth of the data.
-        let ofSplits = account.unread.filter { file in
-            let name = String(file.path.split(separator: "/").last ?? "")
-            return [.larger, .otherRows, .sameColumns, .otherColumns].contains(file.reason)
-                || file.reason == .unsupported && SplitName.of(name) != nil
-        }
-        if !ofSplits.isEmpty, !account.rowsAreFiles, unreadData(outline).isEmpty {
-            let choice = "convert them if necessary, and name them with \(option: .train) and \(option: .test)"
-            doubts.append(("splits", "files that may hold a split were left out: \(Self.names(ofSplits)); \(choice)"))
-        }
-        let media = account.unread.filter { $0.reason == .media }
-        let usesMedia = outline.hasRecordings || !outline.pictureParts.isEmpty
-        if case let count = media.reduce(0, { $0 + $1.count }), count >= Self.minMediaFiles, !usesMedia {
-            let text =
-                "\(Wording.count(count)) images or recordings were not opened, because no column has their paths; "
-                + "add one, or name their folders with \(option: .train) and \(option: .test)"
-            doubts.append(("media", text))
-        }
-        // Beside images and recordings, even a small file may hold all labels or splits.
-        let beside = account.unread.filter { [.annotation, .noSplit, .unsupported].contains($0.reason) }
-        if account.rowsAreFiles, usesMedia, !outline.roles.textIsAnswer, !beside.isEmpty, unreadData(outline).isEmpty {
-            let text =
-                "labels or splits may be in files that were not read: \(Self.names(beside)); name a table of paths "
-                + "and labels with \(option: .train)"
-            doubts.append(("annotations", text))
-        }
-        return doubts.map { Symptom(kind: $0.kind, summary: $0.text, advice: "Check that this is what you meant.") }
+            + account.doubts.map {
+                Symptom(kind: Self.alternativesKind, summary: $0, advice: "Check that this is what you meant.")
+            }
     }
 
     /// A column that stands where the training split has another of the same type, each in only one of the two.
@@ -120,10 +134,10 @@ enum ReadingCheck: String, CaseIterable, Check {
                     && !RoleNames.suggestsIdentity(new.name) && !data.roles.ignored.contains(old.name)
             }.map { old, new in
                 Symptom(
-                    kind: "renamed",
+                    kind: Self.renamedKind,
                     summary:
                         "\(split.name) has '\(new.name)' where \(base.name) has '\(old.name)', so they were not compared",
-                    advice: "If the column was renamed, give it one name in all splits, and measure again.",
+                    advice: "If the column was renamed, give it one name in all splits, or say so under rename in a settings file.",
                     columns: [old.name])
             }
         }
@@ -142,6 +156,8 @@ enum ReadingCheck: String, CaseIterable, Check {
             }
         }
     }
+}
 
-    private static func names(_ files: [UnreadFiles]) -> String { Wording.list(files.map(\.path), limit: 3) }
+extension DatasetOutline {
+    var questions: [ReadingQuestion] { questions(hasImages: !pictureParts.isEmpty) }
 }

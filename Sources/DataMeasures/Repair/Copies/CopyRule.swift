@@ -129,7 +129,8 @@ struct CopyRule {
         if roles.rowsAreAnswers { return all }
         let outputs = roles.target + [roles.label, roles.time, roles.audio].compactMap { $0?.column }
         let text = roles.text.flatMap { $0.choice == .given ? [$0.column] : nil } ?? []
-        let declared = roles.isInputDeclared ? roles.input : onlyText ? text : []
+        // One list of inputs for many subsets says less about each than a dataset's own list does.
+        let declared = roles.isInputDeclared && !roles.isOfSubset ? roles.input : onlyText ? text : []
         // A second identifier that is only known to be a code may be the input. `__key__` names a WebDataset sample.
         let identifiers =
             [roles.id, roles.split].compactMap { $0?.column } + ["__key__"]

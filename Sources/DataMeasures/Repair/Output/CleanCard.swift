@@ -22,10 +22,24 @@ struct CleanCard {
     ///
     /// - Parameter folder: The folder with the finished splits.
     func text(describing folder: String) throws(DatasetError) -> String? {
-        // `datasets` refuses a split without rows.
-        let splits = zip(plan.splits, plan.rows).filter { !$1.isEmpty }.map(\.0)
         guard format != .conll, !options.isEmpty || splits != plan.splits || !Self.usualSplits.isSuperset(of: splits)
         else { return nil }
+        return Self.text(
+            configurations: [("default", try configuration(describing: folder))],
+            body: "Cleaned with Quorum. `changes.csv` lists the rows that were dropped or moved.")
+    }
+
+    /// A card with the lines of each configuration.
+    static func text(configurations: [(name: String, lines: [String])], body: String) -> String {
+        let entries = configurations.flatMap { ["- config_name: " + YAMLNode.quoted($0)] + $1.map { "  " + $0 } }
+        return (["---", "configs:"] + entries + ["---", "", body, ""]).joined(separator: "\n")
+    }
+
+    /// `datasets` refuses a split without rows.
+    private var splits: [String] { zip(plan.splits, plan.rows).filter { !$1.isEmpty }.map(\.0) }
+
+    /// The lines of the configuration that reads a folder with the finished splits.
+    func configuration(describing folder: String) throws(DatasetError) -> [String] {
         var files: [String] = []
         // `datasets` caches a folder under its name and this configuration, without looking at the files.
         var hash = SHA256()
@@ -37,10 +51,7 @@ struct CleanCard {
             ]
             hash.update(data: Array("\(try DataFile.sha256(of: folder + "/" + name))  \(name)\n".utf8))
         }
-        let configuration = ["description: sha256-\(hash.finalize().hexadecimal)", "data_files:"] + files + options
-        let header = ["configs:", "- config_name: default"] + configuration.map { "  " + $0 }
-        let body = "Cleaned with Quorum. `changes.csv` lists the rows that were dropped or moved."
-        return (["---"] + header + ["---", "", body, ""]).joined(separator: "\n")
+        return ["description: sha256-\(hash.finalize().hexadecimal)", "data_files:"] + files + options
     }
 }
 

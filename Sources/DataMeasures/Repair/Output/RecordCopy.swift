@@ -19,7 +19,8 @@ final class RecordCopy {
         self.relocated = relocated
         mediaColumn = input.mediaPathColumn
         for split in input.splits {
-            guard !split.files.isEmpty, !SQuADFile.wasFlattened(split.table) else { return nil }
+            guard !split.files.isEmpty, !split.files.contains(where: \.isEdited), !SQuADFile.wasFlattened(split.table)
+            else { return nil }
             // Folder names such as `label=cat` add columns that no file has.
             let stored = Set(split.files.flatMap { $0.records?.columns ?? [] })
             guard stored.isEmpty ? !split.files[0].path.contains("=") : stored.count >= split.columnNames.count

@@ -4,7 +4,7 @@ extension HTML {
     /// A table with right-aligned numeric columns. Long tables are truncated with a note.
     ///
     /// - Parameter quoted: The columns that quote the dataset, which are set in a different typeface.
-    static func table(title: String = "", columns: [String], rows: [[String]], quoted: Set<String> = []) -> HTML {
+    static func table(title: String = "", columns: [String], rows: [[String]], quoted: Set<String> = [], maxRows: Int = maxTableRows) -> HTML {
         let alignments = columns.indices.map { column -> HTML in
             let isNumeric = rows.allSatisfy { looksNumeric($0[column]) } && rows.contains { !$0[column].isEmpty }
             return isNumeric ? #" class="number""# : ""
@@ -13,12 +13,12 @@ extension HTML {
             quoted.contains(name) ? #" class="quoted" dir="auto""# : alignment
         }
         let header: [HTML] = zip(alignments, columns).map { $1.isEmpty ? "<td></td>" : "<th\($0)>\($1)</th>" }
-        let body = rows.prefix(maxTableRows).map { row -> HTML in
+        let body = rows.prefix(maxRows).map { row -> HTML in
             let cells: [HTML] = zip(cellAttributes, row).map { "<td\($0)>\($1)</td>" }
             return "<tr>\(cells)</tr>"
         }
         let heading: HTML = title.isEmpty ? "" : "<h3>\(title)</h3>"
-        let omitted = rows.count - maxTableRows
+        let omitted = rows.count - maxRows
         let note: HTML = omitted > 0 ? #"<p class="soft">and \#(Wording.count(omitted)) more rows</p>"# : ""
         return """
             \(heading)

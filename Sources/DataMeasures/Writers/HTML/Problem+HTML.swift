@@ -10,7 +10,7 @@ extension Problem {
         return """
             <article>
             <p class="size"><span class="verdict \(severity.rawValue)">\(severity == .fail ? "Failed" : "Warning")</span> \
-            <span class="soft">\(extent?.phrase ?? "")</span></p>
+            <span class="soft">\(size ?? "")</span></p>
             <div>
             <h2>\(String(number)). \(title)</h2>
             <p>\(([statement] + details).joined(separator: " ")) <code class="soft">\(id)</code></p>

@@ -8,8 +8,10 @@ extension Report {
         let problems = problems
         let body: HTML = """
             \(header(problems))
+            \(doubtful?.html)
             \(readingSection)
-            \(sections(of: problems))
+            \(doubtful.map { _ in DoubtfulReading.html(introducing: shownProblems) })
+            \(sections(of: shownProblems))
             \(comparisonSection)
             \(acceptanceSection)
             \(passedSection)
@@ -24,7 +26,7 @@ extension Report {
         let command = repair(problems).map { repair -> HTML in
             #"<p class="repair">\#(repair.promise): <code>\#(repair.command)</code></p>"#
         }
-        let look = problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
+        let look = doubtful != nil ? .warn : problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
         var source: HTML?
         if case .text(let name) = settings["source"] { source = #"<p class="source" tabindex="0">\#(name)</p>"# }
         return """
@@ -38,7 +40,7 @@ extension Report {
     }
 
     /// A check's evidence stands with the first problem that it found.
-    private func sections(of problems: [Problem]) -> HTML {
+    func sections(of problems: [Problem]) -> HTML {
         var shown = Set(checks.filter { $0.verdict == .pass }.map(\.id))
         let parts = zip(1..., problems).map { number, problem in
             problem.html(
@@ -53,7 +55,7 @@ extension Report {
 
     private var readingSection: HTML? {
         func list(isComplete: Bool) -> HTML {
-            let items = reading.lines(isComplete: isComplete).map { line -> HTML in
+            let items = accountLines(isComplete: isComplete).map { line -> HTML in
                 "<dt>\(line.heading)</dt><dd>\(line.text)</dd>"
             }
             return "<dl>\(items)</dl>"
@@ -160,5 +162,5 @@ extension Report {
         return "<details><summary>Definitions</summary>\(table)</details>"
     }
 
-    private static func listItems(_ texts: [String]) -> [HTML] { texts.map { "<li>\($0)</li>" } }
+    static func listItems(_ texts: [String]) -> [HTML] { texts.map { "<li>\($0)</li>" } }
 }

@@ -4,7 +4,6 @@ internal import QuorumCore
 extension Report {
     /// With more checks than this, those that passed share one line.
     private static let maxListedChecks = 6
-    private static let maxLinesToAccept = 12
 
     /// Formats the report for a terminal: the conclusion, what was read, the problems, and what to do next.
     public func text(_ style: TerminalStyle = .plain) -> String { text(style, listsAllChecks: false) }
@@ -16,11 +15,10 @@ extension Report {
         text.add([conclusion(problems), reason(problems)].filter { !$0.isEmpty }.joined(separator: " "))
         text.addBlank()
         let account = reading.lines(isComplete: listsAllChecks)
+        text.addProposal(doubtful)
         addReading(to: &text, isComplete: listsAllChecks)
-        let listed = problems.filter { $0.severity > .minor }
-        for (index, problem) in listed.enumerated() { text.add(problem, number: listed.count > 1 ? index + 1 : nil) }
-        text.addBlank()
-        text.add(problems.filter { $0.severity == .minor }.map(\.line), under: "Minor")
+        text.addQuestions(doubtful)
+        text.add(shownProblems, isConditional: doubtful != nil)
         text.add(acceptedLines, under: "Accepted")
         let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
         let notes = [shape.map { "the examples are \($0)" }].compactMap(\.self) + remarks
@@ -35,31 +33,29 @@ extension Report {
             text.add("Since \(comparison.path):")
             for line in comparison.lines { text.add(line, indent: 2, hanging: 2) }
         }
-        if let (promise, command) = repair(problems) {
-            text.addBlank()
-            text.addUnwrapped("Repair: " + command)
-            text.add(promise + ".", indent: 8)
-        }
-        if declared != nil || listsAllChecks {
-            addAcceptances(to: &text, listsAll: listsAllChecks)
-        } else if !listed.isEmpty {
-            if repair(problems) == nil { text.addBlank() }
-            let step = page.map { "open \($0)" } ?? "add --html report.html"
-            text.add("To see the rows behind each problem, \(step). \(option: .all) shows how to accept one.")
-        }
+        text.addNextSteps(
+            doubtful: doubtful, repair: repair(problems), acceptance: (instructionToAccept, linesToAccept),
+            showsAcceptance: declared != nil, listsAll: listsAllChecks,
+            hint: problems.contains { $0.severity > .minor } ? Self.hint(page: page) : nil)
         return text.lines.joined(separator: "\n") + "\n"
+    }
+
+    static func hint(page: String?) -> String {
+        let step = page.map { "open \($0)" } ?? "add --html report.html"
+        return "To see the rows behind each problem, \(step). \(option: .all) shows how to accept one."
     }
 
     /// What was read and noted about it, for a command that runs no checks.
     package func readingText(_ style: TerminalStyle) -> String {
         var text = ReportLines(style: style)
         addReading(to: &text, isComplete: false)
+        text.add(doubtful?.questions.map(\.text) ?? [], under: "Check")
         text.add(remarks, under: "Notes")
         return text.lines.joined(separator: "\n") + "\n"
     }
 
     private func addReading(to text: inout ReportLines, isComplete: Bool) {
-        let account = reading.lines(isComplete: isComplete)
+        let account = accountLines(isComplete: isComplete)
         for line in account { text.add(line.text, under: line.heading) }
         if account.isEmpty || reading.account.sources.contains(where: { $0.splits.count > 1 }) {
             text.add(inputs.map { "\($0.split) \(Wording.count($0.rows))" }.joined(separator: ", "), under: "Rows")
@@ -73,18 +69,6 @@ extension Report {
         if shown.count + skipped.count > 0 { text.addBlank() }
         for check in shown { text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width) }
         if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
-    }
-
-    private func addAcceptances(to text: inout ReportLines, listsAll: Bool) {
-        let lines = linesToAccept
-        guard !lines.isEmpty else { return }
-        text.addBlank()
-        text.add(instructionToAccept, hanging: 2)
-        let shown = lines.prefix(listsAll ? .max : Self.maxLinesToAccept)
-        for line in shown { text.addUnwrapped(line) }
-        if shown.count < lines.count {
-            text.add("# \(option: .all) lists \(lines.count - shown.count) more", indent: 2)
-        }
     }
 
     /// The number of checks with each verdict.
@@ -125,26 +109,7 @@ extension Problem {
     /// A minor matter in one line.
     var line: String {
         let cell = quotes.first { $0.column != nil }.map { " See \($0.place): \(Excerpt.quoted(Array($0.text.utf8)))." }
-        return "\(statement)\(cell ?? "") [\(id)]"
-    }
-}
-
-extension ReportLines {
-    fileprivate mutating func add(_ problem: Problem, number: Int?) {
-        let indent = indent(nameWidth: 0)
-        addBlank()
-        let size = problem.extent.map { ", in " + $0.phrase } ?? ""
-        add((number.map { "\($0). " } ?? "") + "\(problem.title)\(size) [\(problem.id)]", after: problem.verdict)
-        add(([problem.statement] + problem.details).joined(separator: " "), indent: indent)
-        let width = problem.quotes.map(\.place.count).max() ?? 0
-        for quote in problem.quotes {
-            let padding = String(repeating: " ", count: width - quote.place.count + 2)
-            add(quote.place + padding + quote.phrase, indent: indent + 2, hanging: 2)
-        }
-        if let advice = problem.advice { add("→ " + advice, indent: indent, hanging: 2) }
-    }
-
-    fileprivate mutating func add(_ lines: [String], under heading: String) {
-        for (index, line) in lines.enumerated() { add(line, under: index == 0 ? heading : "") }
+        let others = details.suffix(subsets?.count ?? 0 > 1 ? 1 : 0).map { " " + $0 }.joined()
+        return "\(statement)\(cell ?? "")\(others) [\(id)]"
     }
 }

@@ -56,7 +56,8 @@ struct ReportLines {
         }
         for row in cells {
             let padded = zip(row.dropLast(), widths).map { $0 + Self.spaces($1 - DisplayWidth.of($0)) }
-            lines.append("  " + (padded + row.suffix(1)).joined(separator: "  "))
+            let line = "  " + (padded + row.suffix(1)).joined(separator: "  ")
+            lines.append(String(line.reversed().drop { $0 == " " }.reversed()))
         }
     }
 

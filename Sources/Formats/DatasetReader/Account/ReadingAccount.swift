@@ -20,11 +20,21 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
         package let message: String
     }
 
+    /// Quorum's description of a folder that nobody has described.
+    package struct Proposal: Codable, Equatable, Sendable {
+        package let folder: String
+        /// The lines of a settings file.
+        package let lines: [String]
+    }
+
     package internal(set) var sources: [Source] = []
     package internal(set) var unread: [UnreadFiles] = []
     /// The size of the files that were read. It is only known if a folder was searched.
     package internal(set) var readBytes = 0
-    /// The choices that could as well have gone another way. Each names the options that settle it.
+    package internal(set) var proposal: Proposal?
+    /// The guesses about which files belong together. Those about unread files follow from `unread`.
+    package internal(set) var questions: [ReadingQuestion] = []
+    /// The choices within a file that could as well have gone another way. Each names the options that settle it.
     package internal(set) var doubts: [String] = []
     /// The parts of read files, such as sheets, that seem to hold further examples.
     package internal(set) var omissions: [Omission] = []
@@ -34,7 +44,7 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     package internal(set) var rowsAreFiles = false
 
     /// The unread files that look like data, whether or not they repeat what was read.
-    var leftOutPaths: [String] { unread.filter(\.reason.isData).map(\.path) }
+    package var leftOutPaths: [String] { unread.filter(\.reason.isData).map(\.path) }
 
     /// Records that files are other inputs of the run, such as a reference.
     package mutating func markAsUsed(_ paths: [String]) {
@@ -47,7 +57,7 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     func adding(_ other: ReadingAccount) -> ReadingAccount {
         ReadingAccount(
             sources: sources + other.sources, unread: unread + other.unread, readBytes: readBytes + other.readBytes,
-            doubts: doubts + other.doubts, omissions: omissions + other.omissions, tornRows: tornRows + other.tornRows,
+            proposal: proposal ?? other.proposal, questions: questions + other.questions, doubts: doubts + other.doubts, omissions: omissions + other.omissions, tornRows: tornRows + other.tornRows,
             rowsAreFiles: rowsAreFiles || other.rowsAreFiles)
     }
 

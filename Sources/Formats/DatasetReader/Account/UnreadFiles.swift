@@ -11,17 +11,20 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
         case otherFormat = "other_format"
         case unlabeledCopy = "unlabeled_copy"
         case otherConfiguration = "other_configuration"
-        case auxiliary, annotation, media
+        case auxiliary, annotation, media, skipped, undescribed, joined
         case otherInput = "other_input"
         case notData = "not_data"
 
         /// Whether such files look like data.
-        package var isData: Bool { ![.annotation, .media, .splitList, .otherInput, .notData].contains(self) }
+        package var isData: Bool { ![.annotation, .media, .splitList, .joined, .otherInput, .notData].contains(self) }
 
         /// Whether nothing suggests that the dataset is complete without such files.
         package var mayHoldExamples: Bool {
-            [.noSplit, .unsupported, .unlisted, .larger, .otherRows, .sameColumns, .otherColumns].contains(self)
+            [.noSplit, .unsupported, .unlisted, .larger, .otherRows, .sameColumns, .otherColumns, .undescribed].contains(self)
         }
+
+        /// Whether a description must name a file that is left out only for this reason, or else skip it.
+        var needsDescription: Bool { [.noSplit, .unsupported, .otherFormat].contains(self) }
 
         package var phrase: String {
             switch self {
@@ -41,6 +44,9 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
             case .auxiliary: "auxiliary data"
             case .annotation: "named after images or recordings"
             case .media: "images or recordings, opened only if a row names them"
+            case .skipped: "skipped, as the settings say"
+            case .undescribed: "covered by no line of the settings"
+            case .joined: "joined to the rows that were read"
             case .otherInput: "used as another input"
             case .notData: "code, documentation or metadata"
             }

@@ -34,11 +34,24 @@ extension ColumnRoles {
         resolved.split = try column(split)
         resolved.groups = try Self.all(groups, column)
         resolved.protected = try Self.all(protected, column)
-        resolved.input = try listed(input, in: partitioned, isInAllSplits: true)
+        resolved.input = try listed(resolved.setAsidePartialInput(in: partitioned), in: partitioned, isInAllSplits: true)
         resolved.target = try listed(target, in: partitioned, isInAllSplits: false)
         resolved.ignored = try listed(ignored, in: partitioned, isInAllSplits: false)
         try resolved.checkLists(path: paths[0])
         return resolved
+    }
+
+    /// Records the columns of `input` that not all splits have, if that is allowed, and returns the others.
+    private mutating func setAsidePartialInput(in tables: PartitionedTables) -> [String] {
+        guard allowsPartialInput else { return input }
+        func splitCount(_ wanted: String) -> Int {
+            tables.splits.count { Self.name(wanted, in: $0.table) ?? Self.name(wanted + ".bytes", in: $0.table) != nil }
+        }
+        let names = input.flatMap { splitCount($0) > 0 ? [$0] : $0.split(separator: ",").map(String.init) }
+        guard names.contains(where: { splitCount($0) == tables.splits.count }) else { return input }
+        absentInput = isOfSubset ? names.filter { splitCount($0) == 0 } : []
+        partialInput = names.filter { (1..<tables.splits.count).contains(splitCount($0)) }
+        return names.filter { !absentInput.contains($0) && !partialInput.contains($0) }
     }
 
     private func listed(

@@ -61,6 +61,24 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     /// Specified columns that may be absent, because a rule reports that. Their roles then stay empty.
     package var mayBeAbsent: Set<String> = []
 
+    /// Whether the dataset is one of several subsets, so that one list of input columns must serve them all.
+    package private(set) var isOfSubset = false
+    /// Whether splits may lack some columns of `input`. The splits are then compared by the others.
+    private(set) var allowsPartialInput = false
+
+    /// Returns the roles as they apply to a subset, or to files whose columns a description has changed.
+    func adapted(toSubset subset: String, hasEdits: Bool) -> ColumnRoles {
+        var roles = self
+        roles.isOfSubset = !subset.isEmpty
+        roles.allowsPartialInput = roles.isOfSubset || hasEdits
+        return roles
+    }
+
+    /// The columns of `input` that no split of a subset has.
+    package internal(set) var absentInput: [String] = []
+    /// The columns of `input` that only some splits have.
+    package internal(set) var partialInput: [String] = []
+
     /// A role whose detection can be disabled.
     package enum Kind: String, Codable, Sendable {
         case label, text, id

@@ -3,6 +3,9 @@ internal import TableIO
 
 /// Judges by its values whether a column can be the label.
 enum LabelColumn {
+    private static let minRowsForRareValues = 500
+    private static let minOtherRows = 3
+
     /// Whether a column has classes, or else numbers if those are allowed.
     static func fits(_ name: String, in tables: PartitionedTables, mayBeContinuous: Bool) throws -> Bool {
         if mayBeContinuous, tables.isNumeric(name) { return true }
@@ -22,6 +25,15 @@ enum LabelColumn {
             let count = try tables.distinctCount(name, in: split)
             return count <= 20 || count * 2 <= tables.rowCounts[split]
         }.allSatisfy(\.self)
+    }
+
+    /// Whether all but a few of many rows have one value, so that nothing could be learned about the others.
+    static func isNearlyConstant(_ name: String, in tables: PartitionedTables) throws -> Bool {
+        guard tables.rowCount >= minRowsForRareValues, let values = try tables.labelValues(name).get().values else {
+            return false
+        }
+        let counts = values.map(\.count)
+        return counts.count > 1 && counts.reduce(0, +) - counts.max()! < minOtherRows
     }
 
     /// A column to suggest as the label, or nil if none is plausible.

@@ -131,7 +131,13 @@ final class RoleDetection {
             { WithheldLabel.byName(self.tables) },
             { try self.take(RoleNames.genericLabels) { try fits($0, mayBeContinuous: true) } },
             { try WithheldLabel.byValues(self.tables) },
-            { try self.take(RoleNames.labels) { try fits($0, mayBeContinuous: false) } },
+            {
+                try self.take(RoleNames.labels) { name in
+                    let checks = try together(
+                        { try fits(name, mayBeContinuous: false) }, { try LabelColumn.isNearlyConstant(name, in: self.tables) })
+                    return checks.0 && !checks.1
+                }
+            },
         ]
         roles.label = try searches.firstTogether { try $0() }
         if let found = roles.label, roles.schema.metadata.contains(found.column) { roles.label = nil }
@@ -203,7 +209,7 @@ final class RoleDetection {
         guard !roles.input.isEmpty || roles.schema.hasParts && roles.schema.shape != .picture else { return }
         let used = Set(sources + roles.input + roles.target + label + [roles.audio?.column].compactMap { $0 })
         let unused = Set(names.filter { !used.contains($0) && !roles.isProbability($0) })
-        if !roles.isInputDeclared { roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata) }
+        if !roles.isInputDeclared || roles.isOfSubset { roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata) }
         roles.schema.metadata.formUnion(unused)
     }
 

@@ -122,6 +122,12 @@ package enum RoleNames {
             || words.last.map(personal.contains) == true && !words.dropLast().contains(where: things.contains)
     }
 
+    /// Whether a word of a column's name is a generic name for the label, as in `target_class`.
+    static func suggestsTarget(_ name: String) -> Bool {
+        let words = ColumnName.snakeCased(name).split(separator: "_").map(String.init)
+        return name != labelSource && words.contains { $0.count > 1 && genericLabels.contains($0) }
+    }
+
     package static func suggestsTime(_ name: String) -> Bool {
         ColumnName.snakeCased(name).split(separator: "_").contains(where: times.contains)
     }

@@ -28,11 +28,18 @@ package struct DataFile: Sendable {
     /// Each row's recording, for files that embed them outside the columns.
     package let recordings: [Recording?]?
 
-    package init(_ path: String, options: ReadingOptions, threads: Int) throws(DatasetError) {
+    /// - Parameter partners: The joined tables that earlier files have read.
+    package init(_ path: String, options: ReadingOptions, threads: Int, partners: JoinPartners = JoinPartners())
+        throws(DatasetError)
+    {
         self.path = path
+        let edit = options.edits[path]
+        let table: Table
         var recordings: [Recording?]?
         do {
-            if case .webDataset = Format(path: path) {
+            if edit != nil, FileEdit.isLines(path) {
+                table = try FileEdit.lines(of: path, encoding: options.tables.encoding)
+            } else if case .webDataset = Format(path: path) {
                 let shard = try WebDatasetReader.read(path, digest: Self.sha256)
                 table = shard.table
                 recordings = shard.recordings.map { range in range.map { .section(of: path, $0) } }
@@ -52,6 +59,7 @@ package struct DataFile: Sendable {
         } catch {
             throw DatasetError("unreadable", path, "cannot be read: \(error)")
         }
+        self.table = try edit?.applied(to: table, from: path, options: options, partners: partners) ?? table
         self.recordings = recordings?.contains { $0 != nil } == true ? recordings : nil
     }
 
@@ -65,22 +73,22 @@ package struct DataFile: Sendable {
 
     /// Reads a file and computes its SHA-256, concurrently if threads allow. The digest is nil for pipes and other
     /// input that can be read only once.
-    package static func read(_ path: String, options: ReadingOptions, threads: Int) throws(DatasetError) -> (
+    package static func read(_ path: String, options: ReadingOptions, threads: Int, partners: JoinPartners = JoinPartners()) throws(DatasetError) -> (
         file: DataFile, sha256: String?
     ) {
         // Only a regular file can be read twice.
         guard options.hashesFiles, FilePattern.size(of: path) != nil else {
-            return (try DataFile(path, options: options, threads: threads), nil)
+            return (try DataFile(path, options: options, threads: threads, partners: partners), nil)
         }
         WorkCounter.hashedFiles.add()
         guard threads > 1 else {
-            let file = try DataFile(path, options: options, threads: threads)
+            let file = try DataFile(path, options: options, threads: threads, partners: partners)
             return (file, try BackgroundFileHash.sha256(path))
         }
         let digest = BackgroundFileHash(path)
         // Stop hashing if parsing fails, since a large file takes a long time.
         defer { digest.cancel() }
-        let file = try DataFile(path, options: options, threads: threads)
+        let file = try DataFile(path, options: options, threads: threads, partners: partners)
         return (file, try digest.value())
     }
 }

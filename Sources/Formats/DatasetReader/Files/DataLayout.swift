@@ -1,10 +1,10 @@
 internal import Foundation
 internal import QuorumCore
 
-/// Assigns a dataset's files to splits.
+/// The files of one dataset, by split.
 ///
 /// For a folder, the first match wins: the manifest of an export, the Hugging Face `save_to_disk` layout, the `configs`
-/// in its README.md, or its file and folder names (`InferredLayout`).
+/// in its README.md, or a `FolderProposal`.
 package struct DataLayout {
     package struct Split: Equatable {
         let name: String
@@ -15,77 +15,60 @@ package struct DataLayout {
     }
 
     package var splits: [Split]
-    /// The files that were not chosen, and the doubts about those that were.
+    /// The speech corpora among the dataset's folders, which have been read already.
+    var corpora: [RawDataset] = []
+    /// The name of the subset; empty if the data has no subsets.
+    package internal(set) var subset = ""
+    /// Subsets are versions of the same examples if they differ in this part of their names.
+    package internal(set) var variant = ""
+    /// The files that were not chosen, and the questions about those that were.
     var account = ReadingAccount()
     /// Sentences for the report, without a final period.
     package var notes: [String] = []
+    /// What the description does to the table of each file.
+    var edits: [String: FileEdit] = [:]
+    /// Whether a single split may hold votes or be divided by a column. Files that the user assigns to a split are not.
+    var mayDivide = true
+    /// The names of the splits, if the user has listed them in an order.
+    var order: [String] = []
+    /// Why the files of a subset cannot be listed. Reading the subset throws this.
+    var failure: DatasetError?
 
     /// The default split name.
     package static let unnamed = "data"
     /// Reserved for the change log that is written next to a cleaned dataset.
     private static let reservedName = "changes"
 
+    package var files: [String] { splits.flatMap(\.files) }
+
+    /// Finds the files of a file, pattern or folder as those of one dataset.
+    ///
     /// - Parameters:
-    ///   - path: a file, a folder, or a glob pattern.
     ///   - configuration: a configuration in the README; nil for the only or default one.
+    ///   - skipped: the canonical paths of files to leave out.
     /// - Throws: if no data is found, or a split name is duplicated or not a valid file name.
-    package static func find(_ path: String, configuration: String?) throws(DatasetError) -> DataLayout {
-        guard FilePattern.isFolder(path) else {
-            guard configuration == nil else {
-                throw DatasetError(
-                    "no_configuration", path,
-                    "only a dataset's folder has configurations; name that folder, or omit \(option: .config)")
-            }
-            return DataLayout(splits: [Split(name: unnamed, files: try files(path), origin: path)])
-        }
-        let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
-        var layout = try inFolder(folder, configuration: configuration)
-        if !layout.account.unread.isEmpty {
-            layout.account.readBytes = layout.splits.flatMap(\.files).compactMap(FilePattern.size).reduce(0, +)
-        }
-        guard !layout.splits.isEmpty else {
-            throw DatasetError("empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
-        }
-        var names: Set<String> = []
-        for split in layout.splits {
-            try checkName(split.name, folder)
-            guard names.insert(split.name).inserted else {
-                throw DatasetError(
-                    "bad_split", folder, "split '\(split.name)' is named twice; name its files in one place")
-            }
-        }
-        return layout
+    package static func find(_ path: String, configuration: String?, skipping skipped: Set<String> = [])
+        throws(DatasetError) -> DataLayout
+    {
+        var description = DatasetDescription(data: path)
+        description.skipped = skipped.sorted()
+        let selection = DatasetCollection.Selection(configuration: configuration, needsOneDataset: true)
+        return try DatasetCollection(description, selection: selection).onlyLayout()
     }
 
     /// Expands the files, patterns and folders of one split, removing duplicates.
     package static func files(_ paths: [String]) throws(DatasetError) -> [String] {
-        try listing(paths, as: unnamed).splits[0].files
+        guard !paths.isEmpty else { return [] }
+        return try DatasetCollection(DatasetDescription(splits: [(unnamed, paths)]), selection: .init()).onlyLayout().files
     }
 
-    /// One split that the user has listed. In a folder, the choice of files is still a guess.
-    static func listing(_ paths: [String], as name: String) throws(DatasetError) -> DataLayout {
-        var found: [String] = []
-        var account = ReadingAccount()
-        for path in paths {
-            guard FilePattern.isFolder(path) else {
-                found += try files(path)
-                continue
-            }
-            let layout = try find(path, configuration: nil)
-            let splits = layout.splits
-            guard splits.count == 1 else {
-                throw DatasetError(
-                    "several_splits", path,
-                    "it holds the splits \(splits.map(\.name).joined(separator: ", ")); name the files or the folder "
-                        + "of one"
-                )
-            }
-            found += splits[0].files
-            account.unread += layout.account.unread
+    /// The files of a folder that may be read. None of them is opened to choose among them.
+    static func candidateFiles(in folder: String, configuration: String?) throws(DatasetError) -> [String] {
+        if let declared = try declared(in: folder, selection: .init(configuration: configuration)) {
+            return declared.layouts.flatMap(\.files)
         }
-        account.readBytes = found.compactMap(FilePattern.size).reduce(0, +)
-        return DataLayout(
-            splits: [Split(name: name, files: sources(found), origin: paths.joined(separator: ", "))], account: account)
+        let contents = try FolderContents(folder)
+        return (contents.hasExampleFiles ? contents.data : contents.candidates).map { folder + "/" + $0 }
     }
 
     /// Expands the paths that a README.md lists for a split, relative to `folder`. A subfolder includes all of its
@@ -96,9 +79,21 @@ package struct DataLayout {
             let fullPath = folder + "/" + path
             found +=
                 FilePattern.isFolder(fullPath)
-                ? try FolderContents(fullPath).data.map { fullPath + "/" + $0 } : try files(fullPath)
+                ? try FolderContents(fullPath).dataOfOneSplit(in: fullPath).map { fullPath + "/" + $0 }
+                : try files(matching: fullPath)
         }
         return sources(found)
+    }
+
+    func checkSplitNames(in folder: String) throws(DatasetError) {
+        var names: Set<String> = []
+        for split in splits {
+            try Self.checkName(split.name, folder)
+            guard names.insert(split.name).inserted else {
+                throw DatasetError(
+                    "bad_split", folder, "split '\(split.name)' is named twice; name its files in one place")
+            }
+        }
     }
 
     package static func checkName(_ split: String, _ path: String) throws(DatasetError) {
@@ -114,31 +109,53 @@ package struct DataLayout {
         !path.hasPrefix("/") && !path.contains("://") && !path.split(separator: "/").contains("..")
     }
 
-    /// Infers splits from file and folder names.
-    package static func byNames(_ folder: String, configuration: String? = nil) throws(DatasetError) -> DataLayout {
-        try InferredLayout(folder, configuration: configuration).layout
+    /// Infers splits from the names and rows of a folder's files, even if the folder has a card.
+    static func byNames(_ folder: String) throws(DatasetError) -> DataLayout {
+        let proposal = try FolderProposal(folder, selection: .init(needsOneDataset: true))
+        var layout = proposal.mediaLayout
+        if let description = proposal.description {
+            layout = try DescribedFiles(description).layouts(corpora: { _, _ in nil }, proposedFor: folder)[0]
+        }
+        layout.account = proposal.account
+        return layout
     }
 
     /// Says which of several configurations or folds were not read.
     static func note(chosen: String, of names: [String], noun: String) -> String {
         let others = names.filter { $0 != chosen }
         let maxListed = 20
-        return "only the \(noun) '\(chosen)' was measured; choose another with \(option: .config): "
+        return "only the \(noun) '\(chosen)' was measured; measure all with \(option: .subset, "'*'"), or choose another with \(option: .config): "
             + others.prefix(maxListed).joined(separator: ", ")
             + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")
     }
 
-    private static func inFolder(_ folder: String, configuration: String?) throws(DatasetError) -> DataLayout {
-        if configuration == nil, let export = try ExportFolder.layout(of: folder) {
-            return export.listingOtherFiles(in: folder, as: .notData)
+    /// The datasets of a folder that has a manifest or a card, and the account of its other files.
+    static func declared(in folder: String, selection: DatasetCollection.Selection) throws(DatasetError) -> (
+        layouts: [DataLayout], account: ReadingAccount
+    )? {
+        var layouts: [DataLayout]
+        var reason = UnreadFiles.Reason.otherConfiguration
+        if selection.configuration == nil, let export = try ExportFolder.layout(of: folder) {
+            (layouts, reason) = ([export], .notData)
+        } else if let saved = try SavedToDisk.splits(in: folder) {
+            layouts = [DataLayout(splits: saved)]
+        } else if let card = try HubCard(folder: folder) {
+            layouts = try card.layouts(for: selection)
+        } else {
+            return nil
         }
-        if let saved = try SavedToDisk.splits(in: folder) {
-            return DataLayout(splits: saved).listingOtherFiles(in: folder, as: .otherConfiguration)
+        for index in layouts.indices where layouts[index].failure == nil {
+            guard !layouts[index].splits.isEmpty else {
+                throw DatasetError("empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
+            }
+            try layouts[index].checkSplitNames(in: folder)
+            layouts[index].account.unread.removeAll { !$0.reason.isData }
         }
-        if let card = try HubCard(folder: folder) {
-            return try card.layout(configuration: configuration).listingOtherFiles(in: folder, as: .otherConfiguration)
+        guard let others = otherFiles(in: folder, besides: layouts, as: reason) else {
+            layouts[0].notes.append("the other files in \(folder) could not be listed")
+            return (layouts, ReadingAccount())
         }
-        return try byNames(folder, configuration: configuration)
+        return (layouts, ReadingAccount(unread: others))
     }
 
     /// Whether a folder has a manifest or a card that says which files are its data.
@@ -151,31 +168,26 @@ package struct DataLayout {
     /// Accounts for the files that a manifest or a card does not name.
     ///
     /// - Parameter reason: For those that look like data.
-    private func listingOtherFiles(in folder: String, as reason: UnreadFiles.Reason) -> DataLayout {
-        var layout = self
-        guard let all = try? FolderListing(folder).files else {
-            layout.notes.append("the other files in \(folder) could not be listed")
-            return layout
-        }
+    private static func otherFiles(in folder: String, besides layouts: [DataLayout], as reason: UnreadFiles.Reason)
+        -> [UnreadFiles]?
+    {
+        guard let all = try? FolderListing(folder).files else { return nil }
         func components(_ path: String) -> [Substring] { path.split(separator: "/").filter { $0 != "." } }
-        let accounted = Set((splits.flatMap(\.files) + account.leftOutPaths).map(components))
+        let accounted = Set(layouts.flatMap { $0.files + $0.account.leftOutPaths }.map(components))
         let others = all.filter { !accounted.contains(components(folder + "/" + $0)) }
         let reasons = FolderContents.reasons(forUnread: others, besides: [], in: folder)
-        layout.account.unread =
-            account.unread.filter(\.reason.isData)
-            + UnreadFiles.list(reasons.mapValues { $0.mayHoldExamples ? reason : $0 }, in: folder)
-        return layout
+        return UnreadFiles.list(reasons.mapValues { $0.mayHoldExamples ? reason : $0 }, in: folder)
     }
 
     /// The data files that match a pattern, or all matches if none looks like data.
-    private static func files(_ pattern: String) throws(DatasetError) -> [String] {
+    static func files(matching pattern: String) throws(DatasetError) -> [String] {
         let found = try FilePattern.files(pattern)
         let data = found.filter { DataFile.Format(path: $0) != nil || ClassFolders.isMedia($0) }
         return data.isEmpty ? found : data
     }
 
     /// Removes duplicates, and removes recordings and pictures if a table or manifest is present to refer to them.
-    private static func sources(_ paths: [String]) -> [String] {
+    static func sources(_ paths: [String]) -> [String] {
         let tables = paths.filter { !ClassFolders.isMedia($0) }
         var known: Set<String> = []
         return (tables.isEmpty ? paths : tables).filter {

@@ -29,6 +29,10 @@ package struct FilePattern {
         return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG ? Int(status.st_size) : nil
     }
 
+    static func withoutTrailingSlash(_ path: String) -> String {
+        path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
+    }
+
     package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
     /// The matching files, sorted. A path that exists or has no wildcards is returned as is.
@@ -87,7 +91,7 @@ package struct FilePattern {
     }
 
     /// Expands `{a,b}`, including nested braces. An unclosed brace is literal.
-    private static func alternatives(_ pattern: String) throws(DatasetError) -> [String] {
+    static func alternatives(_ pattern: String) throws(DatasetError) -> [String] {
         var expanded: [String] = []
         var open = [pattern]
         var steps = 0

@@ -55,6 +55,14 @@ enum FileRole {
         }
     }
 
+    /// The role of a file by its own name, whatever its folders are called.
+    init(path: String) {
+        let start = path.lastIndex(of: "/")
+        self.init(
+            String(path[(start.map(path.index(after:)) ?? path.startIndex)...]),
+            in: start.map { String(path[..<$0]) } ?? ".")
+    }
+
     /// Whether the extension names a format, and therefore no language.
     static func hasKnownExtension(_ path: String) -> Bool {
         let formats = [

@@ -2,16 +2,19 @@ internal import Foundation
 internal import QuorumCore
 internal import TableIO
 
-/// Decides which files in a folder are its data.
+/// Decides which files in a folder may be its data.
 ///
-/// Within each split, audio manifests take precedence over tables, and tables over bare recordings. Plain text files
-/// and pictures are the data only if nothing else is.
+/// Within each split, audio manifests take precedence over tables, and tables over bare recordings. Pictures and texts
+/// in class folders are the data only if there are no tables.
 package struct FolderContents {
-    /// The files to read, as sorted relative paths. All tables have the same format.
+    /// The files that are data by their names, as sorted relative paths.
     package private(set) var data: [String] = []
-    /// Every other file, and why it is not read.
+    /// All files that may be tables of the data. Their rows decide which of them are.
+    private(set) var candidates: [String] = []
+    /// Every file that is not in `data`, and why it is not read.
     private(set) var unread: [String: UnreadFiles.Reason] = [:]
-
+    /// Whether some files of `data` are one example each.
+    private(set) var hasExampleFiles = false
     /// Whether cleaning wrote the folder, in which case each file is one split.
     private(set) var isCleaned = false
 
@@ -20,58 +23,78 @@ package struct FolderContents {
         "validated.tsv", "invalidated.tsv", "other.tsv", "reported.tsv", "clip_durations.tsv",
         "validated_sentences.tsv", "unvalidated_sentences.tsv",
     ]
+    /// Up to this many pictures for each table are figures.
+    private static let maxFiguresPerTable = 2
 
-    package init(_ folder: String) throws(DatasetError) {
-        let all = try FolderListing(folder).files
+    /// - Parameters:
+    ///   - skipped: The canonical paths of the files that the user leaves out.
+    ///   - joined: The canonical paths of the files that the user joins to others.
+    package init(_ folder: String, skipped: Set<String> = [], joined: Set<String> = []) throws(DatasetError) {
+        let listed = try FolderListing(folder).files
+        var known = Dictionary(uniqueKeysWithValues: Self.outputs(among: listed, in: folder).map { ($0, UnreadFiles.Reason.notData) })
+        for file in listed where !skipped.isEmpty || !joined.isEmpty {
+            let path = ReadingAccount.canonical(folder + "/" + file)
+            known[file] = joined.contains(path) ? .joined : skipped.contains(path) ? .skipped : known[file]
+        }
+        let all = listed.filter { known[$0] == nil }
         let recordings = all.filter { Recording.isRecording($0) }
         var manifests: [String] = []
         for file in all where try AudioManifest.isManifest(file, in: folder, haveRecordings: !recordings.isEmpty) {
             manifests.append(file)
         }
-        let listed = Set(manifests)
+        let isManifest = Set(manifests).contains
         var tables = all.filter { file in
-            !listed.contains(file) && Self.isTable(file) && !Self.isCovered(file, by: manifests)
-                && !Self.isChangeLog(file)
-        }
-        var plain = Self.plainTables(among: all, in: folder)
-        var known = FileVariants.among(tables).merging(FileVariants.among(plain)) { $1 }
-        tables.removeAll { known[$0] != nil }
-        plain.removeAll { known[$0] != nil }
-        if manifests.isEmpty, Set(SplitName.ofEach(plain).values).count > 1,
-            SplitName.ofEach(tables).isEmpty
-        {
-            tables = []
+            !isManifest(file) && Self.isTable(file) && !Self.isCovered(file, by: manifests) && !Self.isChangeLog(file)
         }
         // Workbooks beside other tables mostly describe them.
         let isWorkbook = { (file: String) in DataFile.Format(path: file) == .table(.excel) }
         if !tables.allSatisfy(isWorkbook) { tables.removeAll(where: isWorkbook) }
-        let ofSplits = tables.filter { SplitName.of($0) != nil }
-        if !ofSplits.isEmpty, Set(tables.map(DataFile.Format.init)).count > 1 { tables = ofSplits }
-        try Self.checkFormats(tables, folder)
         let sources = manifests + tables
+        let plain = Self.plainTables(among: all, in: folder)
+        let documents = Self.documents(among: all, in: folder)
         data = (sources + (sources.isEmpty ? recordings : Self.unlisted(recordings, in: sources))).sorted()
-        if data.isEmpty { data = Self.looseFiles(all, plain: plain) }
-        if data.isEmpty { data = Self.unnamedTables(among: all, in: folder) }
+        if data.isEmpty { data = Self.exampleFiles(among: all, tableCount: plain.count + documents.count) }
+        hasExampleFiles = data.count > sources.count
+        if data.isEmpty { data = !plain.isEmpty ? plain : !documents.isEmpty ? documents : Self.otherTexts(among: all, in: folder) }
+        let examples = tables.filter { FileRole($0, in: folder) == .data } + plain + documents
+        candidates = manifests.isEmpty && !examples.isEmpty ? examples.sorted() : data
         // A manifest of all recordings leaves no examples to other tables.
         if manifests.contains(where: { SplitName.of($0) == nil }) {
             for file in all where Self.isTable(file) && SplitName.of(file) == nil { known[file] = .auxiliary }
         }
-        unread = Self.reasons(forUnread: all, besides: data, in: folder)
+        unread = Self.reasons(forUnread: listed, besides: hasExampleFiles ? data : candidates, in: folder)
         for (file, reason) in known where unread[file] != nil { unread[file] = reason }
-        isCleaned = all.contains("changes.csv") && Self.hasHeaderOfChangeLog(folder + "/changes.csv")
-        guard data.isEmpty else { return }
-        let candidates = unread.filter(\.value.isData).keys.sorted()
-        guard candidates.isEmpty else {
-            let names = candidates.prefix(4).joined(separator: ", ") + (candidates.count > 4 ? ", …" : "")
-            throw DatasetError(
+        isCleaned = all.contains(Self.changeLog) && Self.isCleaned(folder)
+        if data.isEmpty { throw noData(in: folder) }
+    }
+
+    private func noData(in folder: String) -> DatasetError {
+        let unclear = unread.filter { $0.value.isData && $0.value != .skipped }.keys.sorted()
+        guard unclear.isEmpty else {
+            let names = unclear.prefix(4).joined(separator: ", ") + (unclear.count > 4 ? ", …" : "")
+            return DatasetError(
                 "empty", folder,
                 "it is unclear how to read its files (\(names)); unpack or convert them, or name those to measure "
                     + "with \(option: .train) and \(option: .test)")
         }
-        throw DatasetError(
+        return DatasetError(
             "empty", folder,
             "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
                 + "splits, nor recordings or images")
+    }
+
+    /// The files of `data` as one split, each table in only one format.
+    ///
+    /// - Throws: If the tables have several formats.
+    func dataOfOneSplit(in folder: String) throws(DatasetError) -> [String] {
+        guard !hasExampleFiles else { return data }
+        let copies = ParallelFiles.areParallel(data) ? [:] : FileVariants.copies(in: data)
+        let tables = data.filter { copies[$0] == nil }
+        guard Set(tables.compactMap { DataFile.Format(path: $0) }).count > 1 else { return tables }
+        throw DatasetError(
+            "mixed_formats", folder,
+            "it holds files of several formats (\(tables.prefix(4).joined(separator: ", "))…), maybe the same data "
+                + "twice; name those to measure with \(option: .train), \(option: .validation) and \(option: .test)")
     }
 
     /// Why each of `files` that is not among `read` is left out. All paths are relative to `folder`.
@@ -126,30 +149,55 @@ package struct FolderContents {
         }
     }
 
-    /// What is read if nothing else is data: all JSON files, or else text files if no two are in one split.
-    private static func unnamedTables(among all: [String], in folder: String) -> [String] {
-        let candidates = all.filter { FileRole($0, in: folder) == .data }
-        let documents = candidates.filter { DataFile.Format(path: $0) != nil }
-        guard documents.isEmpty else { return documents }
-        let texts = candidates.filter { TableFormat.isPlainText($0) && Archive.fileExtension(of: $0) == nil }
-        return Set(texts.map(SplitName.of)).count == texts.count ? texts : []
+    /// The JSON files that name no split, and are no annotations of pictures or recordings.
+    private static func documents(among all: [String], in folder: String) -> [String] {
+        let documents = all.filter { DataFile.Format(path: $0) != nil && !isTable($0) && FileRole($0, in: folder) == .data }
+        guard !documents.isEmpty else { return [] }
+        let reasons = reasons(forUnread: documents + all.filter(MediaPath.isMedia), besides: [], in: folder)
+        return documents.filter { reasons[$0] != .annotation }
     }
 
-    /// The texts in class folders, or else the pictures or the plain tables.
-    private static func looseFiles(_ all: [String], plain: [String]) -> [String] {
+    /// What is read if nothing else is data: plain text files, or else files of no known format that name a split.
+    private static func otherTexts(among all: [String], in folder: String) -> [String] {
+        let candidates = all.filter { FileRole($0, in: folder) == .data && Archive.fileExtension(of: $0) == nil }
+        let texts = candidates.filter(TableFormat.isPlainText)
+        return texts.isEmpty ? candidates.filter { FileEdit.isLines($0) && SplitName.of($0) != nil } : texts
+    }
+
+    /// The texts in class folders, or else the pictures.
+    private static func exampleFiles(among all: [String], tableCount: Int) -> [String] {
         let texts = ClassFolders.texts(among: all)
         let pictures = all.filter(MediaPath.isPicture)
-        // Texts beside as many pictures are their annotations, and a few pictures beside tables are figures.
-        if pictures.count * 2 > max(texts.count, 4 * plain.count) { return pictures }
-        return texts.isEmpty ? plain : texts
+        // Texts beside as many pictures are their annotations.
+        return pictures.count * 2 > texts.count && pictures.count > maxFiguresPerTable * tableCount ? pictures : texts
     }
 
-    /// Whether a file is the change log that `CleanPlan` writes.
-    private static func isChangeLog(_ file: String) -> Bool { file.split(separator: "/").last == "changes.csv" }
+    // MARK: - What Quorum has written
 
-    private static func hasHeaderOfChangeLog(_ path: String) -> Bool {
-        (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 64))?.starts(with: "split,row,change,to,".utf8)
-            == true
+    private static let changeLog = "changes.csv"
+
+    /// Whether a file is the change log that `CleanPlan` writes.
+    private static func isChangeLog(_ file: String) -> Bool { file.split(separator: "/").last == changeLog[...] }
+
+    /// Whether cleaning has written a folder.
+    static func isCleaned(_ folder: String) -> Bool { starts(folder + "/" + changeLog, with: "split,row,change,to,") }
+
+    /// The lists of flagged rows, and the files of cleaned copies that lie beside other data.
+    static func outputs(among files: [String], in folder: String) -> Set<String> {
+        let cleaned = files.filter { $0.contains("/") && isChangeLog($0) }.map(ClassFolders.folder)
+            .filter { isCleaned(folder + "/" + $0) }
+        let inside = Set(cleaned.isEmpty ? [] : files.filter { file in cleaned.contains(ClassFolders.folder(of: file)) })
+        let hasOtherData = !inside.isEmpty && files.contains { !inside.contains($0) && FileRole($0, in: folder) != .other }
+        let flagged = files.filter { file in
+            DataFile.Format(path: file) == .table(.csv) && file.split(separator: "/").last!.count { $0 == "." } == 2
+                && starts(folder + "/" + file, with: "split,position,file,row,group,")
+        }
+        return (hasOtherData ? inside : []).union(flagged)
+    }
+
+    private static func starts(_ path: String, with header: String) -> Bool {
+        FilePattern.size(of: path) != nil
+            && (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 64))?.starts(with: header.utf8) == true
     }
 
     /// Whether a manifest supersedes the table, by covering its split or the whole dataset.
@@ -168,13 +216,5 @@ package struct FolderContents {
                 return sourceSplit == split || sourceSplit == nil && recording.hasPrefix(folder)
             }
         }.map(\.key)
-    }
-
-    private static func checkFormats(_ tables: [String], _ folder: String) throws(DatasetError) {
-        guard Set(tables.compactMap { DataFile.Format(path: $0) }).count > 1 else { return }
-        throw DatasetError(
-            "mixed_formats", folder,
-            "it holds files of several formats (\(tables.prefix(4).joined(separator: ", "))…), maybe the same data "
-                + "twice; name those to measure with \(option: .train), \(option: .validation) and \(option: .test)")
     }
 }

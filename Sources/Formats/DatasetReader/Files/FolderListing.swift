@@ -17,7 +17,8 @@ package struct FolderListing {
     package private(set) var files: [String] = []
     package private(set) var folders: [String] = []
 
-    package init(_ folder: String) throws(DatasetError) {
+    /// - Parameter maxDepth: The largest number of components of a file's relative path.
+    package init(_ folder: String, maxDepth: Int = .max) throws(DatasetError) {
         var pending = [(path: "", ancestors: [Self.identity(folder)].compactMap { $0 })]
         while let (path, ancestors) = pending.popLast() {
             let fullPath = path.isEmpty ? folder : folder + "/" + path
@@ -32,7 +33,9 @@ package struct FolderListing {
                     files.append(child)
                     continue
                 }
-                guard let identity = Self.identity(folder + "/" + child), !ancestors.contains(identity) else {
+                guard ancestors.count < maxDepth, let identity = Self.identity(folder + "/" + child),
+                    !ancestors.contains(identity)
+                else {
                     continue
                 }
                 folders.append(child)

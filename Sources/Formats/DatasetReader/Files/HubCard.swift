@@ -48,9 +48,33 @@ package struct HubCard {
         return lines[..<end].joined(separator: "\n")
     }
 
+    /// The layout of the chosen configuration, or one for each configuration if subsets are asked for.
+    ///
+    /// The configurations of a folder that cleaning has written are always subsets.
+    func layouts(for selection: DatasetCollection.Selection) throws(DatasetError) -> [DataLayout] {
+        let folders = configurations.compactMap(\.folder).filter { FolderContents.isCleaned(folder + "/" + $0) }
+        let isCleaned = folders.count == configurations.count && !selection.needsOneDataset
+        guard selection.configuration == nil, isCleaned || !selection.subsets.isEmpty else {
+            return [try layout(configuration: selection.configuration)]
+        }
+        return configurations.map { configuration in
+            var layout = DataLayout(splits: [])
+            do {
+                layout = try self.layout(of: configuration)
+            } catch {
+                layout.failure = error as? DatasetError
+            }
+            layout.subset = isCleaned ? configuration.folder! : configuration.name
+            if !DataLayout.isSafeRelativePath(layout.subset) {
+                layout.failure = DatasetError("bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")
+            }
+            return layout
+        }.sorted { $0.subset < $1.subset }
+    }
+
     /// The splits in README order. `data_files` is a pattern, a list of patterns, or a list of splits with patterns.
     /// Without it, splits are inferred from the names in `data_dir`.
-    package func layout(configuration name: String?) throws(DatasetError) -> DataLayout {
+    private func layout(configuration name: String?) throws(DatasetError) -> DataLayout {
         let chosen = try chosen(name)
         var layout = try layout(of: chosen)
         if configurations.count > 1 {

@@ -49,25 +49,30 @@ enum ParallelFiles {
         return (paths.count > 1 || isOneLanguage) && Set(paths.compactMap(column)).count == paths.count
     }
 
-    /// The files by their name before the first period, if they are several sets such as `test2016.*` and `test2017.*`.
-    static func sets(among paths: [String]) -> [String: [String]]? {
-        let sets = Dictionary(grouping: paths) { String(($0.split(separator: "/").last ?? "").prefix { $0 != "." }) }
-        return sets.count > 1 && sets.values.allSatisfy(areParallel) ? sets : nil
+    /// What the parallel files of one table have in common: their path without the word for the column.
+    static func stem(of path: String) -> [String] {
+        var words = PathWords.pieces(of: (path.split(separator: "/").last ?? "").lowercased())
+            .filter { $0.first!.isLetter || $0.first!.isNumber }
+        let column = column(of: path)
+        if let index = words.lastIndex(where: { columns[$0] ?? $0 == column }) {
+            words = words[..<index] + words[(index + 1)...].filter { SplitWords.exactly($0) != nil || Int($0) != nil }
+        }
+        // `seq.in` and `seq.out` go with `label` if their folder names the split.
+        return [ClassFolders.folder(of: path)] + (SplitName.ofFolders(path) == nil || words.count > 1 ? words : [])
     }
 
     /// - Precondition: `areParallel(paths)`
     static func table(_ paths: [String], encoding: String?) throws(DatasetError) -> Table {
         var columns: [Column] = []
         for path in paths {
-            var lines = TextFile.lines(of: try TextFile.decoded(path, encoding: encoding))
-            if lines.last?.isEmpty == true { lines.removeLast() }
+            let lines = try TextFile.column(column(of: path)!, ofLinesIn: path, encoding: encoding)
             guard columns.isEmpty || lines.count == columns[0].count else {
                 throw DatasetError(
                     "ragged", path,
                     "it has \(lines.count) lines, but \(paths[0]) has \(columns[0].count); give both one line per example"
                 )
             }
-            columns.append(Column(name: column(of: path)!, storage: .utf8(UTF8Column(lines.map(String.init)))))
+            columns.append(lines)
         }
         guard columns[0].count > 0 else { throw DatasetError.noRows(in: paths[0]) }
         return Table(

@@ -29,6 +29,8 @@ struct RawDataset {
 extension RawDataset {
     init(reading layout: DataLayout, options: ReadingOptions, threads: Int) throws(DatasetError) {
         self.init(account: layout.account, notes: layout.notes)
+        var options = options
+        options.edits.merge(layout.edits) { $1 }
         let haveLabels = ClassFolders.haveLabels(layout.splits.flatMap(\.files))
         for listed in layout.splits {
             func read(_ files: [String]) throws(DatasetError) -> Dataset.Split {

@@ -15,8 +15,11 @@ extension Dataset.Split {
     ) throws(DatasetError) {
         guard !paths.isEmpty else { throw DatasetError.noFiles(in: origin, split: name) }
         let encoding = options.tables.encoding
+        let partners = JoinPartners()
         if ParallelFiles.areParallel(paths) {
-            self.init(name: name, path: origin, table: try ParallelFiles.table(paths, encoding: encoding))
+            let table = try ParallelFiles.table(paths, encoding: encoding)
+            let edited = try options.edits[paths[0]]?.applied(to: table, from: paths[0], options: options, partners: partners)
+            self.init(name: name, path: origin, table: edited ?? table)
             return
         }
         if let table = try ClassFolders.table(paths, haveLabels: haveLabels, encoding: encoding) {
@@ -25,7 +28,7 @@ extension Dataset.Split {
         }
         var shards = Shards(paths)
         for path in paths {
-            let (file, digest) = try DataFile.read(path, options: options, threads: threads)
+            let (file, digest) = try DataFile.read(path, options: options, threads: threads, partners: partners)
             if let first = shards.outlines.first, !mayDiffer {
                 if !file.mayOmitColumns {
                     try Self.check((file.table.nameSet, path), like: (first.nameSet, paths[0]))
@@ -37,7 +40,7 @@ extension Dataset.Split {
                     "too_large", path,
                     "with this file, the split has more than 2,147,483,646 rows; measure the data in parts")
             }
-            shards.append(file, sha256: digest)
+            shards.append(file, sha256: digest, isEdited: options.edits[path] != nil)
         }
         guard shards.rowCount > 0 else { throw DatasetError.noRows(in: origin) }
         self.init(
@@ -79,7 +82,11 @@ extension Dataset.Split {
 
 extension DataFile {
     /// Whether the file may have other columns than the rest of its split, as in JSON, where keys may be omitted.
-    var mayOmitColumns: Bool { Format(path: path).map { $0 == .table(.jsonl) || $0 == .webDataset } ?? true }
+    var mayOmitColumns: Bool { Self.mayOmitColumns(path) }
+
+    static func mayOmitColumns(_ path: String) -> Bool {
+        Format(path: path).map { $0 == .table(.jsonl) || $0 == .webDataset } ?? true
+    }
 }
 
 extension Table {
@@ -103,14 +110,14 @@ private struct Shards {
         ends = paths.reduce(into: []) { $0.append(($0.last ?? 1) + (FilePattern.size(of: $1) ?? 0)) }
     }
 
-    mutating func append(_ file: DataFile, sha256: String?) {
+    mutating func append(_ file: DataFile, sha256: String?, isEdited: Bool) {
         if file.recordings != nil, recordings == nil { recordings = Array(repeating: nil, count: rowCount) }
         recordings? += file.recordings ?? Array(repeating: nil, count: file.table.rowCount)
         rowCount += file.table.rowCount
         files.append(
             Dataset.File(
                 path: file.path, sha256: sha256, rows: file.table.rowCount,
-                skipped: SkippedSummary.all(of: file.table.lines.skipped), records: FileRecords(file.table)))
+                skipped: SkippedSummary.all(of: file.table.lines.skipped), records: FileRecords(file.table), isEdited: isEdited))
         guard paths.count > 1 else { return outlines.append(file.table) }
         outlines.append(Table.joined([file.table], columns: file.table.columns.map { $0.rows([]) }))
         // Files differ in size and in compression, so the higher estimate is the safer one.

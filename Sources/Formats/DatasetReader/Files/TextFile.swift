@@ -32,6 +32,13 @@ package enum TextFile {
         try read(path, encoding: encoding).text
     }
 
+    /// Reads a file as a column with a cell for each line.
+    static func column(_ name: String, ofLinesIn path: String, encoding: String?) throws(DatasetError) -> Column {
+        var lines = lines(of: try decoded(path, encoding: encoding))
+        if lines.last?.isEmpty == true { lines.removeLast() }
+        return Column(name: name, storage: .utf8(UTF8Column(lines.map(String.init))))
+    }
+
     /// The same text, unless decoding would lose any of it.
     package static func intact(_ path: String, encoding: String?) throws(DatasetError) -> String {
         let (text, _, damagedLine) = try decode(path, encoding: encoding)

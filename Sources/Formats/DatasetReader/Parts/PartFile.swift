@@ -50,6 +50,8 @@ struct PartFile {
         guard let path = input ?? listed else {
             throw DatasetError("usage", name, "the plan lists no file; pass it with \(option: .input)")
         }
+        var options = options
+        options.edits[path] = listed.flatMap { layout.edits[$0] }
         let read: (file: DataFile?, sha256: String?)
         do {
             if hashesFile, listed != nil {

@@ -32,7 +32,14 @@ package struct PartLayout: Codable, Sendable {
     private(set) var account = ReadingAccount()
     private(set) var notes: [String] = []
     /// Whether a single split may hold votes or be divided by a column. Files that the user assigns to a split are not.
-    private(set) var mayDivide = true
+    package private(set) var mayDivide = true
+    /// What the description does to the table of each file.
+    private(set) var edits: [String: FileEdit] = [:]
+    /// The name of the subset that the parts are; empty if the data has no subsets.
+    package var subset = ""
+
+    /// Returns the roles as they apply to a subset or to edited files.
+    package func adapting(_ roles: ColumnRoles) -> ColumnRoles { roles.adapted(toSubset: subset, hasEdits: !edits.isEmpty) }
 
     /// Parts that the engine supplies.
     package init(counts: [(split: String, parts: Int)], referenceParts: Int?) throws(DatasetError) {
@@ -51,27 +58,19 @@ package struct PartLayout: Codable, Sendable {
         reference = referenceParts.map { Split(name: "reference", partCount: $0) }
     }
 
-    /// One part for each file of a file pattern, or of a folder with splits.
-    package init(_ path: String, configuration: String?, references: [String]) throws(DatasetError) {
-        let layout = try DataLayout.find(path, configuration: configuration)
+    /// One part for each file of a description that gives one dataset.
+    package init(_ description: DatasetDescription, selection: DatasetCollection.Selection, references: [String])
+        throws(DatasetError)
+    {
+        let layout = try DatasetCollection(description, selection: selection).onlyLayout()
+        if let failure = layout.failure { throw failure }
         splits = layout.splits.map { Split(name: $0.name, files: $0.files, origin: $0.origin) }
-        self.reference = try Self.reference(references)
+        reference = try Self.reference(references)
         notes = layout.notes
         account = layout.account
-        account.markAsUsed(reference?.files ?? [])
-    }
-
-    /// One part for each file of the listed splits.
-    package init(_ listed: [(split: String, paths: [String])], references: [String]) throws(DatasetError) {
-        var splits: [Split] = []
-        for (name, paths) in listed {
-            let layout = try DataLayout.listing(paths, as: name)
-            splits.append(Split(name: name, files: layout.splits[0].files, origin: layout.splits[0].origin))
-            account = account.adding(layout.account)
-        }
-        self.splits = splits
-        mayDivide = false
-        self.reference = try Self.reference(references)
+        mayDivide = layout.mayDivide
+        edits = layout.edits
+        subset = layout.subset
         account.markAsUsed(tables.flatMap(\.files))
     }
 

@@ -157,7 +157,7 @@ extension ShapeDetection {
         {
             return textsOutcome([a, b], isUnordered: symmetric != nil && !isAboutEntailment)
         }
-        let free = shared.filter { $0.forms.isFreeText && $0.name != label?.column }
+        let free = shared.filter { $0.isFreeText && $0.name != label?.column }
         let alternatives = free.filter { $0.word.hasSuffix("_a") || $0.word.hasSuffix("_b") }
         if alternatives.count == 2, free.count > 2, Set(alternatives.map { $0.word.dropLast() }).count == 1 {
             // Two answers to one prompt, with a label that says which is better.

@@ -15,6 +15,9 @@ struct ShapeDetection {
         var form: CellForms.Form {
             forms.form == .list && PartNames.turnLists.contains(word) && forms.hasSentences ? .chat : forms.form
         }
+
+        /// Whether the cells are sentences, or lists of sentences, that rarely repeat.
+        var isFreeText: Bool { forms.isFreeText || form == .list && forms.hasSentences && !forms.hasObjects && forms.isVaried }
     }
 
     /// The schema, and the label that goes with it.
@@ -72,6 +75,11 @@ struct ShapeDetection {
             }
             .map { targetPart($0, .other) }
         }
+        let placed = (schema.input + schema.target.filter { $0.role != .other }).map(\.source)
+        schema.unplacedTexts = candidates.filter { column in
+            column.isInAllSplits && column.isFreeText && !placed.contains(column.name) && column.name != found.label
+                && !PartNames.isCommentary(column.word) && !PartNames.responses.contains(column.word)
+        }.map(\.name)
         let keepsLabel = label?.choice == .given
         return Outcome(schema: schema, label: keepsLabel ? label?.column : found.label, labelChoice: found.labelChoice)
     }

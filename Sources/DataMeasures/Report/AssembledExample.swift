@@ -1,0 +1,110 @@
+internal import DatasetReader
+internal import TableIO
+
+/// The columns of the files that make up an example.
+struct ExampleColumns: Hashable, Sendable {
+    /// The features of a wider table are not listed.
+    private static let maxListed = 12
+
+    let input: [String]
+    /// The target apart from the label.
+    let target: [String]
+    let label: String?
+
+    init(_ outline: DatasetOutline) {
+        let roles = outline.roles
+        let transcript = roles.textIsAnswer ? [roles.text?.column].compactMap(\.self) : []
+        label = roles.label?.column
+        target = (roles.schema.target.map(\.source) + roles.schema.targetColumns + transcript).distinct
+        let features = outline.comparedColumns.filter { [target, label] in $0 != label && !target.contains($0) }
+        input =
+            roles.schema.hasParts
+            ? roles.schema.input.map(\.source).distinct
+            : roles.schema.shape == .recording ? [roles.audio?.column].compactMap(\.self) : features
+    }
+
+    /// The lines of a settings file that would declare these columns, as comments.
+    var commentedLines: [String] {
+        let lists = [
+            ("input", input.count > Self.maxListed ? [] : input), ("target", target.filter { !input.contains($0) }),
+            ("label", [label].compactMap(\.self)),
+        ]
+        return lists.filter { !$1.isEmpty }.map { "# " + SettingsDraft.line($0, $1) }
+    }
+}
+
+/// The first training row as the checks see it, so that a reader can tell whether the columns got the right roles.
+struct AssembledExample: Equatable, Sendable {
+    struct Cell: Equatable, Sendable {
+        /// `input` or `target`.
+        let role: String
+        let column: String
+        /// A masked excerpt. A text is in quotation marks.
+        let text: String
+    }
+
+    /// The numbers of cells that the line and the table show of each role.
+    private static let maxCells = (line: 3, table: 8)
+
+    /// Such as `train.csv`.
+    let place: String
+    let cells: [Cell]
+    let unused: [String]
+
+    /// Returns nil if the rows come from no files, or the report must quote none.
+    init?(_ dataset: Dataset, split index: Int, settings: MeasureSettings) {
+        guard settings.exampleLimit > 0, !dataset.account.sources.isEmpty, dataset.splits[index].rowCount > 0 else {
+            return nil
+        }
+        let split = dataset.splits[index]
+        let columns = ExampleColumns(DatasetOutline(dataset))
+        let schema = dataset.roles.schema
+        func cell(_ role: String, _ name: String, showing column: Column?) -> Cell? {
+            guard let column else { return nil }
+            if case .binary = column.storage { return Cell(role: role, column: name, text: "(bytes)") }
+            guard let text = column.text(0), !text.isEmpty else { return Cell(role: role, column: name, text: "(empty)") }
+            let quoted = Excerpt.quoted(Array(text.utf8.prefix(16 * Excerpt.limit)))
+            let isWord = text.utf8.count < 40 && !text.contains(where: \.isWhitespace)
+            return Cell(role: role, column: name, text: isWord ? String(quoted.dropFirst().dropLast()) : quoted)
+        }
+        func cells(_ role: String, _ names: [String], parts: [ExamplePart]) -> [Cell] {
+            names.compactMap { name in
+                // A chat is shown as its prompts or its replies, and not as JSON.
+                let part = parts.first { $0.source == name && $0.role != .picture }
+                return cell(role, name, showing: split.table[part?.column ?? name] ?? split.table[name])
+            }
+        }
+        place = (split.file(0) ?? split.path).flatMap { $0.split(separator: "/").last.map(String.init) } ?? split.name
+        self.cells =
+            cells("input", columns.input, parts: schema.input)
+            + cells("target", (columns.target + [columns.label].compactMap(\.self)).distinct, parts: schema.target)
+        let used = Set(self.cells.map(\.column))
+        unused = split.columnNames.filter { !used.contains($0) }
+    }
+
+    /// Such as `"The strap broke." → negative`.
+    var line: String {
+        ["input", "target"].compactMap { role -> String? in
+            let own = cells.filter { $0.role == role }
+            let shown = own.prefix(Self.maxCells.line).map { own.count == 1 ? $0.text : "\($0.column): \($0.text)" }
+            let more = own.count > shown.count ? " and \(Wording.count(own.count - shown.count)) more" : ""
+            return own.isEmpty ? nil : shown.joined(separator: ", ") + more
+        }.joined(separator: " → ")
+    }
+
+    /// A row for each cell, with its role, column and text.
+    var table: [[String]] {
+        let rows = ["input", "target"].flatMap { role -> [[String]] in
+            let own = cells.filter { $0.role == role }
+            let shown = own.prefix(Self.maxCells.table).enumerated().map { [$0 == 0 ? role : "", $1.column, $1.text] }
+            let more = own.count > shown.count ? [["", "and \(Wording.count(own.count - shown.count)) more", ""]] : []
+            return own.isEmpty ? [[role, "none", ""]] : shown + more
+        }
+        return rows + (unused.isEmpty ? [] : [["unused", "", Wording.list(unused, limit: Self.maxCells.table)]])
+    }
+
+    var value: ReportValue {
+        let table: FindingTable<Cell> = [.text("role") { $0.role }, .text("column") { $0.column }, .text("text") { $0.text }]
+        return ["file": .text(place), "cells": table.values(cells), "unused": .list(unused.map { .text($0) })]
+    }
+}
