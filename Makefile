@@ -156,12 +156,13 @@ image: ## The container image "quorum", with docker, podman or buildah
 	    if $$tool info > /dev/null 2>&1; then BUILDAH_FORMAT=docker exec $$tool build --tag quorum .; fi; done; \
 	    echo "error: docker (with its service), podman or buildah is needed; install one" >&2; exit 1
 
-generate: ## Regenerate the Python client, the API reference, the checks' texts and docs/schema.sql
+generate: ## Regenerate the Python client, the API reference, the checks' texts, the file extensions and docs/schema.sql
 	@scripts/setup.sh
 	@scripts/build.sh debug --build-tests
 	@QUORUM_UPDATE_SCHEMA=1 scripts/swift-test.sh --filter SchemaTests
 	@.venv/bin/python scripts/generate_api
 	@.venv/bin/python scripts/generate_checks.py .build/debug/quorum
+	@.venv/bin/python scripts/generate_formats.py .build/debug/quorum
 
 format: ## Format the Swift sources
 	@scripts/setup.sh build

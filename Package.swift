@@ -124,8 +124,8 @@ let package = Package(
         .module(
             "Service/Publishing",
             uses: [
-                "CZlib", "DurableFiles", "Exporter", "MediaStorage", "OutboundHTTP", "QuorumCore", "Tar", "YAMLFiles",
-                .crypto, .httpClient, .nioCore, .nioHTTP1, .nioPosix,
+                "CZlib", "DurableFiles", "Exporter", "MediaStorage", "OutboundHTTP", "QuorumCore", "TableIO", "Tar",
+                "YAMLFiles", .crypto, .httpClient, .nioCore, .nioHTTP1, .nioPosix,
             ]),
         .module(
             "Service/OTLPTracing",

@@ -36,8 +36,8 @@ struct Quorum: AsyncParsableCommand {
             CommandGroup(
                 name: "Internal",
                 subcommands: [
-                    DataCheckCommand.self, EvaluationCommand.self, JoinChunksCommand.self, LearnCommand.self,
-                    LookupCommand.self, RecutCommand.self,
+                    DataCheckCommand.self, EvaluationCommand.self, FileFormatsCommand.self, JoinChunksCommand.self,
+                    LearnCommand.self, LookupCommand.self, RecutCommand.self,
                 ]),
         ]
     )

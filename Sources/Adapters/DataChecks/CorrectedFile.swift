@@ -23,17 +23,17 @@ struct CorrectedFile {
         let texts = Dictionary(uniqueKeysWithValues: changes.map { ($0.cell.row, $0.text) })
         let format = try TableFormat(path: file)
         var options = TableOptions()
-        if format == .csv || format == .tsv { options.locatedColumns = [column] }
+        if format.isDelimited { options.locatedColumns = [column] }
         let table = try TableReader.read(file, options: options)
         guard let labels = table[column], texts.keys.allSatisfy({ $0 < table.rowCount }) else {
             throw DatasetError("unknown_column", file, "its labels are not in a column of their own; flatten the table")
         }
-        if [.csv, .tsv, .jsonl].contains(format) {
+        if format.isText {
             let bytes = [UInt8](try Data(contentsOf: URL(filePath: file)))
             let edits =
-                format == .jsonl
-                ? Self.edits(ofJSON: bytes, labels, texts)
-                : Self.edits(ofDelimited: bytes, labels, texts, separator: table.separator)
+                format.isDelimited
+                ? Self.edits(ofDelimited: bytes, labels, texts, separator: table.separator)
+                : Self.edits(ofJSON: bytes, labels, texts)
             if let edits {
                 try AtomicFile.write(Self.applying(edits, to: bytes), to: "\(folder)/\(name)")
                 return
@@ -42,8 +42,8 @@ struct CorrectedFile {
         isConverted = true
         let corrected = try Self.column(labels, with: texts, in: file)
         let columns = table.columns.map { $0.name == column ? corrected : $0 }
-        if format == .parquet || format == .arrow {
-            if format == .arrow { name += ".parquet" }
+        if format.storesClassNames {
+            if format != .parquet { name += ".parquet" }
             try Table(columns: columns).writeParquet(to: "\(folder)/\(name)", classLabels: table.classLabels)
         } else {
             if format != .csv { name += ".csv" }

@@ -103,7 +103,7 @@ struct DoubtedRows: Codable {
     }
 
     private static func classLabels(in file: String) throws -> ClassLabels? {
-        guard [.parquet, .arrow].contains(try TableFormat(path: file)) else { return nil }
+        guard try TableFormat(path: file).storesClassNames else { return nil }
         return try TableBatches(file).next()?.classLabels
     }
 }

@@ -19,12 +19,6 @@ struct SourceSniffer: Sendable {
     private let hasExplicitColumn: Bool
 
     private static let headLength = 4096
-    private static let mediaExtensions: Set<String> = [
-        "3gp", "aac", "ac3", "aif", "aiff", "amr", "ape", "au", "avi", "caf", "flac", "flv", "m4a", "m4b", "mka", "mkv",
-        "mov", "mp2", "mp3", "mp4", "mpeg", "mpg", "oga", "ogg", "ogv", "opus", "sph", "ts", "wav", "weba", "webm",
-        "wma",
-        "wmv",
-    ]
 
     init(_ input: ChunkInput, encoding: String? = nil, column: String? = nil) throws(ChunkingError) {
         head = try InputFile(path: input.path).first(Self.headLength)
@@ -63,9 +57,8 @@ struct SourceSniffer: Sendable {
     func textFormat(of input: ChunkInput) throws(ChunkingError) -> TextFormat? {
         let suffix = URL(fileURLWithPath: input.name).pathExtension.lowercased()
         let named = TextFormat(fileName: input.name)
-        let medium =
-            input.kind
-            ?? (Self.mediaExtensions.contains(suffix) ? .audio : named != nil && !suffix.isEmpty ? .text : nil)
+        let isNamedRecording = MediaFileType(fileExtension: suffix)?.mayHaveSound == true
+        let medium = input.kind ?? (isNamedRecording ? .audio : named != nil && !suffix.isEmpty ? .text : nil)
         if let kind = FileKind(path: path, name: name) { return try textFormat(of: input, kind, expected: medium) }
         let isText = looksLikeText || isWideText
         switch medium {
@@ -82,9 +75,10 @@ struct SourceSniffer: Sendable {
             return nil
         case nil where suffix.isEmpty: break
         case nil:
+            let tables = TableFormat.listedExtensions(of: TableFormat.allCases.filter(\.isText))
             throw ChunkingError(
                 .notText, path: input.name, "it contains text, but .\(suffix) is not a supported text format",
-                remedy: "use .txt, .md, .html, .docx, .epub, .pdf, .srt, .vtt, .csv, .tsv, .json or .jsonl, "
+                remedy: "use .txt, .md, .html, .docx, .epub, .pdf, .srt, .vtt or a table (\(tables)), "
                     + "or pass `\(option: .kind, "text")` to split it as plain text")
         }
         guard named == nil || named == .document(.plain) else { return named }

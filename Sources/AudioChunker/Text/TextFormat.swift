@@ -1,6 +1,7 @@
 import Documents
 import Foundation
 import QuorumCore
+import TableIO
 
 /// The format of a text source.
 enum TextFormat: Equatable, Sendable {
@@ -29,13 +30,15 @@ enum TextFormat: Equatable, Sendable {
 
     /// Infers the format from the file extension. Fails if the extension is unsupported.
     init?(fileName: String) {
+        if let table = TableFormat(uncompressedPath: fileName) {
+            guard table.isText else { return nil }
+            self = table.isDelimited ? .delimited : TableFormat.isJSONLines(fileName) ? .jsonLines : .json
+            return
+        }
         switch URL(fileURLWithPath: fileName).pathExtension.lowercased() {
         case "": self = .document(.plain)
         case "srt", "sbv": self = .subRip
         case "vtt": self = .webVTT
-        case "jsonl", "ndjson": self = .jsonLines
-        case "json": self = .json
-        case "csv", "tsv", "tab": self = .delimited
         default:
             guard let format = DocumentFormat(fileName: fileName) else { return nil }
             self = .document(format)

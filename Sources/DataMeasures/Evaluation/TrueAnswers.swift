@@ -91,7 +91,7 @@ struct TrueAnswers {
         self.question =
             question ?? implied[kind].map { QuestionSettings(kind: $0, seenIn: rows.lazy.compactMap(column.text)) }
         let file = split.files.first?.path ?? split.path ?? ""
-        let mayHaveNames = file.hasSuffix(".parquet") || file.hasSuffix(".arrow")
+        let mayHaveNames = (try? TableFormat(path: file))?.storesClassNames == true
         classNames = mayHaveNames ? try? TableBatches(file).next()?.classLabels : nil
     }
 

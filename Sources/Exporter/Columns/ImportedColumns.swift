@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import TableIO
 
 /// Collects the names and types of the columns that a version's items were imported with.
 struct ImportedColumns {
@@ -54,9 +55,9 @@ struct ImportedColumns {
 extension Source {
     /// Whether the importer read every cell as text. In other formats, a string of digits is meant to be a string.
     fileprivate var isUntypedTable: Bool {
-        filename.lowercased().split(separator: ".").dropFirst().contains {
-            ["csv", "tsv", "tab", "txt", "xlsx"].contains($0)
-        }
+        let fileExtension = TableFormat.extension(of: filename)
+        return TableFormat(fileExtension: fileExtension)?.storesCellsAsText
+            ?? TableFormat.textExtensions.contains(fileExtension)
     }
 }
 

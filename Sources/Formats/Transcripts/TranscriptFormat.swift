@@ -10,7 +10,6 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
     case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity, chat, trs, ass
 
     private static let startLength = 64 << 10
-    private static let tableExtensions = ["csv", "tsv", "tab", "xlsx", "xlsm", "jsonl", "ndjson", "parquet"]
 
     /// Returns nil if the file is no timed transcript, or cannot be read.
     ///
@@ -48,13 +47,19 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
             self = start.starts(with: "WEBVTT".utf8) ? .vtt : .srt
         } else if `extension` == "txt", AudacityLabels.recognises(start) {
             self = .audacity
-        } else if Self.tableExtensions.contains(`extension`) || `extension` == "txt" && start.contains(0x09),
+        } else if Self.mayBeTimedTable(`extension`) || `extension` == "txt" && start.contains(0x09),
             isTimedTable()
         {
             self = .whisperTable
         } else {
             return nil
         }
+    }
+
+    /// Whether a file with this extension can be a table of timed segments. The recognisers' readers judge `.json`.
+    private static func mayBeTimedTable(_ fileExtension: String) -> Bool {
+        TableFormat(fileExtension: fileExtension)?.mayBeTranscript == true
+            && !TableFormat.isJSONDocument("." + fileExtension)
     }
 
     /// Completes "read as".

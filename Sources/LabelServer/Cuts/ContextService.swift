@@ -1,12 +1,10 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import TableIO
 
 /// What comes before and after a task's chunk. It is the same for gold tasks, and says nothing about answers.
 struct ContextService: Sendable {
-    /// The rows of these files are unrelated to one another.
-    private static let tableExtensions = [".csv", ".tsv", ".json", ".jsonl", ".ndjson"]
-
     let store: LabelStore
 
     /// The chunk of the request's task, and the neighbours that this member may hear or read.
@@ -37,8 +35,9 @@ struct ContextService: Sendable {
         switch context.current.chunk.content {
         case .audio: return !context.isMediaErased
         case .text(let span):
-            let filename = context.source.filename.lowercased()
-            return context.isUpload && span.pair == nil && !tableExtensions.contains(where: filename.hasSuffix)
+            // The rows of a table are unrelated to one another.
+            let isTable = (try? TableFormat(path: context.source.filename)) != nil
+            return context.isUpload && span.pair == nil && !isTable
         }
     }
 }

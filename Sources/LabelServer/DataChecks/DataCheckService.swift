@@ -275,7 +275,8 @@ struct DataCheckService: Sendable {
         let isUsable: (DataCheck.File) -> Bool = { Self.isTable($0.name) || Self.isSettings($0.name) }
         let usable = members.filter(isUsable)
         guard !usable.isEmpty else {
-            throw DomainError(.invalid, "The archive has no table; pack CSV, JSON Lines, Parquet or Excel files.")
+            throw DomainError(
+                .invalid, "The archive has no table; pack files in one of these formats: \(TableFormat.listedTitles).")
         }
         var paths = usable.map { $0.name.split(separator: "/")[...] }
         while paths.allSatisfy({ $0.count > 1 && $0.first == paths[0].first }) { paths = paths.map { $0.dropFirst() } }

@@ -1,3 +1,4 @@
+import DatasetReader
 import Foundation
 import LabelServices
 import LabelStore
@@ -12,14 +13,9 @@ import TableIO
 /// Files are parsed by `quorum import` in a child process, because the Parquet reader is not hardened against untrusted
 /// input.
 struct ImportService: Sendable {
-    private static let extensions = [
-        "csv", "tsv", "tab", "txt", "jsonl", "ndjson", "json", "parquet", "pq", "parq", "arrow", "ipc", "feather",
-        "xlsx", "xlsm",
-    ]
+    private static let extensions = TableFormat.allCases.flatMap(\.extensions) + ["txt"]
     /// CoNLL files are also named after their split.
-    private static let tokenExtensions = [
-        "conll", "conllu", "conllup", "iob", "iob2", "bio", "train", "dev", "test", "testa", "testb",
-    ]
+    private static let tokenExtensions = CoNLLFile.fileExtensions.sorted() + ["train", "dev", "test", "testa", "testb"]
     private static let transcriptExtensions = [
         "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "cha", "trs", "ass", "ssa",
     ]
@@ -127,8 +123,8 @@ struct ImportService: Sendable {
         else {
             throw DomainError.invalid(
                 "filename",
-                "\"\(filename)\" is not a supported table; its extension must be .csv, .tsv, .json, .jsonl, "
-                    + ".parquet, .arrow or .xlsx.")
+                "\"\(filename)\" is not a supported table; its extension must be one of "
+                    + "\(TableFormat.listedExtensions()).")
         }
         return String(filename.lowercased()[start.lowerBound...].dropFirst())
     }

@@ -1,6 +1,7 @@
 internal import Foundation
 internal import MediaStorage
 internal import QuorumCore
+internal import TableIO
 
 /// Where an export should go. Creating a plan checks its settings without contacting anyone.
 package struct PublishPlan: Sendable {
@@ -33,8 +34,6 @@ package struct PublishPlan: Sendable {
 }
 
 extension PublishPlan.Output {
-    private static let compressedSuffixes = [".tgz", ".tar.gz", ".tar.bz2", ".tar.xz", ".tar.zst"]
-
     fileprivate init(_ out: String, environment: [String: String]) throws {
         func unsupported(_ what: String) -> PublishError {
             PublishError(
@@ -45,10 +44,8 @@ extension PublishPlan.Output {
             )
         }
         let name = out.lowercased()
-        guard !Self.compressedSuffixes.contains(where: { name.hasSuffix($0) }) else {
-            throw unsupported("compressed archives")
-        }
         let type = ArchiveType.allCases.first { name.hasSuffix("." + $0.rawValue) }
+        guard type != nil || Archive.fileExtension(of: name) == nil else { throw unsupported("compressed archives") }
         if name.hasPrefix("s3://") {
             guard type == nil else { throw unsupported("archives in S3") }
             self = .s3(try MediaSettings.s3Settings(out, option: "--out", environment: environment))

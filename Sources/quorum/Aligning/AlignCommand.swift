@@ -6,6 +6,7 @@ import DurableFiles
 import Foundation
 import ModelClient
 import QuorumCore
+import TableIO
 
 /// `quorum align`: gives each chunk of a recording its part of an untimed text.
 struct AlignCommand: AsyncParsableCommand {
@@ -65,7 +66,7 @@ struct AlignCommand: AsyncParsableCommand {
             throw ValidationError("Give either --transcript, or an ASR model with --model.")
         }
         if model.isSpecified, recording == nil { throw ValidationError("Give the recording after the text.") }
-        guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
+        guard TableFormat.isJSONLines(out) else {
             throw ValidationError("--out must be a file whose name ends in .jsonl, such as drafts.jsonl.")
         }
         if [text, recording, transcript].contains(where: { $0.map { InputFinder.isSameFile($0, out) } == true }) {

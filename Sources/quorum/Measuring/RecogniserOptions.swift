@@ -6,6 +6,7 @@ import DurableFiles
 import Foundation
 import ModelClient
 import QuorumCore
+import TableIO
 
 /// Options that give `labels.transcripts` a speech recogniser's output.
 struct RecogniserOptions: ParsableArguments {
@@ -41,7 +42,7 @@ struct RecogniserOptions: ParsableArguments {
 
     private func transcribe(_ input: Dataset, _ status: StatusLine) async throws {
         let server = recogniserEndpoint.map { ["--endpoint=" + $0] } ?? []
-        guard let recogniser, let heard, heard.hasSuffix(".jsonl"),
+        guard let recogniser, let heard, TableFormat.isJSONLines(heard),
             let model = try? ModelOptions.parse(server + ["--model=" + recogniser])
         else {
             throw CommandFailure(

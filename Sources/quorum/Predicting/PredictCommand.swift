@@ -5,6 +5,7 @@ import Foundation
 import LabelStore
 import ModelClient
 import QuorumCore
+import TableIO
 
 /// `quorum predict`: runs a model over files or a version, and writes predictions for `quorum import`.
 struct PredictCommand: AsyncParsableCommand {
@@ -89,7 +90,7 @@ struct PredictCommand: AsyncParsableCommand {
             guard !files.isEmpty else {
                 throw ValidationError("--captions needs recordings or folders, not a version.")
             }
-            if let out, out.isEmpty || CaptionFile.canWrite(out) || out.hasSuffix(".jsonl") {
+            if let out, out.isEmpty || CaptionFile.canWrite(out) || TableFormat.isJSONLines(out) {
                 throw ValidationError("With --captions, --out is a folder; leave out one of them.")
             }
             return
@@ -105,7 +106,7 @@ struct PredictCommand: AsyncParsableCommand {
             throw ValidationError(
                 "The limits of captions and --overwrite need --captions, or an --out that ends in .srt or .vtt.")
         }
-        guard out.hasSuffix(".jsonl") || out.hasSuffix(".ndjson") else {
+        guard TableFormat.isJSONLines(out) else {
             throw ValidationError(
                 "--out must be a file whose name ends in .jsonl, such as predictions.jsonl, or in .srt or .vtt.")
         }

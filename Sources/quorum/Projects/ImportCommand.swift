@@ -6,6 +6,7 @@ import Importer
 import LabelServices
 import LabelStore
 import QuorumCore
+import TableIO
 
 /// `quorum import`: imports items, predictions and answers into a project.
 struct ImportCommand: AsyncParsableCommand {
@@ -13,7 +14,7 @@ struct ImportCommand: AsyncParsableCommand {
         commandName: "import",
         abstract: "Import items, model predictions and existing answers into a project.",
         discussion: """
-            FILE is a table (CSV or other delimited text, JSON, Parquet, Arrow or Excel, optionally compressed), an \
+            FILE is a table (\(TableFormat.listedTitles) or other delimited text, optionally compressed), an \
             export from Label Studio, Prodigy, doccano, Argilla, Mechanical Turk or Toloka, spaCy's cats, tagged tokens \
             (CoNLL or lists), or a .txt file with one text a line.
 

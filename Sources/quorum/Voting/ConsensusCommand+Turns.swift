@@ -29,7 +29,7 @@ extension ConsensusCommand {
     }
 
     private func checkTurnOptions() throws {
-        if let table = inputs.first(where: { Self.tableExtensions.contains(TableFormat.extension(of: $0)) }) {
+        if let table = inputs.first(where: { (try? TableFormat(path: $0)) != nil }) {
             throw CommandFailure("usage", "\(table) is a table; give one table with all votes, or several RTTM files")
         }
         guard (2...QuorumPolicy.answerLimit).contains(inputs.count) else {

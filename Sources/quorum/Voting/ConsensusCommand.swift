@@ -3,6 +3,7 @@ import DataMeasures
 import DurableFiles
 import Foundation
 import QuorumCore
+import TableIO
 
 /// `quorum consensus`: aggregates several annotators' votes into one label per task.
 struct ConsensusCommand: ParsableCommand {
@@ -117,8 +118,6 @@ struct ConsensusCommand: ParsableCommand {
             valueName: "file"))
     var json: String?
 
-    static let tableExtensions = ["csv", "tsv", "jsonl", "ndjson", "json", "parquet", "arrow"]
-
     func run() throws {
         do {
             guard collar == nil || hasTurns && gold != nil else {
@@ -163,7 +162,7 @@ struct ConsensusCommand: ParsableCommand {
         }
         let format = URL(filePath: out).pathExtension.lowercased()
         let written = hasTurns ? "rttm" : "csv"
-        if format != written, (Self.tableExtensions + ["rttm"]).contains(format) {
+        if format != written, format == "rttm" || TableFormat(fileExtension: format) != nil {
             throw CommandFailure(
                 "usage", "--out: \(out) would contain \(written.uppercased()); use the extension .\(written)")
         }

@@ -7,10 +7,11 @@ from collections.abc import Mapping, Sequence, Sized
 from typing import Any
 
 from ._command import expand
+from ._extensions import ARCHIVES, COMPRESSIONS, TABLES, TEXTS
 from ._frames import adapter_for, column_name, default_adapter
 
 #: Strings with these endings are paths, even if no such file exists.
-_TABLE_ENDINGS = (".csv", ".tsv", ".json", ".jsonl", ".parquet", ".arrow", ".xlsx", ".tar", ".txt", ".gz", ".zst")
+_TABLE_ENDINGS = tuple(f".{extension}" for extension in TABLES + TEXTS + COMPRESSIONS + ARCHIVES)
 #: The columns that hold values which were passed for a role instead of a column's name.
 COLUMN_OF_ROLE = {"y": "y", "group": "group", "time": "time"}
 

@@ -1,6 +1,7 @@
 import { nullOn } from "../api.js";
 import { byId, element, renderIfChanged } from "../dom.js";
-import { formatDate } from "../i18n/format.js";
+import { TABLE_TITLES } from "../file-extensions.js";
+import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdictsOf } from "../report/checks.js";
 import { progressOf, reportSummary } from "../report/report-view.js";
@@ -88,7 +89,8 @@ export class CheckView {
       /** @param {File[]} files */
       const onFiles = (files) => (this.#uploads = this.#uploads.then(() => this.#upload(files)));
       const title = t(`check.drop.${purpose}`);
-      const zone = dropZone({ title, hint: t("check.drop-hint"), button: t("check.choose"), onFiles });
+      const hint = t("check.drop-hint", { formats: formatList(TABLE_TITLES, "disjunction") });
+      const zone = dropZone({ title, hint, button: t("check.choose"), onFiles });
       if (purpose === "more") zone.querySelector("button")?.classList.remove("primary");
       return [zone, element("p", { class: "hint", hidden: purpose === "more" }, t("check.privacy"))];
     });

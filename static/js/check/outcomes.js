@@ -1,6 +1,7 @@
 // What one can do with a checked data set: download it cleaned, or have people correct its doubted labels.
 
 import { element, flexRow, folded, saveFile, tightStack } from "../dom.js";
+import { FULL_EXTENSION } from "../file-patterns.js";
 import { pageURL } from "../frame/project-nav.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { progressOf } from "../report/report-view.js";
@@ -20,7 +21,6 @@ import { guessSplit } from "./file-names.js";
 const LOGS = new Map([["changes.csv", "check.cleaned.log"], ["changed-labels.csv", "check.cleaned.label-log"]]);
 const CHANGES = ["dropped", "moved", "relabeled"];
 const DOWNLOAD_GAP_MS = 500;
-const EXTENSION = /(\.[^.]+(\.(gz|zst|bz2|xz))?)?$/i;
 
 /**
  * The files to train on. Once labels have been corrected, they have those too.
@@ -192,7 +192,7 @@ function describeDoubts({ doubted_rows: rows, doubted_tasks: tasks }) {
 
 /** @type {(file: string, step: string) => string} */
 function savedName(file, step) {
-  return baseName(file).replace(EXTENSION, `-${step}$&`);
+  return baseName(file).replace(FULL_EXTENSION, `-${step}$&`);
 }
 
 /** @param {string} file */

@@ -1,5 +1,6 @@
 import { byId, element } from "../dom.js";
-import { formatBytes } from "../i18n/format.js";
+import { TABLE_TITLES } from "../file-extensions.js";
+import { formatBytes, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { tar } from "../ui/tar.js";
@@ -19,7 +20,8 @@ export class ModelChoice {
       for (const file of files) this.#add(this.#unusedName(file.name), formatBytes(file.size), true, file);
       this.#update();
     };
-    const texts = { title: t("evaluation.drop"), hint: t("evaluation.drop-hint"), button: t("evaluation.choose") };
+    const hint = t("evaluation.drop-hint", { formats: formatList(TABLE_TITLES, "disjunction") });
+    const texts = { title: t("evaluation.drop"), hint, button: t("evaluation.choose") };
     byId("files").append(dropZone({ ...texts, onFiles }));
     byId("models").addEventListener("change", () => this.#update());
     this.#update();

@@ -1,6 +1,7 @@
 // Proposes a project's settings from the files that it starts with.
 
 import { isOneReply, isPrompt } from "../builder/columns.js";
+import { FULL_EXTENSION } from "../file-patterns.js";
 import { TEAM } from "../projects/quorums.js";
 
 const MAX_NAME_LENGTH = 90;
@@ -24,7 +25,7 @@ const MAX_VOTES = 101;
  * @returns {Proposal}
  */
 export function propose({ sort, files, previews: [preview] }) {
-  const name = files[0].name.replace(/(\.tar)?\.\w+$/, "").slice(0, MAX_NAME_LENGTH);
+  const name = files[0].name.replace(FULL_EXTENSION, "").slice(0, MAX_NAME_LENGTH);
   const plain = { name, columns: {}, labels: [], labelColumn: "" };
   if (!preview) return { ...plain, kind: sort === "recording" ? "transcription" : "classification" };
   const { roles, values } = preview;

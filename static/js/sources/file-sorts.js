@@ -1,17 +1,22 @@
+import { ARCHIVES, COMPRESSIONS, CONLL, SHOWN_IMAGES, TABLES, TRANSCRIPT_TABLES } from "../file-extensions.js";
+import { endingIn } from "../file-patterns.js";
 import { pack } from "../ui/folders.js";
 
 /** @typedef {"table" | "archive" | "text" | "transcript" | "recording" | "other"} FileSort */
 
 /** @type {[FileSort, RegExp][]} */
 const SORTS = [
-  ["table", /\.(csv|tsv|tab|jsonl|ndjson|json|parquet|pq|parq|arrow|ipc|feather|xlsx|xlsm)$/i],
-  ["table", /\.(conll|conllup?|iob2?|bio|train|dev|test[ab]?)$/i],
-  ["archive", /\.(zip|tar|tgz|tbz2|txz|tar\.(gz|bz2|xz|zst))$/i],
+  ["table", endingIn(TABLES, { mayBeCompressed: true })],
+  ["table", endingIn([...CONLL, "train", "dev", "test", "testa", "testb"])],
+  ["archive", endingIn(ARCHIVES)],
   ["text", /\.(txt|text|md|markdown|x?html?|docx|epub|pdf)$/i],
   ["transcript", /\.(srt|vtt|sbv|textgrid|eaf|ctm|stm|rttm|cha|trs|ass|ssa)$/i],
-  ["other", /\.(doc|odt|rtf|pptx?|xls|ods|gz|7z|rar)$/i],
+  ["other", /\.(doc|odt|rtf|pptx?|xls|ods|7z|rar)$/i],
+  ["other", endingIn(COMPRESSIONS)],
   ["other", /\.(mobi|azw3?|kfx|fb2|lit|chm|djvu|o?xps|wp[ds]|hwpx?|pages|fodt|mht(ml)?)$/i],
 ];
+const TRANSCRIPT_TABLE = endingIn(TRANSCRIPT_TABLES);
+const SHOWN_IMAGE = endingIn(SHOWN_IMAGES);
 
 /**
  * What a file is, going by its name. There are many formats of recordings, so the server gets to try unknown ones.
@@ -35,12 +40,12 @@ export function toImport(files) {
   const recordings = files.filter((file) => sortOf(file) === "recording");
   const names = new Set(recordings.flatMap(({ name }) => [stem(name), name.toLowerCase()]));
   const isTranscript = (/** @type {File} */ { name }) =>
-    /\.(json|tsv|csv|xlsx)$/i.test(name) && (names.has(stem(name)) || names.has(stem(stem(name))));
+    TRANSCRIPT_TABLE.test(name) && (names.has(stem(name)) || names.has(stem(stem(name))));
   return files.filter((file) => sortOf(file) === "archive" || (sortOf(file) === "table" && !isTranscript(file)));
 }
 
 /** @type {(file: File) => boolean} whether a form can show it */
-export const isPicture = ({ name }) => /\.(png|jpe?g|webp)$/i.test(name);
+export const isPicture = ({ name }) => SHOWN_IMAGE.test(name);
 
 /**
  * Packs files that belong together.

@@ -1,4 +1,6 @@
 import { byId, element } from "../dom.js";
+import { TEXT_TABLES } from "../file-extensions.js";
+import { endingIn } from "../file-patterns.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { shownName, withShownName } from "../ui/folders.js";
@@ -12,7 +14,7 @@ import { importOutcome } from "./import-result.js";
 import { uploadEntries } from "./upload-form.js";
 
 /** The tables whose texts the server can also cut into passages. */
-const CUTTABLE = /\.(csv|tsv|jsonl)$/i;
+const CUTTABLE = endingIn(TEXT_TABLES);
 
 /** Imports a table in two steps: the server previews and keeps the file, then imports it with the chosen columns. */
 export class ImportForm {

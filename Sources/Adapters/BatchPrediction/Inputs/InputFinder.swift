@@ -19,9 +19,6 @@ enum PredictionInput: Sendable {
 /// Finds the inputs that paths stand for.
 package struct InputFinder {
     private static let textExtensions: Set<String> = ["txt", "text", "md", "markdown", "srt", "vtt", "sbv"]
-    private static let mediaExtensions = Recording.fileExtensions.union([
-        "3gp", "ac3", "ape", "avi", "flv", "m4b", "m4v", "mkv", "mov", "mp2", "mpeg", "mpg", "ogv", "ts", "weba", "wmv",
-    ])
 
     let kind: TaskKind
     let media: Set<MediaKind>
@@ -64,7 +61,7 @@ package struct InputFinder {
     /// The recordings in a folder, by their paths within it.
     static func recordings(in folder: String) throws -> [String] {
         try FolderListing(folder).files.filter {
-            mediaExtensions.contains(URL(filePath: $0).pathExtension.lowercased())
+            MediaFileType(path: $0)?.mayHaveSound == true
         }.sorted()
     }
 
@@ -113,7 +110,7 @@ package struct InputFinder {
         if url.lastPathComponent == ChunkManifest.chunksFile { return .chunks(parent(of: path)) }
         if (try? TableFormat(path: path)) != nil { return .table(path, rows: 0) }
         if textExtensions.contains(url.pathExtension.lowercased()) { return .file(path, .text) }
-        return mediaExtensions.contains(url.pathExtension.lowercased()) ? .file(path, .audio) : nil
+        return MediaFileType(path: path)?.mayHaveSound == true ? .file(path, .audio) : nil
     }
 
     /// Whether this or another run wrote the file.

@@ -25,10 +25,15 @@ enum CleanFormat: String {
     }
 
     private static func format(ofFile path: String) -> CleanFormat? {
-        let fileExtension = (path.split(separator: ".").last ?? "").lowercased()
         if CoNLLFile.isCoNLL(path) { return .conll }
-        if fileExtension == "tab" { return .tsv }
-        return CleanFormat(rawValue: fileExtension) ?? ((try? TableFormat(path: path)) == .jsonl ? .jsonl : nil)
+        let isCompressed = Compression(path: path) != nil
+        return switch try? TableFormat(path: path) {
+        case .csv: isCompressed ? nil : .csv
+        case .tsv: isCompressed ? nil : .tsv
+        case .jsonl: TableFormat.isJSONDocument(path) ? .json : .jsonl
+        case .parquet: .parquet
+        case .arrow, .excel, nil: nil
+        }
     }
 
     var title: String {

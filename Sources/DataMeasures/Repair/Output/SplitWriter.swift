@@ -163,7 +163,7 @@ struct SplitWriter {
     /// Commas remain in a column that is mostly text, and in a split whose files have different separators.
     private static func notesOnRemainingCommas(in splits: [Dataset.Split]) -> [String] {
         splits.flatMap { split -> [String] in
-            let hasCSVFile = split.files.contains { $0.path.lowercased().contains(".csv") }
+            let hasCSVFile = split.files.contains { (try? TableFormat(path: $0.path)) == .csv }
             let mayHaveSemicolons = split.table.separator.map { $0 == UInt8(ascii: ";") } ?? hasCSVFile
             guard mayHaveSemicolons else { return [] }
             return DecimalCommas.ambiguousColumns(in: split).map { name in

@@ -4,7 +4,7 @@ internal import TableIO
 enum DoccanoArchive {
     /// The rows of all files, with a column that names their annotators. Returns nil for any other file.
     static func table(_ path: String, options: TableOptions) throws(TableError) -> Table? {
-        guard path.lowercased().hasSuffix(".zip"), let members = try? TableReader.tables(inZip: path), members.count > 1
+        guard Compression(path: path) == .zip, let members = try? TableReader.tables(inZip: path), members.count > 1
         else { return nil }
         var tables: [Table] = []
         for member in members {

@@ -22,7 +22,7 @@ package enum AudioManifest {
             return haveRecordings && (isLJSpeech(fullPath) || csvHeader(fullPath).contains(where: isPathColumn))
         case "metadata.jsonl", "chunks.jsonl": return haveRecordings && jsonKeys(fullPath).contains(where: isPathColumn)
         default:
-            return name.contains("manifest") && (name.hasSuffix(".json") || name.hasSuffix(".jsonl"))
+            return name.contains("manifest") && TableFormat(uncompressedPath: name) == .jsonl
                 && jsonKeys(fullPath).contains(where: isPathColumn)
         }
     }

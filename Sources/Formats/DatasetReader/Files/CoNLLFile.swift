@@ -4,7 +4,9 @@ package import TableIO
 
 /// Reads CoNLL files: a token with its tags on each line, and an empty line after each sentence.
 package enum CoNLLFile {
-    static let fileExtensions: Set = ["conll", "conll03", "conll2003", "conllu", "conllup", "iob", "iob2", "bio"]
+    package static let fileExtensions: Set = [
+        "conll", "conll03", "conll2003", "conllu", "conllup", "iob", "iob2", "bio",
+    ]
     private static let examinedBytes = 1 << 15
     private static let tagPrefixes = ["B-", "I-", "E-", "S-", "L-", "U-", "M-"]
     /// Noun and verb phrases, by which a field of chunks is told from one of entities.
@@ -39,11 +41,10 @@ package enum CoNLLFile {
     package static func isCoNLL(_ path: String) -> Bool {
         if hasExtension(path) { return true }
         var status = stat()
+        let format = try? TableFormat(path: path)
         // These say least about their content, so only entity tags count.
-        let needsTags =
-            TableFormat.extension(of: path) == "csv"
-            || (try? TableFormat(path: path)) == nil && !FileRole.hasKnownExtension(path)
-        guard needsTags || TableFormat.isPlainText(path) || TableFormat.extension(of: path) == "tsv",
+        let needsTags = format == .csv || format == nil && !FileRole.hasKnownExtension(path)
+        guard needsTags || TableFormat.isPlainText(path) || format == .tsv,
             stat(path, &status) == 0,
             status.st_mode & S_IFMT == S_IFREG,
             let start = try? TableReader.readStart(path, length: examinedBytes, encoding: nil)

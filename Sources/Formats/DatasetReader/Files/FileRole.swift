@@ -27,10 +27,9 @@ enum FileRole {
         "tokenizer.json",
     ]
     private static let figureFolders: Set<Substring> = ["assets", "doc", "docs", "fig", "figs", "figures", "plots"]
-    private static let containerExtensions: Set<String> = [
-        "gz", "tgz", "bz2", "xz", "zst", "lz4", "zip", "7z", "xls", "orc", "avro", "h5", "hdf5", "npy", "npz", "pkl",
-        "sqlite", "db",
-    ]
+    private static let containerExtensions = Set(
+        Compression.allExtensions + Archive.fileExtensions
+            + ["lz4", "7z", "xls", "orc", "avro", "h5", "hdf5", "npy", "npz", "pkl", "sqlite", "db"])
     /// A smaller file of no known format is a note, or a list of labels.
     private static let minBytes = 1024
 
@@ -41,7 +40,7 @@ enum FileRole {
         let path = folder + "/" + file
         if MediaPath.isMedia(file) {
             self = components.dropLast().contains(where: Self.figureFolders.contains) ? .other : .media
-        } else if Self.metadataFiles.contains(name) || name.hasSuffix(".json") && Self.isQuorumOutput(path) {
+        } else if Self.metadataFiles.contains(name) || TableFormat.isJSONDocument(name) && Self.isQuorumOutput(path) {
             self = .other
         } else if DataFile.Format(path: file) != nil {
             let isSubmission = name.contains("submission") && !name.contains("submissions")

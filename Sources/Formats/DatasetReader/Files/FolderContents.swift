@@ -127,7 +127,7 @@ package struct FolderContents {
     /// A `.json` file could be anything, so it counts only if its path names a split or a fold.
     private static func isTable(_ file: String) -> Bool {
         DataFile.Format(path: file) != nil
-            && (!file.lowercased().hasSuffix(".json") || SplitName.of(file) != nil || Folds.name(in: file) != nil)
+            && (!TableFormat.isJSONDocument(file) || SplitName.of(file) != nil || Folds.name(in: file) != nil)
     }
 
     /// The files that have no extension of a table, but are named like a split or a fold of one.

@@ -1,9 +1,7 @@
+internal import TableIO
+
 /// Recognises the paths and URLs of recordings, videos and pictures.
 package enum MediaPath {
-    private static let decodedExtensions: Set = ["bmp", "gif", "jpeg", "jpg", "png", "tif", "tiff", "webp"]
-    private static let pictureExtensions = decodedExtensions.union(["avif", "dcm", "heic", "nii", "pgm", "ppm", "svg"])
-    private static let fileExtensions = Recording.fileExtensions.union(pictureExtensions)
-        .union(["avi", "mkv", "mov", "mpeg", "mpg"])
     private static let columnNames = Set(
         ["audio", "clip", "image", "img", "photo", "picture", "recording", "video"].flatMap { medium in
             ["", "_file", "_name", "_path", "_url"].map { medium + $0 }
@@ -12,13 +10,13 @@ package enum MediaPath {
     /// Whether a column's name says that it refers to media, even if its cells have no extension.
     package static func isMediaColumn(_ name: String) -> Bool { columnNames.contains(ColumnName.snakeCased(name)) }
 
-    package static func isMedia(_ location: String) -> Bool { fileExtensions.contains(fileExtension(location)) }
+    package static func isMedia(_ location: String) -> Bool { type(at: location)?.isCertain == true }
 
-    package static func isPicture(_ location: String) -> Bool { pictureExtensions.contains(fileExtension(location)) }
+    package static func isPicture(_ location: String) -> Bool { type(at: location)?.isImage == true }
 
     /// Whether a file is named as a medium that the picture checks do not decode.
     package static func isUndecodedMedia(_ path: String) -> Bool {
-        isMedia(path) && (path.hasSuffix(".gz") || !decodedExtensions.contains(fileExtension(path)))
+        isMedia(path) && MediaFileType(path: withoutQuery(path)) != .image
     }
 
     /// Whether a column's name says that its pictures annotate others.
@@ -28,9 +26,11 @@ package enum MediaPath {
         }
     }
 
-    private static func fileExtension(_ location: String) -> String {
-        var path = location.prefix { $0 != "?" }
-        if path.hasSuffix(".gz") { path.removeLast(3) }
-        return path.lastIndex(of: ".").map { path[path.index(after: $0)...].lowercased() } ?? ""
+    private static func type(at location: String) -> MediaFileType? {
+        MediaFileType(ignoringCompressionOf: withoutQuery(location))
+    }
+
+    private static func withoutQuery(_ location: String) -> String {
+        location.utf8.firstIndex(of: UInt8(ascii: "?")).map { String(Substring(location.utf8[..<$0])) } ?? location
     }
 }

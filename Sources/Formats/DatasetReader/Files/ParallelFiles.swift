@@ -11,20 +11,21 @@ enum ParallelFiles {
     ]
     /// Any other extension of two or three letters is taken for a language, since there are too many to list.
     private static let programExtensions: Set = [
-        "py", "sh", "md", "js", "ts", "rs", "rb", "go", "cc", "so", "db", "pb", "xz",
+        "py", "sh", "md", "js", "ts", "rs", "rb", "go", "cc", "so", "db", "pb",
     ]
 
     /// The column that a file may be, judging by the last word of its name that is not `txt` or a split.
     static func column(of path: String) -> String? {
-        guard DataFile.Format(path: path) == nil else { return nil }
-        let words = (path.split(separator: "/").last ?? "").lowercased().split { !$0.isLetter }.map(String.init)
-        guard let word = words.last(where: { !["txt", "gz"].contains($0) && !SplitWords.ordered.contains($0) }) else {
+        guard DataFile.Format(path: path) == nil, Archive.fileExtension(of: path) == nil else { return nil }
+        let uncompressed = Compression.removingSuffix(from: path)
+        let words = (uncompressed.split(separator: "/").last ?? "").lowercased().split { !$0.isLetter }.map(String.init)
+        guard let word = words.last(where: { $0 != "txt" && !SplitWords.ordered.contains($0) }) else {
             return nil
         }
         let isCode =
             (word.count == 2 && !programExtensions.contains(word)
                 || word.count == 3 && !FileRole.hasKnownExtension(path))
-            && ["", ".gz"].contains { path.hasSuffix(".\(word)\($0)") }
+            && uncompressed.hasSuffix(".\(word)")
         return columns[word] ?? (PartNames.languages.contains(word) || isCode ? word : nil)
     }
 

@@ -1,3 +1,5 @@
+internal import TableIO
+
 /// The location of a recording's bytes.
 public enum Recording: Sendable, Hashable {
     case file(String)
@@ -5,15 +7,6 @@ public enum Recording: Sendable, Hashable {
     case section(of: String, Range<Int>)
     case bytes([UInt8])
 
-    /// The file extensions of recordings.
-    package static let fileExtensions: Set<String> = [
-        "wav", "flac", "mp3", "ogg", "oga", "opus", "m4a", "mp4", "aac", "webm", "mka", "aiff", "aif", "caf", "wma",
-        "sph",
-        "amr", "au", "sph",
-    ]
-
-    package static func isRecording(_ path: String) -> Bool {
-        guard let dot = path.lastIndex(of: "."), !path[dot...].contains("/") else { return false }
-        return fileExtensions.contains(path[path.index(after: dot)...].lowercased())
-    }
+    /// Whether a file is named like a recording.
+    package static func isRecording(_ path: String) -> Bool { MediaFileType(path: path) == .recording }
 }

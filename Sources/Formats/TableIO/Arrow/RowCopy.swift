@@ -57,7 +57,7 @@ package enum RowCopy {
         switch try? TableFormat(path: path) {
         case .parquet: true
         case .arrow: false
-        default: nil
+        case .csv, .tsv, .jsonl, .excel, nil: nil
         }
     }
 

@@ -53,7 +53,8 @@ package enum Archive {
     }
 
     private static let maxNameBytes = 1024
-    package static let fileExtensions = ["zip", "tar", "tgz", "tbz2", "txz", "tar.gz", "tar.bz2", "tar.xz", "tar.zst"]
+    package static let fileExtensions =
+        Compression.zip.extensions + ["tar", "tgz", "tbz2", "txz"] + Compression.streamExtensions.map { "tar." + $0 }
 
     /// The extension, such as `tar.gz`, if a file is named like an archive.
     package static func fileExtension(of name: String) -> String? {

@@ -1,5 +1,5 @@
-/// A compression format, detected from a file's magic bytes.
-enum Compression: CaseIterable {
+/// A compression format, detected from a file's magic bytes or suggested by its name.
+package enum Compression: CaseIterable, Sendable {
     case gzip
     case zstandard
     case bzip2
@@ -21,8 +21,29 @@ enum Compression: CaseIterable {
         }
     }
 
-    /// Compression suffixes, as in `train.csv.gz`.
-    static let extensions: Set<String> = ["gz", "gzip", "zst", "zstd", "bz2", "xz", "zip"]
+    /// The suffixes of the format, as in `train.csv.gz`.
+    package var extensions: [String] {
+        switch self {
+        case .gzip: ["gz", "gzip"]
+        case .zstandard: ["zst", "zstd"]
+        case .bzip2: ["bz2"]
+        case .xz: ["xz"]
+        case .zip: ["zip"]
+        }
+    }
+
+    /// Whether the format can hold several files, whatever the name before its suffix says.
+    package var isArchive: Bool {
+        switch self {
+        case .zip: true
+        case .gzip, .zstandard, .bzip2, .xz: false
+        }
+    }
+
+    /// The suffixes of all formats.
+    package static let allExtensions = allCases.flatMap(\.extensions)
+    /// The suffixes of the formats that hold exactly one file.
+    package static let streamExtensions = allCases.filter { !$0.isArchive }.flatMap(\.extensions)
 
     /// The length of the longest signature.
     static let signatureLength = 7
@@ -32,5 +53,18 @@ enum Compression: CaseIterable {
             return nil
         }
         self = found
+    }
+
+    /// Infers the format from the end of a file's name. Fails if the name has no compression suffix.
+    package init?(path: String) {
+        let suffix = path.lastExtension
+        guard let found = Self.allCases.first(where: { $0.extensions.contains(suffix) }) else { return nil }
+        self = found
+    }
+
+    /// Removes a compression suffix such as `.gz`, if there is one.
+    package static func removingSuffix(from path: String) -> String {
+        guard allExtensions.contains(path.lastExtension), let dot = path.lastIndex(of: ".") else { return path }
+        return String(path[..<dot])
     }
 }

@@ -36,7 +36,7 @@ enum Unpacking {
             case let compression?:
                 found = Unpacked(
                     source: PeekableSource(try compression.decompressing(found.source, of: path)),
-                    name: withoutCompression(found.name), file: nil, notes: found.notes)
+                    name: Compression.removingSuffix(from: found.name), file: nil, notes: found.notes)
             }
         }
         throw tooManyLayers(path)
@@ -56,14 +56,6 @@ enum Unpacking {
 
     private static func tooManyLayers(_ path: String) -> TableError {
         TableError(.malformed, path, "it has more than \(maxLayers) layers of compression; unpack it first")
-    }
-
-    /// Removes a compression suffix such as `.gz`, if there is one.
-    static func withoutCompression(_ path: String) -> String {
-        guard let dot = path.lastIndex(of: "."),
-            Compression.extensions.contains(path[path.index(after: dot)...].lowercased())
-        else { return path }
-        return String(path[..<dot])
     }
 
     /// The members of a zip archive that are named like tables.

@@ -59,7 +59,7 @@ final class JSONLinesSource: TableSource {
     ///
     /// A single line counts only if the extension says so, since it could also be a document that contains a table.
     static func isFormat(of start: UnsafeBufferPointer<UInt8>, name: String) -> Bool {
-        let hasLinesExtension = ["jsonl", "ndjson"].contains(TableFormat.extension(of: name))
+        let hasLinesExtension = TableFormat.isJSONLines(Compression.removingSuffix(from: name))
         let text = UnsafeBufferPointer(rebasing: start.dropFirst(start.starts(with: TextSniffer.byteOrderMark) ? 3 : 0))
         guard let first = text.firstIndex(where: { $0 > .space }), text[first] == UInt8(ascii: "{") else {
             return false

@@ -18,9 +18,6 @@ package struct WebDatasetReader {
     private static let textExtensions: Set<String> = [
         "txt", "text", "transcript", "caption", "cls", "cls2", "index", "lang", "id",
     ]
-    private static let audioExtensions: Set<String> = [
-        "flac", "wav", "mp3", "ogg", "opus", "m4a", "aac", "webm", "mp4", "aiff", "wma", "amr", "sph",
-    ]
 
     /// An incremental hash function for binary members.
     package struct Digest {
@@ -119,7 +116,7 @@ package struct WebDatasetReader {
             let digest = digest()
             try archive.forEachChunk(member.range, digest.update)
             sample?.append(fileExtension + ".digest", text: digest.finish())
-            guard Self.audioExtensions.contains(fileExtension) else { return }
+            guard MediaFileType(fileExtension: fileExtension) == .recording else { return }
             guard !archive.isCopy else {
                 throw TableError(
                     .malformed, path, "recordings cannot be read from a compressed archive; unpack it to a .tar first"

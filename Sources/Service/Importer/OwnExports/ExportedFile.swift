@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Foundation
 internal import QuorumCore
+internal import TableIO
 
 /// A table of exported texts, and the split that it holds.
 struct ExportedFile {
@@ -42,7 +43,7 @@ struct ExportedFile {
 
     /// Whether it is the copy for spreadsheets, which has a byte order mark and escapes what looks like a formula.
     var escapesFormulas: Bool {
-        path.lowercased().hasSuffix(".csv")
+        TableFormat(uncompressedPath: path) == .csv
             && (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 3)) == Data("\u{FEFF}".utf8)
     }
 }

@@ -19,7 +19,7 @@ extension ImportFormat {
 }
 
 extension ImportInput {
-    var isPlainText: Bool { ["txt", "text"].contains(fileExtension) }
+    var isPlainText: Bool { TableFormat.textExtensions.contains(fileExtension) }
 
     /// The format of a table in a file whose name only says that it is text.
     ///

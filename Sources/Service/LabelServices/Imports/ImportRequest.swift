@@ -38,12 +38,12 @@ package struct ImportRequest: Sendable {
         "id", "task", "text", "audio", "a", "b", "group", "label", "annotator", "at", "prediction", "score", "scores",
         "model", "task_number",
     ]
-    private static let formats = [
-        "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
-        "squad",
-        "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "audacity",
-        "chat", "trs", "ass", "csv", "tsv", "jsonl", "untimed-text",
-    ]
+    private static let formats: [String] =
+        [
+            "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
+            "squad", "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
+            "audacity", "chat", "trs", "ass",
+        ] + TableFormat.allCases.filter(\.isText).map(\.rawValue) + ["untimed-text"]
     private static let maxLength = 255
     /// These are stored with the file or its predictions.
     private static let maxNameLength = 200

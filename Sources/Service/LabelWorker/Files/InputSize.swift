@@ -1,8 +1,8 @@
 import DatasetReader
+import TableIO
 
 /// What the sizes of a command's files tell about the memory that it will need.
 package struct InputSize: Sendable {
-    private static let plainExtensions: Set<String> = ["csv", "tsv", "json", "jsonl", "ndjson", "npy"]
     /// Generous multiples of a file's size. One-digit numbers expand most, and compression has hardly any bound.
     private static let maxExpansion = (plain: 30, other: 1000)
 
@@ -22,7 +22,7 @@ package struct InputSize: Sendable {
                 upperBound = nil
                 continue
             }
-            let isPlain = Self.plainExtensions.contains(path.split(separator: ".").last?.lowercased() ?? "")
+            let isPlain = TableFormat(uncompressedPath: path)?.isText ?? path.lowercased().hasSuffix(".npy")
             if isPlain { plainBytes += bytes }
             upperBound? += bytes * (isPlain ? Self.maxExpansion.plain : Self.maxExpansion.other)
         }

@@ -146,7 +146,7 @@ extension String {
     /// A file name's extension with its dot, such as `.csv` or `.csv.gz`; empty if it has none.
     fileprivate var fileExtension: String {
         let parts = split(separator: ".").dropFirst()
-        let isCompressed = ["gz", "bz2", "xz", "zst"].contains(parts.last?.lowercased())
+        let isCompressed = FileExtensions.compressions.contains(parts.last?.lowercased() ?? "")
         return parts.suffix(isCompressed ? 2 : 1).filter { $0.count <= 7 }.map { ".\($0)" }.joined()
     }
 }

@@ -18,9 +18,9 @@ package struct DoccanoLayout: ExportLayout {
 
     /// The annotator whom a file is named after, if any.
     package static func annotator(ofFile path: String) -> String? {
-        var name = path.split(separator: "/").last ?? ""
-        for suffix in [".gz", ".jsonl", ".json", ".csv"] where name.hasSuffix(suffix) { name.removeLast(suffix.count) }
-        return ["", "all", "unknown"].contains(name) ? nil : String(name)
+        var name = Compression.removingSuffix(from: String(path.split(separator: "/").last ?? ""))
+        if TableFormat(uncompressedPath: name) != nil, let dot = name.lastIndex(of: ".") { name = String(name[..<dot]) }
+        return ["", "all", "unknown"].contains(name) ? nil : name
     }
 
     /// Plain label lists are too common to count; the user must specify the format.

@@ -6,7 +6,8 @@ internal import TableIO
 extension CorpusReader {
     private typealias Row = (line: Int, cells: [String])
 
-    private static let listExtensions = ["csv", "tsv", "txt", "list", "data", ""]
+    private static let listExtensions =
+        TableFormat.allCases.filter(\.isDelimited).flatMap(\.extensions) + ["txt", "list", "data", ""]
     private static let featureExtensions = ["npy", "npz", "pt"]
     private static let maxListColumns = 20
 

@@ -168,7 +168,7 @@ extension CorpusReader {
 
     /// Common Voice does not quote, so that a table reader could only guess what a quote at the start of a sentence is.
     private func readCommonVoice(_ member: String) throws -> Bool {
-        guard MemberPath.fileExtension(of: set.path(of: member)) == "tsv",
+        guard TableFormat(uncompressedPath: set.path(of: member)) == .tsv,
             ImportInput(set.path(of: member), options: settings.tables).start.hasPrefix("client_id\tpath\t")
         else { return false }
         use(member, as: .commonVoice)

@@ -11,14 +11,11 @@ package struct Companion: Sendable {
 
 /// How a companion is imported. The values are those of `quorum import`.
 package struct CompanionOptions: Sendable, Equatable {
-    private static let archiveExtensions = [
-        "zip", "tar", "tgz", "tbz2", "txz", "tar.gz", "tar.bz2", "tar.xz", "tar.zst",
-    ]
-    private static let recordingExtensions = [
-        "cha", "trs", "ass", "ssa", "xlsx",
-        "json", "jsonl", "tsv", "csv", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
-        "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "epub", "pdf",
-    ]
+    private static let recordingExtensions =
+        FileExtensions.transcriptTables + [
+            "cha", "trs", "ass", "ssa", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
+            "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "epub", "pdf",
+        ]
 
     package var subject: String?
     package var cut: String?
@@ -33,7 +30,7 @@ package struct CompanionOptions: Sendable, Equatable {
     }
 
     package static func isArchive(_ filename: String) -> Bool {
-        archiveExtensions.contains(where: filename.hasExtension)
+        FileExtensions.archives.contains(where: filename.hasExtension)
     }
 
     /// The options with their defaults, or nil if the file is no companion.

@@ -1,9 +1,6 @@
 /// A path or URL as another tool wrote it, and the file names that it can stand for.
 package struct FileLocation: Sendable {
-    private static let mediaExtensions: Set<Substring> = [
-        "3gp", "aac", "aif", "aiff", "amr", "au", "avi", "caf", "flac", "m4a", "m4b", "m4v", "mka", "mkv", "mov", "mp2",
-        "mp3", "mp4", "mpeg", "mpg", "oga", "ogg", "opus", "sph", "w64", "wav", "webm", "wma", "wmv", "wv",
-    ]
+    private static let mediaExtensions = Set(FileExtensions.withSound.map { $0[...] })
     /// What tools and people append to a recording's name to name its transcript. Anything else, such as the `_2` of
     /// `talk_2.srt`, may well be part of another recording's name.
     private static let suffixes: Set<Substring> = [
@@ -95,7 +92,8 @@ package struct FileLocation: Sendable {
     /// Reads `en`, `eng`, `pt_BR`, `zh-Hans` and YouTube's `en-orig`.
     private static func languageCode(_ text: Substring) -> String? {
         let parts = text.split { $0 == "-" || $0 == "_" }
-        guard let first = parts.first, parts.count <= 2, !mediaExtensions.contains(text),
+        // `ts` is the code of Tsonga as well as the extension of a video.
+        guard let first = parts.first, parts.count <= 2, !mediaExtensions.contains(text) || text == "ts",
             first.allSatisfy({ $0.isASCII && $0.isLowercase }),
             let code = first.count == 2 ? String(first) : longLanguageCodes[first]
         else { return nil }
