@@ -28,7 +28,9 @@ package func buildApplication(
         settings, store: store, controllers: controllers, metrics: metrics, isTracing: spans != nil)
     return Application(
         responder: TusMethodOverride(next: router.buildResponder()),
-        server: .http1(configuration: .init(idleTimeout: .seconds(settings.idleSeconds))),
+        server: .http1(
+            configuration: .init(
+                additionalChannelHandlers: [ClientCloseHandler()], idleTimeout: .seconds(settings.idleSeconds))),
         configuration: ApplicationConfiguration(address: .hostname(settings.host, port: settings.port)),
         services: work.services + [feed],
         onServerRunning: { channel in onRunning(channel.localAddress?.port ?? settings.port) },

@@ -27,7 +27,7 @@ struct FeedController: Controller {
             response: .raw("text/event-stream", headers: [.cacheControl: "no-store", .accelBuffering: "no"])
         ) { request, context in
             let limit = try request[limit]
-            let signals = try feed.subscribe(to: context.project, by: context.user.id)
+            let signals = try feed.subscribe(to: context.project, by: context.user.id, over: context.connection)
             let position = FeedPosition(lastEventID: request.headers[.lastEventID])
             return ResponseBody { [translations = Translations.current] writer in
                 try await writer.write(ByteBuffer(string: "retry: \(reconnectMilliseconds)\n\n"))

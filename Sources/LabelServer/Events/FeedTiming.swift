@@ -4,7 +4,7 @@ struct FeedTiming: Sendable {
     var pollInterval = Duration.seconds(1)
     /// How often a subscriber's access is checked again.
     var accessCheckInterval = Duration.seconds(5)
-    /// The maximum time between writes. A dead connection is only detected by writing to it.
+    /// The maximum time between writes. A connection that breaks without being closed is only detected by a write.
     var heartbeatInterval = Duration.seconds(15)
     var maxStreamDuration = Duration.seconds(900)
 

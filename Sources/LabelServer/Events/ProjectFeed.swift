@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import Logging
+import NIOCore
 import QuorumCore
 import ServiceLifecycle
 import Synchronization
@@ -47,8 +48,11 @@ final class ProjectFeed: Service {
 
     /// Returns a stream that signals after each change, and at every access check. Releasing it unsubscribes.
     ///
+    /// - Parameter connection: The stream ends, and frees its place, as soon as the client closes this connection.
     /// - Throws: `DomainError` if there are too many subscribers.
-    func subscribe(to project: ProjectID, by user: UserID) throws -> AsyncStream<Void> {
+    func subscribe(to project: ProjectID, by user: UserID, over connection: (any Channel)? = nil) throws -> AsyncStream<
+        Void
+    > {
         let (stream, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let id: Int? = state.withLock { state in
             guard state.subscriberCount < Self.maxSubscribers,
@@ -67,6 +71,7 @@ final class ProjectFeed: Service {
         }
         continuation.onTermination = { _ in self.unsubscribe(id, of: project, by: user) }
         continuation.yield()
+        if let connection { ClientCloseHandler.onClose(of: connection) { continuation.finish() } }
         pollTrigger.yield()
         return stream
     }

@@ -12,10 +12,12 @@ package struct BaseRequestContext: RequestContext {
     var remoteAddress: String
     /// The caller, once `Authorizer` has accepted the request.
     var principal: Principal?
+    let connection: any Channel
 
     package init(source: ApplicationRequestContextSource) {
         coreContext = CoreRequestContextStorage(source: source)
         remoteAddress = source.channel.remoteAddress?.ipAddress ?? "local"
+        connection = source.channel
     }
 }
 
@@ -42,6 +44,7 @@ struct MemberContext: ChildRequestContext {
     let project: ProjectID
     /// The caller's role in the project. Admins count as owners.
     let role: ProjectRole
+    let connection: any Channel
 
     var user: User { principal.user }
 
@@ -53,6 +56,7 @@ struct MemberContext: ChildRequestContext {
         self.principal = principal
         project = membership.project
         role = membership.role
+        connection = context.connection
     }
 }
 

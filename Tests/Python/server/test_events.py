@@ -216,3 +216,11 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
         return page.get_by_role("link", name="Settled 1").is_visible()
 
     wait_for(shows_the_answer, "the page to refresh")
+
+
+def test_closed_event_streams_do_not_count_towards_the_limit(site):
+    project = site.create_project("Quiet")["id"]
+    # A user may have 20 streams. Nothing changes in the project, so no failed write shows that a client has gone.
+    for _ in range(50):
+        with Listener(site.lead, project) as listener:
+            assert {listener.next()["event"], listener.next()["event"]} == {"jobs", "progress"}
