@@ -94,7 +94,7 @@ struct DelimitedTests {
                 "line 2 (row 1): the quote opened on line 2 is never closed; close it"
             ),
             (
-                "\"a\",\"b\"\n1,\"x\"y\n", .malformed, 1,
+                "\"a\",\"b\"\n1,\"x\n2,\"y\"\n", .malformed, 1,
                 "line 2 (row 1): text follows the closing quote; double any quote inside a field"
             ),
             (

@@ -114,6 +114,10 @@ struct DataComparison {
         let retyped = symptoms { column in
             let now = column.now
             let before = column.before
+            if before.type == "text", now.type != "text", now.hasColumnMarkers, earlier.lacksColumnMarkers {
+                let cause = "whose release did not know its marker of missing values; write a new baseline"
+                return ("type", .warn, "is text in the baseline, \(cause)", .whole)
+            }
             if ![nil, now.type, RecordedColumn.emptyType].contains(before.type), now.type != RecordedColumn.emptyType {
                 return ("type", .fail, "had the type \(before.type!), and has \(now.type) now", .whole)
             }

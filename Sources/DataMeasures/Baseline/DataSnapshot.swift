@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import TableIO
 internal import TableScans
 
 /// The tallies of a dataset's splits, from which a baseline is written and with which an earlier one is compared.
@@ -16,6 +17,8 @@ struct DataSnapshot: Equatable, Sendable {
         /// The rows that repeat an earlier value. Nil if they were not counted, or if the column cannot be a key.
         let repeats: Int?
         let digests: [UInt8]
+        /// Whether the reader has found a missing-value marker that `needsColumn` among the numbers or dates.
+        let hasColumnMarkers: Bool
 
         /// The first and the last day from 1970, unless they say something about a person.
         var days: ClosedRange<Int>? {
@@ -69,8 +72,10 @@ struct DataSnapshot: Equatable, Sendable {
                     threads: threads)
             }
         }
+        let marked = data.parts.reduce("snapshot.markers") { $0.splits.map(\.namesWithColumnMarkers) }
         let effects = data.settings.checks?.contains(ColumnDrift().id) ?? true ? try data.designEffects() : nil
         let profiles = data.settings.checks?.contains(ColumnStatistics().id) ?? true ? try data.profiles() : nil
+        let markedNames = try marked.get()
         splits = zip(data.splits.indices, try pass.get()).map { index, tally in
             let split = data.splits[index]
             let columns = split.columnNames.enumerated().map { [table = tally] place, name in
@@ -83,8 +88,9 @@ struct DataSnapshot: Equatable, Sendable {
                     name: name, tally: tally, isIdentifying: data.isIdentifying(name, tally),
                     isTime: data.timeColumns.contains(name) || [.date, .timestamp].contains(tally.kinds.type),
                     designEffect: effects?[index][name] ?? 1,
-                    repeats: profile.map { split.rowCount - $0.missing - $0.distinct }, digests: table.digests(of: name)
-                )
+                    repeats: profile.map { split.rowCount - $0.missing - $0.distinct },
+                    digests: table.digests(of: name),
+                    hasColumnMarkers: markedNames[index].contains(name))
             }
             return Split(name: split.name, rows: split.rowCount, columns: columns, samples: tally.samples)
         }
@@ -94,6 +100,19 @@ struct DataSnapshot: Equatable, Sendable {
             [label, transcript].compactMap(\.self) + data.schema.targetColumns + data.schema.target.map(\.source)
         )
         .sorted()
+    }
+}
+
+extension Dataset.Split {
+    /// The columns in which the reader has made a null of a missing-value marker that `needsColumn`.
+    fileprivate var namesWithColumnMarkers: Set<String> {
+        Set(
+            originals.keys.filter { name in
+                guard case .utf8(let text) = originals[name]!.storage, let read = table[name] else { return false }
+                return text.withCells { cells in
+                    read.validity.indices.contains { read.isNull($0) && MissingMarker(cells[$0])?.needsColumn == true }
+                }
+            })
     }
 }
 

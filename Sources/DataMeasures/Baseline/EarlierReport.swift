@@ -17,6 +17,8 @@ struct EarlierReport {
     let checks: [Check]
     let splits: [RecordedSplit]
     let targets: [String]?
+    /// Whether the release that wrote the report read a column as text if it had a marker that `needsColumn`.
+    let lacksColumnMarkers: Bool
 
     /// Stands for a subset that the earlier report lacks.
     static let absent = EarlierReport(checks: [], splits: [], targets: nil)
@@ -90,6 +92,8 @@ extension EarlierReport {
                 findings: findings)
         }
         targets = root["snapshot"]?["targets"]?.arrayValue?.compactMap(\.stringValue)
+        let release = (root["quorum_version"]?.stringValue ?? "").split(separator: ".").compactMap { Int($0) }
+        lacksColumnMarkers = release.lexicographicallyPrecedes([1, 3])
         let statistics = checks.first { $0.id == "stats.columns" }?.values
         let splits =
             root["snapshot"]?["splits"]?.arrayValue?.map { RecordedSplit($0) }

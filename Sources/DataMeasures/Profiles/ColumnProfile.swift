@@ -60,7 +60,7 @@ struct ColumnProfile: Sendable {
         case .binary: return .binary
         case .int64, .float64: return .number
         case .utf8:
-            if values.areBooleans { return .boolean }
+            if form.areBooleans { return .boolean }
             if form.areDates { return .date }
             // Categories are few (or at most 5 % of the cells), average at most 64 bytes, and repeat.
             let hasFewValues = values.distinct <= maxCategories || values.distinct * 20 <= values.rows

@@ -11,6 +11,8 @@ public struct TableOptions: Hashable, Sendable {
     public var sheet: String?
     /// The file name used to detect the format, if it differs from the path.
     public var name: String?
+    /// The name by which the user knows the file, for notes that name it. Nil if that is the path.
+    package var displayName: String?
     /// The file to read from a zip archive that holds several.
     package var member: String?
     /// Whether rows of a delimited file may have too few or too many cells. Missing cells are null; extra cells are

@@ -3,6 +3,7 @@ internal import Crypto
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import TableIO
 
 /// Converts raw field values to the parts of an item, with all validation that needs no database.
 struct ItemFields {
@@ -159,7 +160,7 @@ struct ItemFields {
 
     /// Returns nil for a missing-value marker such as `NaN`.
     private func score(_ text: String, _ row: Int) throws(ImportError) -> Double? {
-        if MissingMarkers.contains(text) { return nil }
+        if MissingMarker.matches(text: text) { return nil }
         // A score is at most 1, so a comma must be a decimal separator.
         guard let score = Double(text.replacing(",", with: ".")), (0...1).contains(score) else {
             throw error(row, settings.columns.score, "\"\(text)\" is not a score; give a number from 0 to 1")

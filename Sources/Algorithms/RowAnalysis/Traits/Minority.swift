@@ -21,21 +21,20 @@ package struct Minority {
     let cells: [Int]
 
     package static let minCells = 100
-    private static let placeholders: Set = [
-        "nan", "none", "null", "nil", "undefined", "n/a", "#n/a", "<na>", "#name?", "#error!", "#value!", "#ref!",
-        "[deleted]", "[removed]", "[object object]",
-    ]
 
     /// The minorities of one of the columns, the largest first.
-    package static func all(in index: Int, of columns: [TraitColumn]) -> [Minority] {
+    ///
+    /// - Parameter isPlaceholder: Whether a text stands for a missing one.
+    package static func all(in index: Int, of columns: [TraitColumn], isPlaceholder: ([UInt8]) -> Bool) -> [Minority] {
         let column = columns[index]
         guard column.kind == .prose, column.filledCount >= minCells else { return [] }
         let sizes = max(15, column.filledCount / 200)...column.filledCount / 5
         let others = columns.indices.filter { $0 != index }.map { columns[$0] }
         // A text that is all of an example repeats as a duplicate, which is another check's finding.
         let hasOtherProse = others.contains { $0.kind == .prose }
+        let minRepeats = hasOtherProse ? sizes.lowerBound : max(15, column.filledCount / 50)
         let candidates =
-            values(in: column, (hasOtherProse ? sizes.lowerBound : max(15, column.filledCount / 50))...sizes.upperBound)
+            values(in: column, minRepeats...sizes.upperBound, isPlaceholder)
             + ends(in: column, sizes)
             + [loops(in: column), ownWords(in: column)].compactMap(\.self).filter { sizes.contains($0.cells.count) }
         var taken: Set<Int> = []
@@ -58,10 +57,12 @@ package struct Minority {
     }
 
     /// A placeholder needs fewer cells, and can be in any share of them.
-    private static func values(in column: TraitColumn, _ sizes: ClosedRange<Int>) -> [Minority] {
+    private static func values(in column: TraitColumn, _ sizes: ClosedRange<Int>, _ isPlaceholder: ([UInt8]) -> Bool)
+        -> [Minority]
+    {
         column.index.entries(within: max(3, column.count / 500)...).compactMap { trait, cells in
             guard case .equals(let text) = trait else { return nil }
-            if text.count < 16, placeholders.contains(String(decoding: text, as: UTF8.self).lowercased()) {
+            if isPlaceholder(text) {
                 return Minority(mark: .placeholder(text), cells: cells)
             }
             // Where texts recur by design, as the passages of questions do, one more that recurs is not odd.

@@ -80,7 +80,9 @@ struct CellCounts: Mergeable {
     var nullSpellings: [(spelling: String, rows: Int)] {
         var spellings = missingSpellings.map { (spelling: $0.key, rows: $0.value) }
         // Among words, a common "None" is a category, such as a house without a garage.
-        if 2 * numbers < present { spellings.removeAll { $0.spelling.lowercased() == "none" && 5 * $0.rows > rows } }
+        if 2 * numbers < present {
+            spellings.removeAll { MissingMarker(text: $0.spelling)?.mayBeCategory == true && 5 * $0.rows > rows }
+        }
         if rows > filled { spellings.append(("(null)", rows - filled)) }
         guard isText, spellings.count > 1 else { return [] }
         return spellings.sorted { ($1.rows, $0.spelling) < ($0.rows, $1.spelling) }

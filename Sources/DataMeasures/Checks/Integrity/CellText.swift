@@ -2,38 +2,18 @@ internal import CoreAlgorithms
 internal import DatasetReader
 internal import TableIO
 
-extension String {
-    var trimmedASCII: Substring {
-        let isBlank: (Character) -> Bool = { $0 == " " || $0 == "\t" || $0 == "\n" || $0 == "\r\n" }
-        guard let end = lastIndex(where: { !isBlank($0) }) else { return "" }
-        return self[...end].drop(while: isBlank)
-    }
-}
-
 /// Tests on the raw bytes of a cell.
 enum CellText {
-    private static let missingSpellings: Set<String> = [
-        "", "na", "n/a", "n.a.", "#n/a", "<na>", "null", "(null)", "none", "nil", "nan", "-nan", "-", "--", "?",
-        "missing",
-    ]
-    /// For each byte, whether one of those starts with it in either case.
-    private static let missingInitials = (0...UInt8.max).map { byte in
-        missingSpellings.contains { $0.utf8.first == byte || $0.uppercased().utf8.first == byte }
+    /// Returns the missing-value marker that a cell has between any blanks and line breaks.
+    static func marker(_ cell: UnsafeRawBufferPointer) -> MissingMarker? {
+        func isBlank(_ byte: UInt8) -> Bool { byte == .space || byte == .tab || byte.endsLine }
+        var text = cell.drop(while: isBlank)
+        while text.last.map(isBlank) == true { text.removeLast() }
+        return MissingMarker(UnsafeRawBufferPointer(rebasing: text))
     }
 
-    /// Returns whether the cell is a text that stands for a missing value.
-    static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
-        // No spelling of a missing value ends with a digit.
-        guard let last = cell.last, !last.isASCIIDigit else { return cell.isEmpty }
-        // Skip decoding if the cell is longer than any spelling of a missing value.
-        var remaining = 8
-        for byte in cell where byte > 0x20 {
-            remaining -= 1
-            if remaining < 0 { return false }
-        }
-        guard cell.first(where: { $0 > 0x20 }).map({ missingInitials[Int($0)] }) ?? true else { return false }
-        return missingSpellings.contains(String(decoding: cell, as: UTF8.self).trimmedASCII.lowercased())
-    }
+    /// Returns whether the cell stands for a missing value in any column.
+    static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool { marker(cell)?.certainty == .certain }
 
     /// Returns whether the cell has ASCII punctuation and otherwise only spaces, and is no empty list or object.
     static func isPunctuation(_ cell: UnsafeRawBufferPointer) -> Bool {

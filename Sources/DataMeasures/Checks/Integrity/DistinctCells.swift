@@ -38,12 +38,24 @@ struct DistinctCells: Sendable {
         for (cells, rows) in zip(typed, codes?.codes ?? []) where isTyped && cells.count(of: .integer, .real) > 0 {
             for row in rows.indices where cells.kinds[row].isNumber { isNumber[Int(rows[row])] = true }
         }
+        var plausibleMarkers: Set<Int32> = []
         codes?.forEachValue { code, cell in
-            isMissing[code] = CellText.isMissing(cell)
+            switch CellText.marker(cell)?.certainty {
+            case .certain: isMissing[code] = true
+            case .amongNumbers: plausibleMarkers.insert(Int32(code))
+            case nil: break
+            }
             if !isTyped { isNumber[code] = NumberParser.isNumber(cell) }
             isPunctuation[code] = CellText.isPunctuation(cell)
             isGarbled[code] = CellText.isGarbled(cell)
             lengths[code] = CellText.scalarCount(cell)
+        }
+        // The reader has decided whether a marker such as `unknown` is missing in this column.
+        for (split, rows) in zip(splits, codes?.codes ?? []) where !plausibleMarkers.isEmpty {
+            guard let read = split.table[name], !read.validity.isEmpty else { continue }
+            for row in rows.indices where read.isNull(row) && plausibleMarkers.contains(rows[row]) {
+                isMissing[Int(rows[row])] = true
+            }
         }
         self.counts = counts
         self.isMissing = isMissing

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import RowAnalysis
+internal import TableIO
 
 /// `integrity.minority`: finds texts that share a mark which the rest of their column lacks, in inputs, targets and
 /// each turn of a chat. A sample shows the mark (`Minority`), and then all rows are searched for it.
@@ -24,7 +25,9 @@ struct OddMinorities: InMemoryCheck {
         let symptoms = samples.flatMap { sample in
             swaps(in: sample, data).map { [$0] }
                 ?? sample.sources.indices.filter { sample.sources[$0].isUsed }.flatMap { column in
-                    Minority.all(in: column, of: sample.columns).prefix(Self.maxMarksPerColumn).map {
+                    Minority.all(in: column, of: sample.columns, isPlaceholder: Self.isPlaceholder).prefix(
+                        Self.maxMarksPerColumn
+                    ).map {
                         symptom($0, sample.sources[column], sample, data)
                     }
                 }
@@ -35,6 +38,11 @@ struct OddMinorities: InMemoryCheck {
         measurement.columns = symptoms.flatMap(\.columns)
         if symptoms.allSatisfy({ $0.kind == "repeated" }) { measurement.possibleCauses = [DamagedTexts().id] }
         return .measured(measurement)
+    }
+
+    /// Returns whether a text is a missing-value marker. Blank texts are another check's finding.
+    private static func isPlaceholder(_ text: [UInt8]) -> Bool {
+        text.withUnsafeBytes(CellText.marker).map { $0.certainty == .certain && !$0.spelling.isEmpty } ?? false
     }
 
     private func symptom(

@@ -21,6 +21,8 @@ final class RecordCopy {
         for split in input.splits {
             guard !split.files.isEmpty, !split.files.contains(where: \.isEdited), !SQuADFile.wasFlattened(split.table)
             else { return nil }
+            // A stray quote can change how the quoting of a smaller file is detected.
+            guard !split.table.notes.contains(where: \.reportsStrayQuotes) else { return nil }
             // Folder names such as `label=cat` add columns that no file has.
             let stored = Set(split.files.flatMap { $0.records?.columns ?? [] })
             guard stored.isEmpty ? !split.files[0].path.contains("=") : stored.count >= split.columnNames.count

@@ -56,7 +56,8 @@ struct ObservedColumn {
         self.name = name
         self.isObserved = isObserved
 
-        let measured = present.isEmpty ? nil : Self.measurements(texts)
+        let sample = Column(name: name, strings: texts)
+        let measured = present.isEmpty ? nil : Self.measurements(sample)
         if present.count == texts.count,
             let identifier = Self.identifier(name, in: dataset, cells: present, scale: measured?.scale)
         {
@@ -68,7 +69,7 @@ struct ObservedColumn {
             let isListed = !scale.isTime && distinct <= Self.maxListedNumbers && 2 * distinct <= finite.count
             kind = isListed ? .listedNumbers(scale) : .measurements(scale)
             numbers = isListed ? [] : values
-        } else if !present.isEmpty, present.allSatisfy({ ["true", "false"].contains($0.lowercased()) }) {
+        } else if !present.isEmpty, sample.hasOnly(where: { $0 == .boolean }) {
             (kind, cells, numbers) = (.boolean, texts.map { $0?.lowercased() }, [])
         } else {
             let kind = Self.kind(ofStrings: present, name: name, roles: dataset.roles)
@@ -102,16 +103,15 @@ struct ObservedColumn {
     }
 
     /// The cells as numbers or times, if they all are. Missing cells and infinities are NaN.
-    private static func measurements(_ cells: [String?]) -> (scale: Scale, values: [Double])? {
-        let column = Column(name: "", strings: cells)
+    private static func measurements(_ column: Column) -> (scale: Scale, values: [Double])? {
         if let numbers = column.asNumbers() {
             let values = numbers.map { Scale.float.range.contains($0) ? $0 : .nan }
             let areIntegers =
                 column.wholeNumbers != nil && values.allSatisfy { $0.isNaN || Scale.integer.range.contains($0) }
             return (areIntegers ? .integer : .float, values)
         }
-        guard case .dateTimes(let times) = ColumnTimes(column) else { return nil }
-        let seconds = times.map { Scale.timestamp.range.contains($0) ? $0.rounded(.down) : .nan }
+        guard column.hasOnly(where: \.isTime) else { return nil }
+        let seconds = column.typed.reals.map { Scale.timestamp.range.contains($0) ? $0.rounded(.down) : .nan }
         let areDates = seconds.allSatisfy { $0.isNaN || $0.truncatingRemainder(dividingBy: Scale.secondsPerDay) == 0 }
         return areDates ? (.date, seconds.map { $0 / Scale.secondsPerDay }) : (.timestamp, seconds)
     }

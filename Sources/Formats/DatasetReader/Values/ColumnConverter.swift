@@ -1,3 +1,5 @@
+internal import TableIO
+
 /// Decides how to convert one column across all splits, using conventions inferred from the whole dataset.
 struct ColumnConverter: Sendable {
     typealias Decision = (conversion: Conversion, notes: [String])
@@ -29,7 +31,7 @@ struct ColumnConverter: Sendable {
     ) rethrows -> Decision {
         let evidence = column.evidence
         if let declared = declared[evidence.name], !evidence.anyIsNumeric,
-            declared.isText || declared.values.contains(where: MissingMarkers.contains)
+            declared.isText || declared.values.contains(where: MissingMarker.matches(text:))
         {
             return (keptAsText(evidence), [])
         }
@@ -86,7 +88,7 @@ struct ColumnConverter: Sendable {
         let rewritten = try rewrite(rewriting)
         guard rewritten.failures == 0 else { return (keptAsText(evidence), []) }
         // Plain numbers can stay text, unless equal values could then differ, as `3` and `3.0` do.
-        let hasVariantForms = PlainNumbers(rewritten.plain)?.hasVariantForms ?? true
+        let hasVariantForms = NumberSpellings(rewritten.plain)?.hasVariantForms ?? true
         let texts: [StorageType?] = evidence.types.map { $0 == .utf8 ? .utf8 : nil }
         guard let types = hasVariantForms || evidence.anyIsNumeric ? numericTypes(evidence, rewritten.numbers) : texts
         else { return (keptAsText(evidence), []) }

@@ -39,7 +39,7 @@ struct ColumnSample: Mergeable {
             }
             text.withCells { cells in
                 for row in part.rows(in: .evenlySpaced(Self.size))
-                where !part.column.isNull(row) && !MissingMarkers.contains(cells[row]) {
+                where !part.column.isNull(row) && !MissingMarker.matches(cells[row]) {
                     add(cells[row])
                 }
             }

@@ -54,7 +54,7 @@ final class ColumnValues: @unchecked Sendable {
 
     private static func scans(_ cells: Cells) -> ValueEvidence.Scans {
         ValueEvidence.Scans(
-            plain: LazySummary { PlainNumbers.Scan(cells.column) },
+            plain: LazySummary { NumberSpellings.Scan(cells.column) },
             numbers: LazySummary { NumberColumn.Summary(cells.numbers) },
             points: LazySummary { DecimalSeparators.points(in: cells.column) },
             range: LazySummary { cells.range },

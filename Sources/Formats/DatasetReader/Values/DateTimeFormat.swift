@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import TableIO
 
 /// The shortest ISO 8601 format that represents a set of values exactly: `2024-05-31` if all are at midnight,
 /// `2024-05-31 10:30` if none has seconds.

@@ -70,7 +70,7 @@ struct DateValues {
             values.append(.dateTime(text.dateTime))
             summary.spellings.insert(text.spelling)
             summary.format.add(text.dateTime)
-        } else if MissingMarkers.contains(cell) {
+        } else if MissingMarker.matches(cell) {
             values.append(.missing)
             summary.missingMarkers.insert(Array(cell))
         } else if let date = LocalisedDate(cell) {

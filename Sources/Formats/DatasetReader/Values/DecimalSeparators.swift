@@ -14,7 +14,7 @@ enum DecimalSeparators {
             guard let part, case .utf8(let text) = part.column.storage else { return }
             text.withCells { cells in
                 for row in part.rows(in: .evenlySpaced(Self.size)) where areNumbers {
-                    guard !part.column.isNull(row), !MissingMarkers.contains(cells[row]) else { continue }
+                    guard !part.column.isNull(row), !MissingMarker.matches(cells[row]) else { continue }
                     if let number = LocalisedNumber(cells[row]) { evidence.add(number) } else { areNumbers = false }
                 }
             }

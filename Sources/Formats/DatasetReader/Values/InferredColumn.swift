@@ -1,7 +1,7 @@
 /// The inferred type of a text column.
 enum InferredType: Sendable {
     case unchanged
-    case plainNumbers(PlainNumbers)
+    case plainNumbers(NumberSpellings)
     /// Formatted numbers, with the evidence per table and up to two frequent words that mark missing values.
     case numbers(evidence: [NumberFormat.Evidence], missing: Set<String>)
     case dates(DateColumns)
@@ -30,7 +30,7 @@ struct InferredColumn: Sendable {
             if let days = dates(), days.areSerialDays { return (.dates(days), days.missingMarkers) }
             fallthrough
         case .plainNumbers:
-            if let plain = PlainNumbers(details.tables.map(\.plain)) { return (.plainNumbers(plain), []) }
+            if let plain = NumberSpellings(details.tables.map(\.plain)) { return (.plainNumbers(plain), []) }
             fallthrough
         case .localisedNumbers, .mostlyNumbers: return details.numeric.value.result(values: details.distinct)
         case .dates:

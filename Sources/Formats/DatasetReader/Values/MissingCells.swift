@@ -2,9 +2,6 @@ internal import TableIO
 
 /// Marks text cells as null if they are empty or match a missing-value marker found in the dataset's numeric columns.
 struct MissingCells: Codable {
-    /// In a text column, these are legitimate values.
-    private static let meaningfulWords: Set<String> = ["none", "unknown", "missing", "nil"]
-
     private let words: Set<[UInt8]>
     private let maxLength: Int
     /// CSV cannot distinguish an empty string from a null.
@@ -12,9 +9,7 @@ struct MissingCells: Codable {
 
     /// - Parameter words: the markers found in numeric and date columns.
     init(words: Set<[UInt8]>, emptyIsMissing: Bool) {
-        self.words = words.filter {
-            !$0.isEmpty && !Self.meaningfulWords.contains(String(decoding: $0, as: UTF8.self).lowercased())
-        }
+        self.words = words.filter { !$0.isEmpty && $0.withUnsafeBytes { MissingMarker($0)?.spreadsToText == true } }
         maxLength = self.words.map(\.count).max() ?? 0
         self.emptyIsMissing = emptyIsMissing
     }

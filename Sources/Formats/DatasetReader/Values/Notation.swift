@@ -1,3 +1,5 @@
+internal import TableIO
+
 /// How a number or a date is written, as far as a parser would need to be told: `12 mm` differs from `12`, and
 /// `31/01/2026` from `2026-01-31`.
 package enum Notation {

@@ -15,7 +15,7 @@ extension NumberFormat {
             for row in 0..<text.count {
                 let cell = cells[row]
                 let isMissing =
-                    column.isNull(row) || MissingMarkers.contains(cell)
+                    column.isNull(row) || MissingMarker.matches(cell)
                     || !missing.isEmpty && missing.contains(String(decoding: cell, as: UTF8.self))
                 validity.append(!isMissing)
                 if isMissing {

@@ -74,7 +74,7 @@ struct NumericColumnScan: Mergeable {
     /// - Returns: whether the cell is a number or missing.
     private mutating func addNumber(_ cell: UnsafeRawBufferPointer, table: Int) -> Bool {
         rows += 1
-        if MissingMarkers.contains(cell) {
+        if MissingMarker.matches(cell) {
             missing += 1
             missingMarkers.insert(Array(cell))
             return true
@@ -118,7 +118,7 @@ struct NumericColumnScan: Mergeable {
             return values.count { wordCounts[$0.text] == nil } >= Self.minDistinct
         }
         // The standard markers, such as `NA`, which are returned even if this column is not converted.
-        let standardMarkers = missingMarkers.filter { $0.withUnsafeBytes(NumberParser.isMissing) }
+        let standardMarkers = missingMarkers.filter { $0.withUnsafeBytes { TypedCell($0).kind == .marker } }
         if let first, !(wordsResembleMissingMarkers && haveManyNumbers()) {
             let isReported =
                 nonNumbers * 20 <= rows
@@ -126,14 +126,15 @@ struct NumericColumnScan: Mergeable {
             return (isReported ? .mostlyNumbers(first: first.text, count: nonNumbers) : .unchanged, [])
         }
         guard numbers > missing, units.count < 2 else { return (.unchanged, numbers > 0 ? standardMarkers : []) }
-        if let marker = dashMarker { return (.mostlyNumbers(first: marker, count: missing), []) }
+        if let marker = dashMarker { return (.numbers(evidence: evidence, missing: [marker]), []) }
         return (.numbers(evidence: evidence, missing: Set(wordCounts.keys)), missingMarkers)
     }
 
     /// The marker, if dashes such as `--` are the only exception among plain numbers. Other tools read such a column as
     /// text, so the report points it out.
     private var dashMarker: String? {
-        guard areAllPlain, missingMarkers.count == 1, let word = missingMarkers.first, word.count > 1,
+        guard areAllPlain, wordCounts.isEmpty, missingMarkers.count == 1, let word = missingMarkers.first,
+            word.count > 1,
             word.allSatisfy({ $0 == UInt8(ascii: "-") })
         else { return nil }
         return String(decoding: word, as: UTF8.self)

@@ -1,3 +1,5 @@
+internal import TableIO
+
 /// A numeric encoding of time: spreadsheet serial days (45000 is 15 March 2023), or Unix time in seconds, milliseconds,
 /// microseconds or nanoseconds.
 enum NumericTime: Equatable, Codable {

@@ -1,3 +1,5 @@
+internal import TableIO
+
 /// Parses ISO 8601 cells that include a date.
 package enum TimeParser {
     /// Returns seconds since the Unix epoch, or nil if the cell is not a date.

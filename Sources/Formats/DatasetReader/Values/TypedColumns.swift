@@ -30,7 +30,7 @@ package enum TypedColumns {
         let written = Column(name: name, storage: original.storage, validity: original.validity)
         guard case .utf8(let text) = written.storage else { return written }
         return text.withCells { cells in
-            let isFilled = (0..<text.count).map { !written.isNull($0) && !MissingMarkers.contains(cells[$0]) }
+            let isFilled = (0..<text.count).map { !written.isNull($0) && !MissingMarker.matches(cells[$0]) }
             let filled = isFilled.indices.filter { isFilled[$0] }
             guard !filled.isEmpty else { return written }
             if filled.allSatisfy({ BooleanCells.value(of: cells[$0]) != nil }) {

@@ -5,7 +5,7 @@ internal import TableIO
 struct ValueEvidence: Mergeable, Sendable {
     /// The results of reading every cell of one table as a number or a date.
     struct Scans: Mergeable, Sendable {
-        var plain: LazySummary<PlainNumbers.Scan>
+        var plain: LazySummary<NumberSpellings.Scan>
         var numbers: LazySummary<NumberColumn.Summary>
         /// How points are used in plain numbers.
         var points: LazySummary<NumberFormat.Evidence>
@@ -64,7 +64,7 @@ struct ValueEvidence: Mergeable, Sendable {
 struct RewrittenEvidence: Mergeable {
     /// The number of parts with a cell that is not a number in the format.
     var failures = 0
-    var plain: [LazySummary<PlainNumbers.Scan>] = []
+    var plain: [LazySummary<NumberSpellings.Scan>] = []
     var numbers: [LazySummary<NumberColumn.Summary>] = []
 
     mutating func merge(_ other: RewrittenEvidence) {

@@ -2,10 +2,12 @@
 package struct DelimitedDialect: Equatable, Sendable {
     package enum Quoting: Sendable {
         /// RFC 4180: quoted cells may contain separators and line breaks, and an embedded quote is doubled.
+        ///
+        /// Text after a closing quote continues the cell, and the reader notes that.
         case doubled
         /// An embedded quote is `\"`, as written by MySQL and R.
         case escaped
-        /// Like `doubled`, but a cell with text after its closing quote is kept verbatim.
+        /// Like `doubled`, but a cell with text after its closing quote keeps its quotes, and gets no note.
         case lenient
         /// Quotes have no special meaning.
         case literal

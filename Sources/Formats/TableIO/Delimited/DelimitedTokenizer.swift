@@ -18,6 +18,8 @@ struct DelimitedTokenizer {
 
     private(set) var table: RowBuilder
     private(set) var dialect: DelimitedDialect
+    /// For notes, which a report lists by split.
+    private let fileName: String
     private var scanner: CellScanner
     private var simpleRows: SimpleRows?
     private var state = State.cellStart
@@ -33,6 +35,7 @@ struct DelimitedTokenizer {
     private var lastMark = 0
     /// Whether the current cell is quoted.
     private var isQuoted = false
+    private var strayQuotes = StrayQuotes()
     /// The bitwise OR of the cell's bytes, used to skip UTF-8 validation for ASCII.
     private var seen: UInt64 = 0
 
@@ -42,6 +45,7 @@ struct DelimitedTokenizer {
         options: TableOptions = TableOptions()
     ) {
         table = RowBuilder(path: path, layout, options)
+        fileName = options.displayName ?? path
         self.offset = offset
         self.dialect = dialect
         scanner = CellScanner(dialect)
@@ -114,13 +118,9 @@ struct DelimitedTokenizer {
                     state = .quoted
                 } else if byte == dialect.separator || byte.endsLine {
                     try endCell(before: byte, at: lastMark)
-                } else if dialect.quoting == .lenient {
-                    table.quoteCell(openingQuote..<lastMark)
-                    state = .unquoted
+                } else if dialect.quoting == .lenient || !dialect.isPadded || byte != .space {
+                    continueAfterStrayQuote(at: offset + position)
                     continue
-                } else if !dialect.isPadded || byte != .space {
-                    throw table.error(
-                        .malformed, "text follows the closing quote; double any quote inside a field", rowLine)
                 }
                 position += 1
             case .escape:
@@ -152,7 +152,7 @@ struct DelimitedTokenizer {
         case .unquoted: try endCell(before: .lineFeed, at: offset)
         case .quoteInQuoted: try endCell(before: .lineFeed, at: lastMark)
         }
-        return try table.finish()
+        return try table.finish() + strayQuoteNotes
     }
 
     /// - Returns: Whether there were any.
@@ -178,9 +178,40 @@ struct DelimitedTokenizer {
         try table.endCell(isNull: !isQuoted, at: end, isASCII: seen & CellScanner.highBits == 0, line: rowLine)
         state = .cellStart
         if byte == dialect.separator { return }
+        if strayQuotes.isInCurrentRow { try endRowWithStrayQuote() }
         try table.endRow(isQuoted: isQuoted, line: rowLine, lastLine: line)
         line += 1
         rowLine = line
         skipsLineFeed = byte == .carriageReturn
+    }
+
+    // MARK: - Stray quotes
+
+    /// Reads the rest of the cell as unquoted text, as pandas does. `position` is the offset of that text.
+    private mutating func continueAfterStrayQuote(at position: Int) {
+        strayQuotes.add(line: line, enclosedSeparators: table.separatorsInMultilineCell(dialect.separator))
+        if dialect.quoting == .lenient {
+            table.quoteCell(openingQuote..<lastMark)
+        } else {
+            // The spaces after the quote were skipped as padding.
+            [UInt8](repeating: .space, count: position - lastMark - 1).withUnsafeBufferPointer {
+                if !$0.isEmpty { table.append($0, at: lastMark + 1) }
+            }
+        }
+        state = .unquoted
+    }
+
+    /// Refuses a row that its stray quote has made too long, or has joined with other rows.
+    private mutating func endRowWithStrayQuote() throws(TableError) {
+        strayQuotes.endRow(cells: table.cell, of: table.width, line: rowLine)
+        guard dialect.quoting != .lenient, table.hasExtraCell || strayQuotes.swallowingLine != nil else { return }
+        throw table.error(.malformed, "text follows the closing quote; double any quote inside a field", rowLine)
+    }
+
+    /// With lenient quoting, the cells keep their quotes, so only the loss of rows needs a note.
+    private var strayQuoteNotes: [TableNote] {
+        if let line = strayQuotes.swallowingLine { return [.swallowedRows(line: line, file: fileName)] }
+        guard strayQuotes.rows > 0, dialect.quoting != .lenient else { return [] }
+        return [.strayQuotes(strayQuotes.rows, firstLine: strayQuotes.firstLine, file: fileName)]
     }
 }

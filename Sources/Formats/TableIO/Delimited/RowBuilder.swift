@@ -18,7 +18,7 @@ struct RowBuilder {
     /// The number of finished cells in the current row.
     private(set) var cell = 0
     /// Whether the current row has a non-blank cell beyond the last column.
-    private var hasExtraCell = false
+    private(set) var hasExtraCell = false
     /// The number of rows with extra cells.
     private var longRows = 0
     private var shortRows = ShortRows()
@@ -45,7 +45,18 @@ struct RowBuilder {
         for index in columns.indices { columns[index].reserve(factor) }
     }
 
+    /// The number of cells in a whole row.
+    var width: Int { columns.count }
+
     // MARK: - Cells
+
+    /// Counts a separator in the current cell. Returns nil if the cell has no line break.
+    mutating func separatorsInMultilineCell(_ separator: UInt8) -> Int? {
+        // The text of a cell beyond the last column is not kept.
+        guard cell < columns.count else { return nil }
+        let text = columns[cell].openCell
+        return text.contains(where: \.endsLine) ? text.count { $0 == separator } : nil
+    }
 
     /// - Parameter offset: the offset of `bytes` in the text.
     mutating func append(_ bytes: UnsafeBufferPointer<UInt8>, at offset: Int) {

@@ -20,6 +20,8 @@ struct TextColumnBuilder {
         mutating get { isUTF8(bytes.span.extracting(offsets[offsets.count - 1]..<bytes.count)) }
     }
 
+    var openCell: [UInt8] { mutating get { Array(bytes[offsets[offsets.count - 1]...]) } }
+
     /// Whether the last cell has nothing but spaces.
     var lastIsBlank: Bool { bytes[offsets[offsets.count - 2]...].allSatisfy { $0 == .space } }
 

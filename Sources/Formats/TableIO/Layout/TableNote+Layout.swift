@@ -74,6 +74,27 @@ extension TableNote {
     /// Whether the note is about short rows that may be the pieces of rows with unquoted line breaks.
     package var suspectsTornRows: Bool { code == .missingCells && doubt == .alternative }
 
+    static func strayQuotes(_ rows: Int, firstLine: Int, file: String) -> TableNote {
+        let found: Message =
+            rows == 1
+            ? "line \(firstLine) of \(file) has a stray quote"
+            : "\(rows) rows of \(file) have a stray quote, the first on line \(firstLine)"
+        return TableNote(
+            .format,
+            "\(found); it was read as the end of the quoted text and left out, as pandas does; double any quote "
+                + "inside a field", doubt: .alternative)
+    }
+
+    /// Whether the note is about stray quotes inside quoted cells.
+    package var reportsStrayQuotes: Bool { code == .format && doubt == .alternative }
+
+    static func swallowedRows(line: Int, file: String) -> TableNote {
+        TableNote(
+            .skippedLines,
+            "a quote in the row on line \(line) of \(file) seems to be unclosed, so later rows were read as part of "
+                + "its cell; close or remove the quote", doubt: .omission)
+    }
+
     static func longRows(_ count: Int) -> TableNote {
         TableNote(
             .skippedLines,

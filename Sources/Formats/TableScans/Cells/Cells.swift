@@ -47,7 +47,9 @@ package struct Cells: Sendable {
         guard let source, original != nil, !column.validity.isEmpty, column.validity != source.validity else { return }
         typed = source.asText().withCells { [typed] cells in
             typed.replacing {
-                column.isNull($0) && !source.isNull($0) ? TypedCell(cells[$0], readsCodes: reading == .numbers) : nil
+                guard column.isNull($0), !source.isNull($0) else { return nil }
+                let cell = TypedCell(cells[$0], readsCodes: reading == .numbers)
+                return cell.kind == .text && MissingMarker.matches(cells[$0]) ? TypedCell(.placeholder) : cell
             }
         }
     }
@@ -57,7 +59,7 @@ package struct Cells: Sendable {
 
     /// Reads these texts as values, even if they usually mark a missing one.
     package mutating func keep(_ values: Set<String>) {
-        guard let written, values.contains(where: MissingMarkers.contains) else { return }
+        guard let written, values.contains(where: MissingMarker.matches(text:)) else { return }
         typed = typed.replacing { row in
             kinds[row].isMissing && kinds[row] != .null && values.contains(written.string(row)) ? TypedCell(.text) : nil
         }

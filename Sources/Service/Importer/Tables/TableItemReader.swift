@@ -41,6 +41,7 @@ final class TableItemReader: SynchronousItemReader {
     init(_ input: ImportInput, _ format: TableFormat, _ context: ImportContext) throws(TableError) {
         var options = context.settings.tables
         options.format = format
+        options.displayName = input.name
         source = .file(try TableBatches(input.path, options: options))
         fields = ItemFields(path: input.path, project: context.project, settings: context.settings)
         resolver = OptionResolver(fields, store: context.store)
@@ -162,6 +163,7 @@ final class TableItemReader: SynchronousItemReader {
         where [.part, .skippedLines].contains(note.code) && !account.leftOut.notes.contains(note.reason) {
             account.leftOut.notes.append(note.reason)
         }
+        for note in table.notes where note.reportsStrayQuotes { account.note(note.reason) }
         if keepsTable {
             let known = Set(header.map(\.name))
             header += table.columns.filter { !$0.isBinary }.map {

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import GRDBSQLite
 internal import Glibc
+internal import TableIO
 
 /// A value that SQLite passes to a function of rules. Its bytes are borrowed for that call.
 enum RuleValue {

@@ -1,27 +1,27 @@
 internal import QuorumCore
 
 /// A date, a time of day, or both.
-struct DateTimeValue: Hashable {
+package struct DateTimeValue: Hashable, Sendable {
     /// Year, month and day are 0 for a time without a date.
-    private(set) var year = 0
-    private(set) var month = 0
-    private(set) var day = 0
+    package private(set) var year = 0
+    package private(set) var month = 0
+    package private(set) var day = 0
     /// Nanoseconds since midnight.
-    private(set) var nanoseconds = 0
+    package private(set) var nanoseconds = 0
 
-    static let nanosecondsPerDay = 86_400 * nanosecondsPerSecond
-    static let nanosecondsPerSecond = 1_000_000_000
+    package static let nanosecondsPerDay = 86_400 * nanosecondsPerSecond
+    package static let nanosecondsPerSecond = 1_000_000_000
 
-    var hasDate: Bool { month > 0 }
+    package var hasDate: Bool { month > 0 }
 
-    init(year: Int, month: Int, day: Int, nanoseconds: Int = 0) {
+    package init(year: Int, month: Int, day: Int, nanoseconds: Int = 0) {
         (self.year, self.month, self.day, self.nanoseconds) = (year, month, day, nanoseconds)
     }
 
     /// - Parameters:
     ///   - days: days since the Unix epoch.
     ///   - nanoseconds: the time since that day's midnight. Overflow in either direction carries into the date.
-    init(days: Int, nanoseconds: Int) {
+    package init(days: Int, nanoseconds: Int) {
         let rest = nanoseconds % Self.nanosecondsPerDay
         self.nanoseconds = rest < 0 ? rest + Self.nanosecondsPerDay : rest
         let date = CivilDate(daysSinceEpoch: days + (nanoseconds - self.nanoseconds) / Self.nanosecondsPerDay)
@@ -29,13 +29,13 @@ struct DateTimeValue: Hashable {
     }
 
     /// Days since the Unix epoch.
-    var days: Int { CivilDate(year: year, month: month, day: day).daysSinceEpoch }
+    package var days: Int { CivilDate(year: year, month: month, day: day).daysSinceEpoch }
 
     /// Seconds since the Unix epoch.
-    var seconds: Double { Double(days) * 86_400 + Double(nanoseconds) / Double(Self.nanosecondsPerSecond) }
+    package var seconds: Double { Double(days) * 86_400 + Double(nanoseconds) / Double(Self.nanosecondsPerSecond) }
 
     /// Converts to UTC from a time zone that is `zone` seconds ahead of it.
-    func utc(zone: Int) -> DateTimeValue {
+    package func utc(zone: Int) -> DateTimeValue {
         zone == 0 || !hasDate
             ? self : DateTimeValue(days: days, nanoseconds: nanoseconds - zone * Self.nanosecondsPerSecond)
     }

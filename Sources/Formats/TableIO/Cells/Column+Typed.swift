@@ -1,5 +1,4 @@
 internal import CoreAlgorithms
-package import TableIO
 
 /// What one cell of text holds.
 package struct TypedCell: BitwiseCopyable {
@@ -18,7 +17,7 @@ package struct TypedCell: BitwiseCopyable {
         } else if let time = ISO8601Cell(cell), time.dateTime.hasDate, time.isCalendarDay {
             self = TypedCell(.init(time: time.dateTime.seconds))
             real = time.dateTime.seconds
-        } else if MissingMarkers.contains(cell) {
+        } else if MissingMarker(cell)?.needsColumn == false {
             self = TypedCell(.placeholder)
         }
     }
@@ -141,6 +140,14 @@ extension Column {
                 TypedCells(kinds: .tabulating(count) { isNull($0) || values[$0].isNaN ? .null : .real }, reals: values)
             }
         }
+    }
+
+    /// Returns whether every cell that is not null has an admitted kind. Text is parsed only if its first cell has.
+    package func hasOnly(where isAdmitted: (TypedCells.Kind) -> Bool) -> Bool {
+        guard let first = (0..<count).first(where: { !isNull($0) }) else { return true }
+        if case .utf8(let text) = storage, !isAdmitted(text.withCells { TypedCell($0[first]).kind }) { return false }
+        let cells = typed
+        return TypedCells.Kind.allCases.allSatisfy { $0 == .null || isAdmitted($0) || cells.count(of: $0) == 0 }
     }
 
     private func kinds(_ kind: TypedCells.Kind) -> [TypedCells.Kind] {

@@ -1,16 +1,19 @@
 /// A number formatted for people: `1.234,50 €`, `(1,200)`, `45 %`, `１２`, `12 kg`.
 ///
 /// The meaning of its commas and points is decided per column by `NumberFormat`.
-struct LocalisedNumber {
+package struct LocalisedNumber {
     /// ASCII digits, points, commas and grouping marks, optionally followed by an exponent.
-    private(set) var digits: [UInt8] = []
-    private(set) var isNegative = false
+    package private(set) var digits: [UInt8] = []
+    package private(set) var isNegative = false
     /// The prefix and suffix, such as a currency or unit.
-    private(set) var unit = ""
+    package private(set) var unit = ""
+    /// Whether the digits have at most a sign, a currency symbol before them and a percent sign after them.
+    private(set) var isBare = true
 
     /// Represents a space or apostrophe used to group digits.
-    static let groupingMark = UInt8(ascii: "'")
-    private static let maxLength = 40
+    package static let groupingMark = UInt8(ascii: "'")
+    /// No currency or unit has more bytes.
+    private static let maxAffixLength = 40
     /// Includes the full-width forms.
     private static let separators: [Unicode.Scalar: UInt8] = [".": 0x2E, ",": 0x2C, "．": 0x2E, "，": 0x2C]
     private static let currencies: Set<String> = [
@@ -18,8 +21,10 @@ struct LocalisedNumber {
         "chf", "cny", "inr", "cad", "aud", "brl", "rs", "rs.", "kr", "kr.", "sek", "nok", "dkk", "zł", "pln", "fr.",
     ]
 
-    init?(_ cell: UnsafeRawBufferPointer) {
-        guard cell.count <= Self.maxLength, cell.contains(where: { $0.isASCIIDigit || $0 >= 0x80 }) else { return nil }
+    package init?(_ cell: UnsafeRawBufferPointer) { self.init(cell, maxLength: 40) }
+
+    init?(_ cell: UnsafeRawBufferPointer, maxLength: Int) {
+        guard cell.count <= maxLength, cell.contains(where: { $0.isDigit || $0 >= 0x80 }) else { return nil }
         if let plain = Self.plain(cell) {
             (isNegative, digits) = plain
             return
@@ -29,6 +34,7 @@ struct LocalisedNumber {
         // A space or apostrophe after a digit is a grouping mark only if another digit follows.
         var hasPendingMark = false
         for scalar in String(decoding: cell, as: UTF8.self).unicodeScalars {
+            guard max(prefix.utf8.count, suffix.utf8.count) <= Self.maxAffixLength else { return nil }
             if let digit = Self.digit(scalar) {
                 // What looked like the start of a unit was an exponent.
                 if ["e", "e+", "e-"].contains(suffix) {
@@ -53,11 +59,12 @@ struct LocalisedNumber {
                 suffix += scalar.properties.lowercaseMapping
             }
         }
-        guard digits.contains(where: { $0.isASCIIDigit }), takeSign(&prefix, &suffix),
+        isBare = !prefix.contains(where: \.isLetter) && (suffix.isEmpty || suffix == "%")
+        guard digits.contains(where: { $0.isDigit }), takeSign(&prefix, &suffix),
             prefix.isEmpty || Self.currencies.contains(prefix), Self.isUnit(suffix)
         else { return nil }
         // Reject a separator directly before the unit: `0.wav` is a file name.
-        guard suffix.isEmpty || digits.last!.isASCIIDigit else { return nil }
+        guard suffix.isEmpty || digits.last!.isDigit else { return nil }
         unit = prefix + suffix
     }
 
@@ -65,7 +72,7 @@ struct LocalisedNumber {
     private static func plain(_ cell: UnsafeRawBufferPointer) -> (isNegative: Bool, digits: [UInt8])? {
         let isNegative = cell.first == UInt8(ascii: "-")
         let digits = cell.dropFirst(isNegative ? 1 : 0)
-        let isPlain = digits.allSatisfy { $0.isASCIIDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ",") }
+        let isPlain = digits.allSatisfy { $0.isDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ",") }
         return isPlain && !digits.isEmpty ? (isNegative, Array(digits)) : nil
     }
 

@@ -1,7 +1,7 @@
 internal import Foundation
 
 /// Months by name in English, German, French, Spanish, Italian, Portuguese and Dutch.
-enum MonthNames {
+package enum MonthNames {
     private static let names = [
         ["january", "januar", "jaenner", "janner", "janvier", "enero", "gennaio", "janeiro", "januari"],
         ["february", "februar", "fevrier", "febrero", "febbraio", "fevereiro", "februari"],
@@ -28,7 +28,7 @@ enum MonthNames {
     }()
 
     /// - Parameter name: a lowercase name or abbreviation.
-    static func month(_ name: some StringProtocol) -> Int? {
+    package static func month(_ name: some StringProtocol) -> Int? {
         let isASCII = name.utf8.allSatisfy { $0 < 0x80 }
         return months[isASCII ? String(name) : name.folding(options: .diacriticInsensitive, locale: nil)]
     }

@@ -2,28 +2,31 @@ internal import CByteScans
 internal import MapReduce
 internal import TableIO
 
-/// Recognises a column of plain numbers without parsing them. This is the fast path for most numeric columns.
-struct PlainNumbers {
+/// How a column of plain numbers is written, which shows whether its cells need to be normalised.
+///
+/// Most numeric columns need nothing, and are then not parsed until a check asks for `Column.typed`. Only the typed
+/// column says whether the cells are numbers.
+struct NumberSpellings {
     /// The number of decimal places, if all cells have the same.
     private var decimals: Int?
     /// Whether a number has a redundant trailing zero, as in `3.50`.
     private var hasTrailingZeros = false
-    /// Whether some numbers have an exponent, or a plus sign that others lack.
-    private var hasExponents = false
+    /// Whether some numbers have an exponent, a final point, or a plus sign that others lack.
+    private var hasOtherNotations = false
     /// Whether every cell starts with `+`, like phone numbers.
     private var allHavePlus = false
     private(set) var hasPoints = false
 
     /// Whether the same value may occur in several forms, such as `3`, `3.0` and `3E0`.
-    var hasVariantForms: Bool { hasExponents || decimals == nil && hasTrailingZeros }
+    var hasVariantForms: Bool { hasOtherNotations || decimals == nil && hasTrailingZeros }
 
-    /// Returns nil if any cell is not a plain number.
+    /// Returns nil if the cells need a closer look, because some have other characters or are missing-value markers.
     ///
     /// - Parameter tables: the scan of each table's column.
     init?(_ tables: [LazySummary<Scan>]) {
         var isFirst = true
         for table in tables where !table.value.isEmpty {
-            guard let next = PlainNumbers(table.value) else { return nil }
+            guard let next = NumberSpellings(table.value) else { return nil }
             if isFirst {
                 self = next
                 isFirst = false
@@ -32,22 +35,22 @@ struct PlainNumbers {
             // If the columns use different fixed precisions, one of them may have trailing zeros.
             hasTrailingZeros = hasTrailingZeros || next.hasTrailingZeros || decimals != nil && next.decimals != nil
             if decimals != next.decimals { decimals = nil }
-            hasExponents = hasExponents || next.hasExponents || allHavePlus != next.allHavePlus
+            hasOtherNotations = hasOtherNotations || next.hasOtherNotations || allHavePlus != next.allHavePlus
             hasPoints = hasPoints || next.hasPoints
         }
     }
 
     private init?(_ scan: Scan) {
-        guard scan.notation != .invalid else { return nil }
-        hasExponents = scan.notation == .exponents
+        guard scan.notation != .other else { return nil }
+        hasOtherNotations = scan.notation == .exponents
         hasPoints = scan.points > 0
         decimals = 0
         guard scan.notation != .unsigned || hasPoints else { return }
         let ends = scan.ends.value
-        guard ends.areDigits else { return nil }
+        guard !ends.haveNonNumbers else { return nil }
         decimals = ends.isUniform ? ends.decimals : nil
-        allHavePlus = !hasExponents && scan.pluses == ends.cells
-        hasExponents = hasExponents || scan.pluses > 0 && !allHavePlus
+        allHavePlus = !hasOtherNotations && scan.pluses == ends.cells
+        hasOtherNotations = hasOtherNotations || ends.haveFinalPoint || scan.pluses > 0 && !allHavePlus
         guard decimals == nil else { return }
         // `3.0` is a variant form only if some cells have no decimal point, so that `3` could occur too.
         hasTrailingZeros =
@@ -55,7 +58,7 @@ struct PlainNumbers {
     }
 }
 
-extension PlainNumbers {
+extension NumberSpellings {
     /// The characters in the cells of one table.
     struct Scan: Mergeable {
         fileprivate var isEmpty: Bool
@@ -69,10 +72,10 @@ extension PlainNumbers {
         init(_ column: Column?) {
             let text = column.flatMap { $0.isUTF8 ? $0.asText() : nil } ?? UTF8Column()
             isEmpty = text.bytes.isEmpty
-            (notation, points, pluses) = text.bytes.withUnsafeBufferPointer(PlainNumbers.scanBytes)
+            (notation, points, pluses) = text.bytes.withUnsafeBufferPointer(NumberSpellings.scanBytes)
             ends = LazySummary { text.withCells { Ends(text.count, $0) } }
             partsWithTrailingZeros = LazySummary {
-                text.withCells { PlainNumbers.haveTrailingZeros(text.count, $0) } ? 1 : 0
+                text.withCells { NumberSpellings.haveTrailingZeros(text.count, $0) } ? 1 : 0
             }
         }
 
@@ -87,22 +90,23 @@ extension PlainNumbers {
     }
 
     /// What a column contains besides digits and points. Each case includes those before it.
-    fileprivate enum Notation: Int, Codable { case unsigned, signed, exponents, invalid }
+    fileprivate enum Notation: Int, Codable { case unsigned, signed, exponents, other }
 
     /// Classifies the bytes of all cells in one pass, ignoring cell boundaries.
     private static func scanBytes(_ bytes: UnsafeBufferPointer<UInt8>) -> (Notation, points: Int, pluses: Int) {
         let found = scan_number_bytes(bytes.baseAddress, bytes.count)
         let isSigned = found.has_minus || found.pluses > 0
         return (
-            found.has_other ? .invalid : found.has_exponent ? .exponents : isSigned ? .signed : .unsigned, found.points,
+            found.has_other ? .other : found.has_exponent ? .exponents : isSigned ? .signed : .unsigned, found.points,
             found.pluses
         )
     }
 
     /// How the non-empty cells end.
     fileprivate struct Ends: Mergeable {
-        /// False if a cell does not end in a digit, such as `-` or `...`.
-        var areDigits = true
+        /// Whether a cell that does not end in a digit is no number, such as `-`, or is one, such as `3.`.
+        var haveNonNumbers = false
+        var haveFinalPoint = false
         /// The number of decimal places in the first cell, and whether all others have as many.
         var decimals: Int?
         var isUniform = true
@@ -119,9 +123,10 @@ extension PlainNumbers {
                 let cell = texts[row]
                 let last = cell.count - 1
                 guard last >= 0 else { continue }
-                guard cell[last].isASCIIDigit else {
-                    areDigits = false
-                    return
+                if !cell[last].isASCIIDigit {
+                    haveNonNumbers = !TypedCell(cell).kind.isNumber
+                    if haveNonNumbers { return }
+                    haveFinalPoint = true
                 }
                 if decimals == nil { decimals = cell.lastIndex(of: point).map { last - $0 } ?? 0 }
                 if isUniform, let decimals {
@@ -149,7 +154,8 @@ extension PlainNumbers {
         }
 
         mutating func merge(_ other: Ends) {
-            areDigits = areDigits && other.areDigits
+            haveNonNumbers = haveNonNumbers || other.haveNonNumbers
+            haveFinalPoint = haveFinalPoint || other.haveFinalPoint
             decimals = decimals ?? other.decimals
             isUniform = isUniform && other.isUniform && decimals == other.decimals ?? decimals
             cells += other.cells

@@ -1,10 +1,10 @@
 internal import QuorumCore
 
 /// A cell in ISO 8601 format: a date with an optional time and zone, or a time of day alone. The default zone is UTC.
-struct ISO8601Cell {
+package struct ISO8601Cell {
     /// The variant of the format. Cells with the same spelling can be compared as bytes.
-    struct Spelling: Hashable, Codable {
-        let hasDate: Bool
+    package struct Spelling: Hashable, Codable, Sendable {
+        package let hasDate: Bool
         fileprivate var separator: UInt8?
         fileprivate var hasSeconds = false
         fileprivate var fractionDigits = 0
@@ -14,13 +14,13 @@ struct ISO8601Cell {
 
     private static let leniency: ISO8601Parser.Leniency = [.singleDigitHour, .decimalComma, .trailingColon]
 
-    let dateTime: DateTimeValue
-    let spelling: Spelling
+    package let dateTime: DateTimeValue
+    package let spelling: Spelling
     /// False for a day such as 30 February.
     private(set) var isCalendarDay = true
 
-    init?(_ cell: UnsafeRawBufferPointer) {
-        guard (4...40).contains(cell.count), cell[0].isASCIIDigit else { return nil }
+    package init?(_ cell: UnsafeRawBufferPointer) {
+        guard (4...40).contains(cell.count), cell[0].isDigit else { return nil }
         if cell[1] == UInt8(ascii: ":") || cell[2] == UInt8(ascii: ":") {
             guard let time = ISO8601Parser.time(cell, allowing: Self.leniency), Self.isInRange(time) else { return nil }
             dateTime = DateTimeValue(year: 0, month: 0, day: 0, nanoseconds: time.nanosecondsSinceMidnight)

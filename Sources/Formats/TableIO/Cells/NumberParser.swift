@@ -1,27 +1,21 @@
 internal import CByteScans
 internal import CoreAlgorithms
-internal import TableIO
 
 /// Parses plain numbers in text cells.
 package enum NumberParser {
     package enum Cell {
         case integer(Int64)
         case real(Double)
-        /// A missing-value marker such as `NA`.
+        /// Blank, or one of the `nullSpellings` of a `MissingMarker`, such as `NA`.
         case missing
         /// Not a number. This includes integers with leading zeros or more than 64 bits, which are identifiers and
         /// could collide as doubles.
         case other
 
-        var isOther: Bool { if case .other = self { true } else { false } }
+        package var isOther: Bool { if case .other = self { true } else { false } }
     }
 
-    /// Spellings of a missing number.
-    private static let missing = WordSet(
-        ["", "NA", "N/A", "n/a", "#N/A", "<NA>", "NULL", "null", "None", "NaN", "nan", "-NaN", "-nan"],
-        ignoresCase: false)
-    private static let infinities = WordSet(
-        ["inf", "+inf", "-inf", "infinity", "+infinity", "-infinity"], ignoresCase: true)
+    private static let infinities: Set = ["inf", "infinity"]
     private static let powersOfTen: [Double] = [
         1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18,
     ]
@@ -87,11 +81,7 @@ package enum NumberParser {
         }
     }
 
-    static func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
-        if case .missing = parse(cell) { true } else { false }
-    }
-
-    private static func isDigit(_ byte: UInt8) -> Bool { byte.isASCIIDigit }
+    private static func isDigit(_ byte: UInt8) -> Bool { byte.isDigit }
 
     private static func digits(_ bytes: UnsafeRawBufferPointer, from start: Int, negative: Bool) -> Cell {
         // Up to 18 digits always fit in an `Int64`.
@@ -139,8 +129,11 @@ package enum NumberParser {
 
     private static func parseWord(_ bytes: UnsafeRawBufferPointer) -> Cell {
         guard bytes.count <= 9, !isDigit(bytes[bytes.count - 1]) else { return .other }
-        if missing.contains(bytes) { return .missing }
-        guard infinities.contains(bytes) else { return .other }
+        if MissingMarker.isNullSpelling(bytes) { return .missing }
+        let word = bytes.dropFirst(bytes[0] == UInt8(ascii: "-") || bytes[0] == UInt8(ascii: "+") ? 1 : 0)
+        guard word.first.map({ $0 | 0x20 }) == UInt8(ascii: "i"),
+            infinities.contains(String(decoding: word, as: UTF8.self).lowercased())
+        else { return .other }
         return .real(bytes[0] == UInt8(ascii: "-") ? -.infinity : .infinity)
     }
 }

@@ -7,9 +7,9 @@ package struct TypedCells: Sendable {
     @usableFromInline
     package enum Kind: UInt8, CaseIterable, BitwiseCopyable, Sendable {
         case null
-        /// Empty text, or one of the spellings of a null that pandas knows.
+        /// Empty text, or one of the `nullSpellings` of a `MissingMarker`.
         case marker
-        /// A word such as `?` or `unknown`. It counts as missing, but a program that expects a number fails on it.
+        /// Another marker, such as `?`. It counts as missing, but a program that expects a number fails on it.
         case placeholder
         case integer, real, boolean
         /// A time at midnight.

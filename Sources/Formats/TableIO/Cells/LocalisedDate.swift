@@ -5,8 +5,8 @@ internal import QuorumCore
 /// `2025年10月27日`. Also a month: `2025-10`, `Oct-25`.
 ///
 /// Whether the day or the month comes first is decided per column.
-struct LocalisedDate {
-    enum Order: Int, Codable {
+package struct LocalisedDate {
+    package enum Order: Int, Codable, Sendable {
         /// Also used whenever the month is spelled out.
         case yearMonthDay
         /// A month alone, as in `2005-01`.
@@ -18,7 +18,7 @@ struct LocalisedDate {
         case ambiguousWithDots
     }
 
-    let order: Order
+    package let order: Order
     private let year: Int
     /// If the order is ambiguous, `month` and `day` may be swapped.
     private let month: Int
@@ -39,8 +39,8 @@ struct LocalisedDate {
     private static let maxLength = 40
     private static let thisYear = CivilDate(daysSinceEpoch: Glibc.time(nil) / 86_400).year
 
-    init?(_ cell: UnsafeRawBufferPointer) {
-        guard (6...Self.maxLength).contains(cell.count), cell.contains(where: { $0.isASCIIDigit }) else { return nil }
+    package init?(_ cell: UnsafeRawBufferPointer) {
+        guard (6...Self.maxLength).contains(cell.count), cell.contains(where: { $0.isDigit }) else { return nil }
         var text = String(decoding: cell, as: UTF8.self).lowercased()
         if text.contains("年") { text = Self.replacingCJKUnits(text) }
         var words = text.split { " ,\t\u{A0}".contains($0) }.map(String.init).filter { !Self.fillers.contains($0) }
@@ -167,10 +167,10 @@ struct LocalisedDate {
     }
 
     /// Whether this could be a season, such as `2005-06` for 2005 to 2006.
-    var mayBeSeason: Bool { order == .yearMonth && (year + 1) % 100 == month }
+    package var mayBeSeason: Bool { order == .yearMonth && (year + 1) % 100 == month }
 
     /// - Parameter isDayFirst: how to read an ambiguous date.
-    func dateTime(isDayFirst: Bool) -> DateTimeValue {
+    package func dateTime(isDayFirst: Bool) -> DateTimeValue {
         let isSwapped = isDayFirst && (order == .ambiguous || order == .ambiguousWithDots)
         return DateTimeValue(
             year: year, month: isSwapped ? day : month, day: isSwapped ? month : day, nanoseconds: time
