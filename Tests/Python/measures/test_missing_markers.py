@@ -111,5 +111,5 @@ def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
     for column in baseline["snapshot"]["splits"][0]["columns"]:
         column["type"] = "text"
     path.write_text(json.dumps(baseline))
-    findings = outcomes(measure(data, *CHECKS, "--baseline", path))["baseline.columns"][2]
+    findings = outcomes(measure(data, *CHECKS, "--baseline", path))["changes.columns"][2]
     assert [finding["verdict"] for finding in findings] == [verdict] * len(NEED_COLUMN)
