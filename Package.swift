@@ -209,8 +209,8 @@ let package = Package(
         .module(
             "Formats/DatasetReader",
             uses: [
-                "CByteScans", "Consensus", "CoreAlgorithms", "FileHashing", "MapReduce", "QuorumCore", "TableIO",
-                "TextSimilarity", "YAMLFiles", .crypto,
+                "CByteScans", "Consensus", "CoreAlgorithms", "DurableFiles", "FileHashing", "MapReduce", "QuorumCore",
+                "TableIO", "TextSimilarity", "YAMLFiles", .crypto,
             ]),
         .module("Formats/YAMLFiles", uses: ["QuorumCore", .yams]),
         .module("Formats/Transcripts", uses: ["CICU", "Documents", "QuorumCore", "TableIO"], isComputeHeavy: true),
@@ -317,7 +317,7 @@ let package = Package(
         .tests(
             "ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", "Transcripts", .crypto]),
         .tests("FileHashingTests", uses: ["FileHashing"]),
-        .tests("ImporterTests", uses: ["Importer", "LabelStore", "QuorumCore", "TableIO"], hasFixtures: true),
+        .tests("ImporterTests", uses: ["DatasetReader", "Importer", "LabelStore", "QuorumCore", "TableIO"], hasFixtures: true),
         .tests(
             "LabelServerTests",
             uses: [

@@ -1,3 +1,4 @@
+import DatasetReader
 import Foundation
 import Importer
 import LabelStore

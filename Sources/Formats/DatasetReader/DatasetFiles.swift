@@ -26,19 +26,9 @@ public enum DatasetFiles {
         _ path: String, roles: ColumnRoles = ColumnRoles(), references: [String], configuration: String? = nil,
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
-        try load(
-            path, roles: roles, references: references, configuration: configuration, options: options, corpora: nil,
-            threads: threads)
-    }
-
-    /// - Parameter corpora: The reader for speech corpora whose files are not tables.
-    package static func load(
-        _ path: String, roles: ColumnRoles, references: [String], configuration: String?, options: ReadingOptions,
-        corpora: CorpusListing.Reader?, threads: Int
-    ) throws(DatasetError) -> Dataset {
         let selection = DatasetCollection.Selection(configuration: configuration, needsOneDataset: true)
         let collection = try collection(
-            DatasetDescription(data: path), selection: selection, roles: roles, options: options, corpora: corpora)
+            DatasetDescription(data: path), selection: selection, roles: roles, options: options)
         return try load(collection, roles: roles, references: references, options: options, threads: threads)
     }
 
@@ -47,10 +37,10 @@ public enum DatasetFiles {
     /// - Parameter roles: A folder is read as a speech corpus only if that has the columns which they name.
     package static func collection(
         _ description: DatasetDescription, selection: DatasetCollection.Selection, roles: ColumnRoles,
-        options: ReadingOptions, corpora: CorpusListing.Reader?
+        options: ReadingOptions
     ) throws(DatasetError) -> DatasetCollection {
         try DatasetCollection(description, selection: selection) { folder, split throws(DatasetError) in
-            try RawDataset(corpusAt: folder, as: split, roles: roles, options: options, reader: corpora)
+            try RawDataset(corpusAt: folder, as: split, roles: roles, options: options)
         }
     }
 
@@ -110,16 +100,9 @@ public enum DatasetFiles {
         _ splits: [(split: String, paths: [String])], roles: ColumnRoles = ColumnRoles(), references: [String],
         options: ReadingOptions = ReadingOptions(), threads: Int = 1
     ) throws(DatasetError) -> Dataset {
-        try load(splits, roles: roles, references: references, options: options, corpora: nil, threads: threads)
-    }
-
-    package static func load(
-        _ splits: [(split: String, paths: [String])], roles: ColumnRoles, references: [String], options: ReadingOptions,
-        corpora: CorpusListing.Reader?, threads: Int
-    ) throws(DatasetError) -> Dataset {
         if let empty = splits.first(where: \.paths.isEmpty) { throw DatasetError.noFiles(in: "", split: empty.split) }
         let collection = try collection(
-            DatasetDescription(splits: splits), selection: .init(), roles: roles, options: options, corpora: corpora)
+            DatasetDescription(splits: splits), selection: .init(), roles: roles, options: options)
         return try load(collection, roles: roles, references: references, options: options, threads: threads)
     }
 

@@ -1,30 +1,12 @@
+package import DatasetReader
 package import LabelStore
 package import QuorumCore
 
-/// What became of each record of a file, and of each field that looks like an answer.
+/// What became of the records and fields of a file, and what its reader stored.
 package struct ImportAccount: Sendable {
-    /// A column, control or tier of the file.
-    package struct Field: Sendable, Equatable, Encodable {
-        package let name: String
-        /// Completes "taken as", such as "answers" or "drafts". Nil if the field was left out.
-        package let takenAs: Message?
-        /// Why it was left out, and how to take it.
-        package let reason: Message?
-
-        enum CodingKeys: String, CodingKey {
-            case name, reason
-            case takenAs = "taken_as"
-        }
-    }
-
     /// The format that the file was read as. `Importer` sets it.
     package internal(set) var format: ImportFormat?
-    /// The number of records in the file: rows, tasks, segments or clips, including those left out.
-    package internal(set) var records = 0
-    package private(set) var fields: [Field] = []
-    package internal(set) var leftOut = Omissions()
-    /// What else the user should know about what was taken, a sentence each.
-    package private(set) var notes: [Message] = []
+    var reading = RecordAccount()
     /// What the reader stored by itself instead of returning it as items.
     var stored = ImportCounts()
     /// By how much new cuts changed each recording's number of tasks, apart from what `stored` counts.
@@ -33,17 +15,26 @@ package struct ImportAccount: Sendable {
     var keepsMore = false
     package internal(set) var companion = CompanionProgress()
 
-    private static let maxFields = 200
-    private static let maxNotes = 50
-
-    /// Only the first use of a field is kept, so this can be called for each record.
-    mutating func take(_ field: String, as role: Message) { add(Field(name: field, takenAs: role, reason: nil)) }
-
-    mutating func leaveOut(field: String, _ reason: Message) { add(Field(name: field, takenAs: nil, reason: reason)) }
-
-    mutating func note(_ sentence: Message) {
-        if notes.count < Self.maxNotes, !notes.contains(sentence) { notes.append(sentence) }
+    package internal(set) var records: Int {
+        get { reading.records }
+        set { reading.records = newValue }
     }
+
+    package internal(set) var leftOut: Omissions {
+        get { reading.leftOut }
+        set { reading.leftOut = newValue }
+    }
+
+    package var fields: [RecordAccount.Field] { reading.fields }
+    package var notes: [Message] { reading.notes }
+
+    mutating func take(_ field: String, as role: Message) { reading.take(field, as: role) }
+
+    mutating func leaveOut(field: String, _ reason: Message) { reading.leaveOut(field: field, reason) }
+
+    mutating func leaveOut(files: [String], _ reason: Message) { reading.leaveOut(files: files, reason) }
+
+    mutating func note(_ sentence: Message) { reading.note(sentence) }
 
     /// Adds what only shows once the rows are stored.
     mutating func addNotes(on counts: ImportCounts, in project: Project) {
@@ -64,21 +55,9 @@ package struct ImportAccount: Sendable {
         }
     }
 
-    /// A field that is taken from any record counts as taken.
-    private mutating func add(_ field: Field) {
-        if let index = fields.firstIndex(where: { $0.name == field.name }) {
-            if fields[index].takenAs == nil, field.takenAs != nil { fields[index] = field }
-        } else if fields.count < Self.maxFields {
-            fields.append(field)
-        }
-    }
-
     /// Adds the account of another file of the same import.
     static func += (lhs: inout ImportAccount, rhs: ImportAccount) {
-        lhs.records += rhs.records
-        for field in rhs.fields { lhs.add(field) }
-        lhs.leftOut = lhs.leftOut + rhs.leftOut
-        for note in rhs.notes { lhs.note(note) }
+        lhs.reading.merge(rhs.reading)
         lhs.stored += rhs.stored
         lhs.uncountedTasks.merge(rhs.uncountedTasks, uniquingKeysWith: +)
         lhs.keepsMore = lhs.keepsMore || rhs.keepsMore

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import LabelStore
 package import QuorumCore
 internal import TableIO
@@ -28,6 +29,11 @@ package struct ImportError: Explained, Equatable, Sendable, CustomStringConverti
 
     init(_ error: TableError) {
         self.init(error.code.rawValue, error.path, error.reason, isDiskFull: error.isDiskFull)
+    }
+
+    init(_ error: CorpusError) {
+        self.init(
+            error.code, error.path, row: error.row, field: error.field, error.message, isDiskFull: error.isDiskFull)
     }
 
     init(missingColumn name: String, in table: Table, path: String) {

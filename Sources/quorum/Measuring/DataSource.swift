@@ -1,6 +1,5 @@
 import DataMeasures
 import DatasetReader
-import Importer
 import QuorumCore
 import TableIO
 
@@ -55,8 +54,7 @@ struct DataSource {
         var filled = options
         if let settings { filled.fill(from: settings, hasSplits: hasSplits) }
         collection = try DatasetFiles.collection(
-            description, selection: selection, roles: filled.columns.roles, options: try filled.readingOptions(),
-            corpora: CorpusListing.read)
+            description, selection: selection, roles: filled.columns.roles, options: try filled.readingOptions())
     }
 
     private static func checkVersion(_ options: DataOptions, vectorColumn: String?) throws {

@@ -1,3 +1,4 @@
+import DatasetReader
 import Importer
 import LabelStore
 import QuorumCore

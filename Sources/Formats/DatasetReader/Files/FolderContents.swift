@@ -18,11 +18,6 @@ package struct FolderContents {
     /// Whether cleaning wrote the folder, in which case each file is one split.
     private(set) var isCleaned = false
 
-    /// A Common Voice release has these lists beside its splits.
-    private static let commonVoiceLists: Set<Substring> = [
-        "validated.tsv", "invalidated.tsv", "other.tsv", "reported.tsv", "clip_durations.tsv",
-        "validated_sentences.tsv", "unvalidated_sentences.tsv",
-    ]
     /// Up to this many pictures for each table are figures.
     private static let maxFiguresPerTable = 2
 
@@ -79,7 +74,7 @@ package struct FolderContents {
         }
         return DatasetError(
             "empty", folder,
-            "there is no data in it: no CSV, TSV, JSONL, Parquet, Arrow or tar files, no text files named after "
+            "there is no data in it: no \(TableFormat.listedTitles) files, no text files named after "
                 + "splits, nor recordings or images")
     }
 
@@ -112,7 +107,7 @@ package struct FolderContents {
             let base = FileVariants.base(of: file)
             if SplitName.of(String(name(file))) == nil, mediaNames.contains(name(base)) { return .annotation }
             guard role != .other else { return .notData }
-            if role == .auxiliary || commonVoiceLists.contains(name(file)) && read.contains(where: isCommonVoice) {
+            if role == .auxiliary || CommonVoice.listsBesideSplits.contains(String(name(file))) && read.contains(where: isCommonVoice) {
                 return .auxiliary
             }
             let isReadable = DataFile.Format(path: file) != nil || TableFormat.isPlainText(file)

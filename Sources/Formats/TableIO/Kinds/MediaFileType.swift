@@ -5,7 +5,7 @@ package enum MediaFileType: CaseIterable, Sendable {
     /// Sound, or a container that often holds only sound.
     case recording
     case video
-    /// Sound or video under an extension that other files have too, as TypeScript and word vectors do.
+    /// Sound or video under an extension that is rare, or that other files have too, as TypeScript does.
     case possibleRecording
     /// An image that Quorum decodes.
     case image
@@ -16,11 +16,11 @@ package enum MediaFileType: CaseIterable, Sendable {
         switch self {
         case .recording:
             [
-                "aac", "ac3", "aif", "aiff", "amr", "au", "caf", "flac", "m4a", "m4b", "mka", "mp2", "mp3", "mp4",
-                "oga", "ogg", "opus", "sph", "w64", "wav", "weba", "webm", "wma",
+                "aac", "aif", "aiff", "amr", "au", "caf", "flac", "m4a", "mka", "mp3", "mp4", "oga", "ogg", "opus",
+                "sph", "wav", "webm", "wma",
             ]
         case .video: ["3gp", "avi", "flv", "m4v", "mkv", "mov", "mpeg", "mpg", "ogv", "wmv"]
-        case .possibleRecording: ["ape", "ts", "wv"]
+        case .possibleRecording: ["ac3", "ape", "m4b", "mp2", "ts", "w64", "weba", "wv"]
         case .image: ["bmp", "gif", "jpeg", "jpg", "png", "tif", "tiff", "webp"]
         case .undecodedImage: ["avif", "dcm", "heic", "nii", "pgm", "ppm", "svg"]
         }

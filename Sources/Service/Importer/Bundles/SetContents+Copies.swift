@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import TableIO
 internal import Transcripts
 

@@ -38,16 +38,23 @@ struct SetContents {
         // A table's format makes a zip archive a compressed table.
         if FileSet.isFile(path), format.flatMap({ TableFormat(rawValue: $0.name) }) != nil { return nil }
         do {
-            let whole = try FileSet(path, named: name, settings)
+            let whole = try FileSet(path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
             guard whole != nil || format == nil && FileSet.isFile(path) else { return nil }
-            set = whole ?? FileSet(file: path, named: name, settings)
-            corpus = format == nil ? try Corpus(in: set, for: project, settings, extractsRecordings: !isPreview) : nil
+            set = whole ?? FileSet(file: path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
+            if format == nil {
+                let destination = CorpusImport(of: set, into: project, settings)
+                corpus = try Corpus(in: set, options: settings.tables, for: destination, extractsRecordings: !isPreview)
+            } else {
+                corpus = nil
+            }
             guard whole != nil || corpus?.isMeantAsClips(in: project, settings) == true else { return nil }
             if corpus == nil, let export = try set.export() {
                 files = [File(path: export.folder.folder, name: set.name, member: "")]
             } else {
                 sort(corpus?.otherMembers ?? set.members, for: project)
             }
+        } catch let error as CorpusError {
+            throw ImportError(error)
         } catch let error as TableError {
             throw ImportError(error)
         } catch let error as DatasetError {

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 
 /// Compares the times that manifests state with the lengths of the recordings.

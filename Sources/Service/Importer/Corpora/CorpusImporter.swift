@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
 
@@ -30,7 +31,7 @@ struct CorpusImporter {
         var corpus = corpus
         corpus.fitTimes(to: try await Self.durations(of: corpus.timedRecordings, uploads: usable, importer))
         plan = try CorpusPlan(corpus, in: set, fields) { usable.find($0).file }
-        try await importer.checkTypes(of: corpus.clips.flatMap(\.files), in: set.origin)
+        try await importer.checkTypes(of: corpus.clips.flatMap(\.fieldFiles), in: set.origin)
         var seen = SeenItems()
         let texts = plan.entries.compactMap { entry in
             if case .text(let text) = entry.origin { (text: text, example: entry.examples[0]) } else { nil }
@@ -115,7 +116,7 @@ struct CorpusImporter {
         let recordings = entries.compactMap {
             Self.recording(of: $0, details, stream: importer.settings.cutting.stream)
         }
-        let files = entries.flatMap(\.examples).flatMap(\.clip.files)
+        let files = entries.flatMap(\.examples).flatMap(\.clip.fieldFiles)
         // Adding the recordings takes the same locks, so these cannot be held meanwhile.
         _ = try await importer.keep(files) { ImportCounts() }
         var outcomes = try await importer.addRecordings(recordings, by: actor)[...]

@@ -56,7 +56,7 @@ struct CorpusPlan {
     /// - Parameter upload: Finds a recording of the project by the name that a manifest has for it.
     init(_ corpus: Corpus, in set: FileSet, _ fields: ItemFields, upload: (String) -> UploadedFile?) throws(ImportError)
     {
-        (self.set, self.fields, account) = (set, fields, corpus.account)
+        (self.set, self.fields, account) = (set, fields, ImportAccount(reading: corpus.account))
         subject = corpus.layout.subject(fields.settings.subject)
         author = corpus.layout == .quorum ? TextExportReader.author : TranscriptSettings.defaultAnnotator
         var entryIndices: [Origin: Int] = [:]

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import Foundation
 internal import QuorumCore
 

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
 internal import TableIO

@@ -1,4 +1,5 @@
 internal import Consensus
+internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
 

@@ -27,7 +27,7 @@ struct SegmentCorpus: Sendable {
         guard corpus.listsSegments(of: form) else { return nil }
         let names = Set(corpus.clips.flatMap { [$0.event, $0.speaker] }.compactMap { $0 })
         guard let target = SegmentTarget(in: form, names: names) else { return nil }
-        (self.importer, account, question) = (importer, corpus.account, target.question.name)
+        (self.importer, account, question) = (importer, ImportAccount(reading: corpus.account), target.question.name)
         manifest = (set.path(of: corpus.clips[0].manifest), corpus.clips[0].manifest)
         let fields = ItemFields(path: set.origin, project: importer.project, settings: importer.settings)
         let isDraft = [.items, .predictions].contains(importer.settings.subject)

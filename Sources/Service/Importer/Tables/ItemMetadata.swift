@@ -49,20 +49,3 @@ struct ItemMetadata {
         return String(decoding: text, as: UTF8.self)
     }
 }
-
-extension JSONTree {
-    /// False if a number has a form that `JSONTree` accepts but other parsers reject: `01`, `+1`, `.5`, `1.` or
-    /// `1e999999`.
-    var hasOnlyStrictNumbers: Bool {
-        switch self {
-        case .null, .bool, .string: return true
-        case .array(let elements): return elements.allSatisfy(\.hasOnlyStrictNumbers)
-        case .object(let members): return members.values.allSatisfy(\.hasOnlyStrictNumbers)
-        case .number(let text):
-            let mantissa = text.drop { $0 == "-" }.prefix { $0 != "e" && $0 != "E" }
-            guard text.drop(while: { $0 != "e" && $0 != "E" }).count(where: \.isNumber) <= 3 else { return false }
-            let integerPart = mantissa.prefix(while: \.isNumber)
-            return !integerPart.isEmpty && (integerPart == "0" || integerPart.first != "0") && mantissa.last != "."
-        }
-    }
-}

@@ -1,18 +1,18 @@
 /// Takes apart the paths of a set's members. It works on bytes, since a slash and a combining mark are one `Character`.
-enum MemberPath {
+package enum MemberPath {
     private static let slash = UInt8(ascii: "/")
 
     /// With a trailing slash, or empty.
-    static func folder(of path: String) -> String {
+    package static func folder(of path: String) -> String {
         path.utf8.lastIndex(of: slash).map { String(decoding: path.utf8[...$0], as: UTF8.self) } ?? ""
     }
 
-    static func name(of path: String) -> String {
+    package static func name(of path: String) -> String {
         String(decoding: path.utf8.dropFirst(folder(of: path).utf8.count), as: UTF8.self)
     }
 
     /// The path without its last extension.
-    static func stem(of path: String) -> String {
+    package static func stem(of path: String) -> String {
         guard let last = path.utf8.lastIndex(where: { $0 == slash || $0 == UInt8(ascii: ".") }),
             path.utf8[last] != slash
         else { return path }
@@ -20,12 +20,12 @@ enum MemberPath {
     }
 
     /// Lowercased, without the dot.
-    static func fileExtension(of path: String) -> String {
+    package static func fileExtension(of path: String) -> String {
         String(decoding: path.utf8.dropFirst(stem(of: path).utf8.count + 1), as: UTF8.self).lowercased()
     }
 
     /// The components of a path from any system, with `.` and as many `..` as possible resolved.
-    static func components(of path: String) -> [String] {
+    package static func components(of path: String) -> [String] {
         var components: [String] = []
         for part in path.utf8.split(whereSeparator: { $0 == slash || $0 == UInt8(ascii: "\\") }) {
             switch String(decoding: part, as: UTF8.self) {
@@ -38,7 +38,7 @@ enum MemberPath {
     }
 
     /// The folder that holds all of the paths, with a trailing slash, or empty.
-    static func commonFolder(of paths: [String]) -> String {
+    package static func commonFolder(of paths: [String]) -> String {
         guard var common = paths.first.map({ components(of: folder(of: $0)) }) else { return "" }
         for path in paths where !common.isEmpty {
             common = zip(common, components(of: folder(of: path))).prefix { $0 == $1 }.map(\.0)

@@ -1,34 +1,41 @@
-package import DatasetReader
 internal import QuorumCore
-package import TableIO
+internal import TableIO
 
-extension CorpusListing {
-    /// The other layouts are tables or class folders, which `DatasetReader` reads with all their columns.
-    private static let layouts: Set<Corpus.Layout> = [.kaldi, .lhotse, .librispeech, .ljspeech, .list, .textPairs]
+/// The clips of a speech corpus whose files are not tables, such as a Kaldi data directory.
+struct CorpusListing {
+    /// Completes "read as".
+    let title: String
+    /// A row for each clip, with the path of its recording in `audio`.
+    let table: Table
+    /// The split of each row, if it has one.
+    let splits: [String?]
+    /// The files that describe the clips, relative to the folder.
+    let files: Set<String>
+    /// A sentence for each kind of entry that could not be used.
+    let omissions: [String]
 
-    /// Lists a corpus for measuring, with the clips, speakers and splits that an import finds.
-    package static func read(_ folder: String, files: [String], options: TableOptions) throws(DatasetError)
-        -> CorpusListing?
-    {
-        let settings = ImportSettings(.items, tables: options)
+    /// Lists the clips of a folder, given its files as relative paths. Returns nil if the folder is no such corpus.
+    init?(_ folder: String, files: [String], options: TableOptions) throws(DatasetError) {
         let corpus: Corpus?
         do {
             corpus = try Corpus(
-                in: FileSet(folder: folder, files: files, settings), for: nil, settings, extractsRecordings: false)
-        } catch let error as ImportError {
+                in: FileSet(folder: folder, files: files), options: options, for: nil, extractsRecordings: false)
+        } catch let error as CorpusError {
             throw DatasetError(error.code, error.path + (error.row.map { ":\($0)" } ?? ""), error.message)
         } catch {
             throw DatasetError("unreadable", folder, "cannot be read: \(error)")
         }
-        guard let corpus, layouts.contains(corpus.layout) else { return nil }
+        guard let corpus, corpus.layout.isListed else { return nil }
         let omissions = corpus.account.leftOut.only(.record).lines
         guard !corpus.clips.isEmpty else {
             guard let reason = omissions.first else { return nil }
             throw DatasetError("empty", folder, reason)
         }
-        return CorpusListing(
-            title: corpus.layout.title.text, table: table(of: corpus.clips), splits: corpus.clips.map(\.split),
-            files: corpus.manifests, omissions: omissions.map(\.text))
+        title = corpus.layout.title.text
+        table = Self.table(of: corpus.clips)
+        splits = corpus.clips.map(\.split)
+        self.files = corpus.manifests
+        self.omissions = omissions.map(\.text)
     }
 
     private static func table(of clips: [Clip]) -> Table {

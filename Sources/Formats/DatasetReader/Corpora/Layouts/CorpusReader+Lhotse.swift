@@ -49,8 +49,8 @@ extension CorpusReader {
         // The samples of a shard have a small manifest each, which the cuts repeat.
         guard (try? TableFormat(path: path)) == .jsonl, !member.contains(".tar/"),
             ["\"supervisions\"", "\"sampling_rate\"", "\"recording_id\""].contains(
-                where: ImportInput(path, options: settings.tables).start.contains),
-            let table = try? TableBatches(path, options: settings.tables).next(), table["id"] != nil
+                where: start(of: member).contains),
+            let table = try? TableBatches(path, options: options).next(), table["id"] != nil
         else { return nil }
         if table["supervisions"] != nil || table["tracks"] != nil { return .cuts }
         if table["sources"] != nil, table["sampling_rate"] != nil { return .recordings }
@@ -58,9 +58,9 @@ extension CorpusReader {
         return isSupervision && table["storage_type"] == nil ? .supervisions : nil
     }
 
-    private func forEachRecord(of member: String, _ body: (JSONTree, Int) -> Void) throws(ImportError) {
+    private func forEachRecord(of member: String, _ body: (JSONTree, Int) -> Void) throws(CorpusError) {
         do {
-            let batches = try TableBatches(set.path(of: member), options: settings.tables)
+            let batches = try TableBatches(set.path(of: member), options: options)
             var row = 0
             while let table = try batches.next() {
                 for index in 0..<table.rowCount {
@@ -70,7 +70,7 @@ extension CorpusReader {
                 }
             }
         } catch {
-            throw set.failure(error.code.rawValue, in: member, error.reason)
+            throw set.error(error.code.rawValue, in: member, error.reason)
         }
     }
 
@@ -127,7 +127,7 @@ extension CorpusReader {
         let start = offset + (record["start"]?.finiteNumber ?? 0)
         let end = record["duration"]?.finiteNumber.map { start + $0 }
         let isWhole = start == 0 && channel == nil && (end == nil || end == recording["duration"]?.finiteNumber)
-        let isSegment = project?.asksForSegments == true && record["recording_id"] != nil
+        let isSegment = destination?.asksForSegments == true && record["recording_id"] != nil
         if case .object(let custom)? = record.removeValue(forKey: "custom") { record.merge(custom) { own, _ in own } }
         for field in ["recording_id", "start", "duration", "channel"] { record[field] = nil }
         add(

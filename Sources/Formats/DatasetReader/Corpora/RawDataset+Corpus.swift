@@ -1,44 +1,17 @@
-package import TableIO
-
-/// The clips of a speech corpus whose files are not tables, such as a Kaldi data directory.
-package struct CorpusListing {
-    /// Lists the clips of a folder, given its files as relative paths. Returns nil if it is no such corpus.
-    package typealias Reader = (_ folder: String, _ files: [String], TableOptions) throws(DatasetError) ->
-        CorpusListing?
-
-    /// Completes "read as".
-    let title: String
-    /// A row for each clip, with the path of its recording in `audio`.
-    let table: Table
-    /// The split of each row, if it has one.
-    let splits: [String?]
-    /// The files that describe the clips, relative to the folder.
-    let files: Set<String>
-    /// A sentence for each kind of entry that could not be used.
-    let omissions: [String]
-
-    package init(title: String, table: Table, splits: [String?], files: Set<String>, omissions: [String]) {
-        self.title = title
-        self.table = table
-        self.splits = splits
-        self.files = files
-        self.omissions = omissions
-    }
-}
+internal import TableIO
 
 extension RawDataset {
     /// Returns nil unless the path is a folder with a corpus that has the columns in `roles`.
     ///
     /// - Parameter name: The split of all clips, if the user has chosen one.
     init?(
-        corpusAt path: String, as name: String? = nil, roles: ColumnRoles, options: ReadingOptions,
-        reader: CorpusListing.Reader?
+        corpusAt path: String, as name: String? = nil, roles: ColumnRoles, options: ReadingOptions
     ) throws(DatasetError) {
-        guard let reader, FilePattern.isFolder(path) else { return nil }
+        guard FilePattern.isFolder(path) else { return nil }
         let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         guard try !DataLayout.isDeclared(in: folder) else { return nil }
         let files = try FolderListing(folder).files
-        guard Self.mayBeCorpus(files, in: folder), let corpus = try reader(folder, files, options.tables) else {
+        guard Self.mayBeCorpus(files, in: folder), let corpus = try CorpusListing(folder, files: files, options: options.tables) else {
             return nil
         }
         let named = (roles.specifiedColumns + roles.input + roles.target).filter { $0 != "none" }

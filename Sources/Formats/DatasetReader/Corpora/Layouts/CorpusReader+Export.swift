@@ -1,4 +1,3 @@
-internal import DatasetReader
 internal import Foundation
 internal import QuorumCore
 internal import TableIO
@@ -17,7 +16,7 @@ extension CorpusReader {
     func read(_ export: ExportFolder, at prefix: String) throws {
         guard project?.medium != .text, export.kind.medium != .text else { return }
         guard export.kind != .segments || !Self.timedFormats.contains(export.format) else {
-            throw ImportError(
+            throw CorpusError(
                 "not_supported", set.origin,
                 "this \(export.format) export holds only a part of its tasks; export the version as parquet or jsonl")
         }
@@ -30,7 +29,7 @@ extension CorpusReader {
         for shard in export.shards {
             let (path, folder) = (prefix + shard.path, MemberPath.folder(of: prefix + shard.path))
             guard let members = byContainer[path] else {
-                throw set.failure("missing_file", in: path, "the export lacks this file; copy it again")
+                throw set.error("missing_file", in: path, "the export lacks this file; copy it again")
             }
             fixedSplit = shard.split.rawValue
             if export.format == "mds" {
@@ -49,7 +48,7 @@ extension CorpusReader {
             guard export.kind.medium == .audio || ["srt", "webvtt", "textgrid", "eaf"].contains(export.format) else {
                 return
             }
-            throw ImportError(
+            throw CorpusError(
                 "not_supported", set.origin,
                 "this \(export.format) export holds no recordings; export the version as parquet, jsonl or nemo")
         }
@@ -72,7 +71,7 @@ extension CorpusReader {
     /// Reads a shard of Mosaic's MDS format: the number of samples, their offsets, the columns as JSON, and the samples.
     private func readMDS(_ member: String) throws {
         let data = try Data(contentsOf: URL(filePath: set.path(of: member)), options: .alwaysMapped)
-        let damaged = set.failure("malformed", in: member, "the shard is damaged; copy it again")
+        let damaged = set.error("malformed", in: member, "the shard is damaged; copy it again")
         func bytes(_ start: Int, _ count: Int) throws -> [UInt8] {
             guard start >= 0, count >= 0, count <= data.count - start else { throw damaged }
             return Array(data[start..<start + count])

@@ -28,14 +28,14 @@ package struct Omissions: Sendable, Equatable {
     /// The maximum number of distinct reasons. Any others are counted together.
     private static let maxReasons = 50
 
-    package private(set) var reasons: [Reason] = []
+    package private(set) var reasons: [Reason]
     /// What the table's reader passed over, such as other sheets or a row of totals.
-    var notes: [Message] = []
+    package var notes: [Message]
 
     package var isEmpty: Bool { reasons.isEmpty && notes.isEmpty }
 
     /// - Parameter row: zero-based.
-    mutating func add(_ part: Part, row: Int, of file: String? = nil, _ why: Message) {
+    package mutating func add(_ part: Part, row: Int, of file: String? = nil, _ why: Message) {
         let isListed = reasons.count < Self.maxReasons || reasons.contains { $0.why == why }
         let why: Message = isListed ? why : "for other reasons"
         if let index = reasons.firstIndex(where: { $0.part == part && $0.why == why }) {
@@ -45,9 +45,9 @@ package struct Omissions: Sendable, Equatable {
         }
     }
 
-    func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }) }
+    package func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }) }
 
-    static func + (lhs: Omissions, rhs: Omissions) -> Omissions {
+    package static func + (lhs: Omissions, rhs: Omissions) -> Omissions {
         Omissions(reasons: lhs.reasons + rhs.reasons, notes: lhs.notes + rhs.notes)
     }
 
@@ -62,4 +62,8 @@ package struct Omissions: Sendable, Equatable {
                     : "\(subject) left out: \(reason.why) (\(file)row \(reason.row))"
             }
     }
+}
+
+extension Omissions {
+    package init() { self.init(reasons: [], notes: []) }
 }

@@ -16,6 +16,7 @@ package enum AudioManifest {
     {
         let name = (path.split(separator: "/").last ?? "").lowercased()
         let fullPath = folder + "/" + path
+        guard !isShardOfManifest(fullPath, exists: FilePattern.exists) else { return false }
         switch name {
         case "metadata.parquet": return haveRecordings
         case "metadata.csv":
@@ -25,6 +26,12 @@ package enum AudioManifest {
             return name.contains("manifest") && TableFormat(uncompressedPath: name) == .jsonl
                 && jsonKeys(fullPath).contains(where: isPathColumn)
         }
+    }
+
+    /// Returns whether a file repeats a part of the manifest of a tarred NeMo corpus.
+    static func isShardOfManifest(_ path: String, exists: (String) -> Bool) -> Bool {
+        let (folder, shards) = (MemberPath.folder(of: path), "sharded_manifests/")
+        return folder.hasSuffix(shards) && exists(folder.dropLast(shards.count) + "tarred_audio_manifest.json")
     }
 
     /// Whether the first line of a table has the name of a column of recordings.
@@ -68,27 +75,37 @@ package enum AudioManifest {
     package static func ljSpeech(_ path: String, encoding: String?) throws(DatasetError) -> Table? {
         guard isLJSpeech(path) else { return nil }
         let lines = TextFile.lines(ofAnyPlatform: try TextFile.intact(path, encoding: encoding))
-        guard lines.first?.contains("|") == true else { return nil }
-        var columns = [UTF8Column(), UTF8Column(), UTF8Column(), UTF8Column()]
-        let folder = String(path.dropLast("metadata.csv".count))
-        var hasNormalised = false
-        for (index, line) in lines.enumerated() where !line.isEmpty {
-            let fields = line.split(separator: "|", omittingEmptySubsequences: false)
-            guard (2...3).contains(fields.count), !fields[0].isEmpty else {
-                throw DatasetError(
-                    "ragged", path,
-                    "line \(index + 1): \(fields.count) field\(plural: fields.count) instead of an id, a text "
-                        + "and its normalised form, separated by |")
-            }
-            hasNormalised = hasNormalised || fields.count == 3
-            columns[0].append(fields[0].utf8)
-            columns[1].append(fields[1].utf8)
-            columns[2].append((fields.count == 3 ? fields[2] : fields[1]).utf8)
-            let names = ["wav", "flac"].map { "wavs/\(fields[0]).\($0)" }
-            columns[3].append((names.first { FilePattern.exists(folder + $0) } ?? names[0]).utf8)
+        guard lines.first?.contains("|") == true, case let list = ClipList(pipeSeparated: lines), !list.rows.isEmpty
+        else { return nil }
+        if let problem = list.raggedness { throw DatasetError("ragged", path, problem) }
+        let header = list.header(clips: 0, transcript: "text")
+        let names = try header ?? columnNames(of: list, at: path)
+        let rows = list.rows.dropFirst(header == nil ? 0 : 1)
+        let folder = MemberPath.folder(of: path)
+        let recordings = rows.map { row in
+            let clip = ClipList.recording(namedBy: row.cells[0])
+            guard !Recording.isRecording(clip) else { return clip }
+            let names = ["wav", "flac"].map { "wavs/\(clip).\($0)" }
+            return names.first { FilePattern.exists(folder + $0) } ?? names[0]
         }
-        let names = ["id", "text", "normalised_text", "audio"]
-        let kept = names.indices.filter { $0 != 2 || hasNormalised }
-        return Table(columns: kept.map { Column(name: names[$0], storage: .utf8(columns[$0])) })
+        let columns = names.indices.map { index in
+            Column(name: index == 0 ? "id" : names[index], storage: .utf8(UTF8Column(rows.map { $0.cells[index] })))
+        }
+        return Table(columns: columns + [Column(name: "audio", storage: .utf8(UTF8Column(recordings)))])
+    }
+
+    /// Returns LJSpeech's own names, unless the list has a speaker or further columns.
+    private static func columnNames(of list: ClipList, at path: String) throws(DatasetError) -> [String] {
+        let width = list.rows[0].cells.count
+        let usual = Array(["id", "text", "normalised_text"].prefix(width))
+        guard width > 2 else { return usual }
+        let columns = ListColumns(list.rows.map(\.cells), clips: 0)
+        let candidates = columns.transcripts
+        guard candidates.count == 1 else {
+            guard width > usual.count else { return usual }
+            throw DatasetError("invalid", path, list.question(aboutTranscripts: candidates))
+        }
+        let names = columns.names(transcript: candidates[0])
+        return width > usual.count || names.contains("speaker") ? names : usual
     }
 }

@@ -1,4 +1,3 @@
-internal import DatasetReader
 internal import QuorumCore
 
 /// Finds the recordings that manifests name.
@@ -39,7 +38,7 @@ struct RecordingLocator {
     }
 
     /// Replaces the names of the recordings that it finds with their files.
-    mutating func locate(_ clips: inout [Clip], _ account: inout ImportAccount) {
+    mutating func locate(_ clips: inout [Clip], _ account: inout RecordAccount) {
         var guesses: [Candidate] = []
         // The best fit of any row to each file, and of any row that names each folder.
         var (byFile, byFolder): ([String: Int], [String: Int]) = ([:], [:])

@@ -1,7 +1,5 @@
-internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
-internal import Transcripts
 
 /// Corpora without a manifest: each clip has files of its own name beside it, or its folder is its label.
 extension CorpusReader {
@@ -94,8 +92,21 @@ extension CorpusReader {
 
     /// Such a recording is no clip, however short the text that the recogniser wrote beside its timed files.
     private func hasRecognisersOutput(_ stem: String) -> Bool {
-        [".json", ".srt", ".vtt", ".tsv", ".txt"].contains {
-            set.contains(stem + $0) && TranscriptFormat(detecting: set.path(of: stem + $0)) != nil
+        [".json", ".srt", ".vtt", ".tsv", ".txt"].map { stem + $0 }.contains { member in
+            set.contains(member) && (destination?.readsAsTimedTranscript(set.path(of: member)) ?? showsTimes(member))
+        }
+    }
+
+    /// Returns whether a file begins like a timed transcript. A listing reads no such file, so the format is no matter.
+    private func showsTimes(_ member: String) -> Bool {
+        let start = self.start(of: member).lowercased()
+        switch MemberPath.fileExtension(of: member) {
+        case "json": return start.contains("[") && ["\"start", "\"from\"", "\"timestamp\""].contains { start.contains($0) }
+        case "txt", "tsv":
+            // Captions, a header with times, or two times before a text.
+            return start.contains(" --> ")
+ || start.utf8.contains(0x09) && start.starts(with: /([^\n]*\t)?start\w*\t|\d+\.\d+\t\d+\.\d+\t/)
+        default: return true
         }
     }
 
@@ -134,7 +145,7 @@ extension CorpusReader {
 
     private func file(_ member: String) -> Clip.Content { .file(path: set.path(of: member), name: member) }
 
-    private func text(of member: String) throws(ImportError) -> String {
-        try set.text(of: member, encoding: settings.tables.encoding)
+    private func text(of member: String) throws(CorpusError) -> String {
+        try set.text(of: member, encoding: options.encoding)
     }
 }

@@ -1,4 +1,3 @@
-internal import DatasetReader
 internal import QuorumCore
 
 /// What a shell pipeline in a Kaldi or Lhotse manifest would play. It is only read, never run.

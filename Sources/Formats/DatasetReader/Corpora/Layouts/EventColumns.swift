@@ -1,4 +1,3 @@
-internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -16,9 +15,9 @@ struct EventColumns {
 
     /// Returns nil for any other table, and if the project has no use for events.
     ///
-    /// - Parameter project: nil in a preview, where the table must come with recordings.
-    init?(_ table: Table, in set: FileSet, for project: Project?) {
-        guard project?.asksForSegments ?? !set.recordingStems.isEmpty else { return nil }
+    /// Without a project, the table must come with recordings.
+    init?(_ table: Table, in set: FileSet, for destination: (any ClipDestination)?) {
+        guard destination?.asksForSegments ?? !set.recordingStems.isEmpty else { return nil }
         let found = Self.layouts.map { $0.compactMap { ColumnLookup.find($0, in: table) } }
         guard let names = found.first(where: { $0.count == 4 }) else { return nil }
         self.names = names

@@ -1,24 +1,23 @@
-internal import DatasetReader
 internal import DurableFiles
 internal import Foundation
-internal import QuorumCore
+package import QuorumCore
 internal import TableIO
 
 /// The files of a folder or an archive, on disk and without clutter.
 ///
 /// Archives among them are unpacked too, one level deep: `a/shard.tar` gives members such as `a/shard.tar/1.flac`.
-final class FileSet {
+package final class FileSet {
     /// The name that the user knows.
-    let name: String
+    package let name: String
     /// Paths relative to the set, sorted.
-    private(set) var members: [String] = []
+    package private(set) var members: [String] = []
     /// Whether its manifests may name files outside of it.
     let reachesOutside: Bool
     /// Whether it stands for a manifest that was named by itself.
-    let isSingleFile: Bool
+    package let isSingleFile: Bool
 
     /// What the user is told about failures.
-    let origin: String
+    package let origin: String
     private var paths: [String: String] = [:]
     private let scratchParent: String
     private var scratch: ScratchFolder?
@@ -26,16 +25,20 @@ final class FileSet {
     private var allowance = Archive.Allowance()
 
     /// Returns nil if the path is neither a folder nor an archive.
-    init?(_ path: String, named name: String?, _ settings: ImportSettings) throws {
+    ///
+    /// - Parameters:
+    ///   - scratchFolder: Where archives are unpacked.
+    ///   - readsLocalFiles: Whether a manifest may name any file on this machine.
+    package init?(_ path: String, named name: String?, scratchFolder: String, readsLocalFiles: Bool) throws {
         let isFolder = Self.attributes(of: path)?.type == .typeDirectory
         let isUnnamedArchive =
             MemberPath.fileExtension(of: path).isEmpty && FileKind(path: path, name: path) == .archive
         guard isFolder || Self.isArchive(path) && Self.isFile(path) || isUnnamedArchive else { return nil }
         self.name = name ?? URL(filePath: path).absoluteURL.standardizedFileURL.lastPathComponent
         origin = path
-        scratchParent = settings.scratchFolder
+        scratchParent = scratchFolder
         isSingleFile = false
-        reachesOutside = isFolder && settings.readsLocalFiles
+        reachesOutside = isFolder && readsLocalFiles
         if isFolder {
             // A pipe or a device could be read for ever.
             for member in try FolderListing(path).files
@@ -55,22 +58,22 @@ final class FileSet {
     }
 
     /// A set of one file.
-    init(file path: String, named name: String?, _ settings: ImportSettings) {
+    package init(file path: String, named name: String?, scratchFolder: String, readsLocalFiles: Bool) {
         let known = name ?? URL(filePath: path).absoluteURL.standardizedFileURL.path
         self.name = MemberPath.folder(of: known).split(separator: "/").last.map(String.init) ?? ""
         origin = path
-        scratchParent = settings.scratchFolder
+        scratchParent = scratchFolder
         isSingleFile = true
-        reachesOutside = settings.readsLocalFiles
+        reachesOutside = readsLocalFiles
         members = [MemberPath.name(of: known)]
         paths = [members[0]: path]
     }
 
     /// The listed files of the operator's own folder. Archives among them stay packed.
-    init(folder: String, files: [String], _ settings: ImportSettings) {
+    init(folder: String, files: [String]) {
         name = URL(filePath: folder).absoluteURL.standardizedFileURL.lastPathComponent
         origin = folder
-        scratchParent = settings.scratchFolder
+        scratchParent = NSTemporaryDirectory()
         isSingleFile = false
         reachesOutside = true
         members = files.filter { !Archive.isClutter($0) && Self.isFile(folder + "/" + $0) }
@@ -78,10 +81,10 @@ final class FileSet {
     }
 
     /// The folder around all members, which archives often have. It ends in a slash, or is empty.
-    private(set) lazy var commonFolder = MemberPath.commonFolder(of: members)
+    package private(set) lazy var commonFolder = MemberPath.commonFolder(of: members)
 
     /// The paths of its recordings, without their extensions.
-    private(set) lazy var recordingStems = Set(members.filter(Recording.isRecording).map(MemberPath.stem))
+    package private(set) lazy var recordingStems = Set(members.filter(Recording.isRecording).map(MemberPath.stem))
 
     /// The split that a member's path names. A folder around the whole set counts only if a split is all that it is
     /// named after, since `test-data/train.csv` is no test split.
@@ -91,34 +94,34 @@ final class FileSet {
             ?? ([name] + MemberPath.components(of: commonFolder)).last { SplitWords.ordered.contains($0.lowercased()) }
     }
 
-    func contains(_ member: String) -> Bool { paths[member] != nil }
+    package func contains(_ member: String) -> Bool { paths[member] != nil }
 
     /// - Precondition: It is a member.
-    func path(of member: String) -> String { paths[member]! }
+    package func path(of member: String) -> String { paths[member]! }
 
-    func size(of member: String) -> Int64 { Self.attributes(of: path(of: member))?.size ?? 0 }
+    package func size(of member: String) -> Int64 { Self.attributes(of: path(of: member))?.size ?? 0 }
 
     /// The member's content as text, in any encoding.
-    func text(of member: String, encoding: String?) throws(ImportError) -> String {
+    func text(of member: String, encoding: String?) throws(CorpusError) -> String {
         do {
             return try TextFile.intact(path(of: member), encoding: encoding)
         } catch {
-            throw failure(error.code, in: member, error.reason, isDiskFull: error.isDiskFull)
+            throw self.error(error.code, in: member, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 
-    func lines(of member: String, encoding: String?) throws(ImportError) -> [Substring] {
+    func lines(of member: String, encoding: String?) throws(CorpusError) -> [Substring] {
         let text = try text(of: member, encoding: encoding)
         return text.utf8.contains(0x0A)
             ? TextFile.lines(of: text) : text.split(separator: "\r", omittingEmptySubsequences: false)
     }
 
     /// - Parameter row: zero-based.
-    func failure(
+    package func error(
         _ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message,
         isDiskFull: Bool = false
-    ) -> ImportError {
-        ImportError(
+    ) -> CorpusError {
+        CorpusError(
             code, isSingleFile || member.isEmpty ? origin : "\(origin): \(member)", row: row.map { $0 + 1 },
             field: field, message, isDiskFull: isDiskFull)
     }
@@ -151,7 +154,7 @@ final class FileSet {
             }
         } catch {
             let place = prefix.isEmpty ? origin : "\(origin): \(prefix.dropLast())"
-            throw ImportError(error.code.rawValue, place, error.reason, isDiskFull: error.isDiskFull)
+            throw CorpusError(error.code.rawValue, place, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 
@@ -171,13 +174,13 @@ final class FileSet {
     }
 
     /// A table's name, as in `train.csv.zip`, makes a zip archive a compressed table.
-    static func isArchive(_ name: String) -> Bool {
+    package static func isArchive(_ name: String) -> Bool {
         Archive.fileExtension(of: name) != nil && (try? TableFormat(path: name)) == nil
     }
 
-    static func isFile(_ path: String) -> Bool { attributes(of: path)?.type == .typeRegular }
+    package static func isFile(_ path: String) -> Bool { attributes(of: path)?.type == .typeRegular }
 
-    static func isSameFile(_ a: String, _ b: String) -> Bool {
+    package static func isSameFile(_ a: String, _ b: String) -> Bool {
         var first = stat()
         var second = stat()
         return stat(a, &first) == 0 && stat(b, &second) == 0

@@ -1,6 +1,3 @@
-internal import Documents
-internal import Transcripts
-
 /// Finds the transcript, the speaker and the language in a list of clips that has no header.
 struct ListColumns {
     private static let genders: Set = ["m", "f", "male", "female", "other"]
@@ -86,8 +83,9 @@ struct ListColumns {
 
     private func holdsLanguages(_ index: Int) -> Bool {
         Set(columns[index]).allSatisfy { cell in
-            let isCode = cell.prefix(while: \.isLetter).count == 2 || cell.lowercased() == "yue"
-            return isCode && cell.count <= 7 && !cell.contains(where: \.isNumber) && LanguageCode.primary(cell) != nil
+            let code = cell.prefix { $0 != "-" && $0 != "_" }
+            let isCode = code.count == 2 && code.allSatisfy { $0.isASCII && $0.isLetter } || cell.lowercased() == "yue"
+            return isCode && cell.count <= 7 && !cell.contains(where: \.isNumber)
         }
     }
 
@@ -127,5 +125,17 @@ struct ListColumns {
         }
         let alike = changes.count { (numbers[$0] > numbers[$0 - 1]) == (lengths[$0] > lengths[$0 - 1]) }
         return changes.count > 4 && 10 * alike > 7 * changes.count
+    }
+}
+
+extension Unicode.Scalar {
+    /// Whether it belongs to a script that is written without spaces, such as Chinese, Japanese or Thai.
+    fileprivate var isUnspaced: Bool {
+        switch value {
+        case 0x0E00...0x0EFF, 0x1000...0x109F, 0x1780...0x17FF, 0x2E80...0x312F, 0x3190...0x9FFF, 0xF900...0xFAFF,
+            0xFF00...0xFF9F, 0x20000...0x3FFFF:
+            true
+        default: false
+        }
     }
 }

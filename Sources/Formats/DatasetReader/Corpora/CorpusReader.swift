@@ -1,46 +1,42 @@
-internal import Consensus
-internal import DatasetReader
-internal import QuorumCore
+package import QuorumCore
 internal import TableIO
 
 /// Collects the clips of a set. Each layout, in `Layouts/`, turns its files into records for `add`.
-final class CorpusReader {
-    typealias Record = [String: JSONTree]
+package final class CorpusReader {
+    package typealias Record = [String: JSONTree]
 
     /// Longer fields are features or the like, and would make each task large.
     private static let maxFieldBytes = 20_000
 
     let set: FileSet
     let project: Project?
-    let settings: ImportSettings
+    let options: TableOptions
+    let destination: (any ClipDestination)?
+    let choices: ClipFields.Choices
     let extractsRecordings: Bool
     /// The layout of the first manifest.
-    var layout: Corpus.Layout?
-    var account = ImportAccount()
+    package var layout: Corpus.Layout?
+    package var account = RecordAccount()
     /// The members that are accounted for.
     var usedMembers: Set<String> = []
     /// The manifests whose answers are imported after their clips.
-    var answerMembers: [String] = []
+    package var answerMembers: [String] = []
     /// The split of every record that follows, whatever it says itself.
     var fixedSplit: String?
     /// The language of each ID, for records that do not state theirs.
     var languages: [String: String] = [:]
-    private(set) var clips: [Clip] = []
+    package private(set) var clips: [Clip] = []
 
-    var answers: ItemFields?
     private var fieldsByNames: [Set<String>: ClipFields] = [:]
-    private var fieldNames: Set<String> = []
-    private var foundRoles: Set<ClipFields.Role> = []
     private var lastSplit: (member: String, split: String?)?
 
-    init(_ set: FileSet, for project: Project?, _ settings: ImportSettings, extractsRecordings: Bool) {
+    init(_ set: FileSet, options: TableOptions, for destination: (any ClipDestination)?, extractsRecordings: Bool) {
         self.set = set
-        self.project = project
-        self.settings = settings
+        self.options = options
+        self.destination = destination
         self.extractsRecordings = extractsRecordings
-        var settings = settings
-        settings.neighbours = NeighbourFiles(set, for: project)
-        answers = project.map { ItemFields(path: set.origin, project: $0, settings: settings) }
+        project = destination?.project
+        choices = destination?.choices ?? ClipFields.Choices()
     }
 
     /// Reads the files that list clips.
@@ -52,25 +48,8 @@ final class CorpusReader {
         try readTables(members.filter { !usedMembers.contains($0) })
     }
 
-    /// Refuses a column that the user chose and no record has, and says so if no field holds answers.
-    func checkFields() throws(ImportError) {
-        guard let project, !clips.isEmpty else { return }
-        let known = fieldNames.isEmpty ? "none" : fieldNames.sorted().prefix(30).joined(separator: ", ")
-        for role in ClipFields.Role.allCases where role != .audio && !foundRoles.contains(role) {
-            guard let name = role.chosenName(in: settings.columns) else { continue }
-            throw ImportError(
-                "missing_column", set.origin, field: name, "there is no such column; the clips' columns are: \(known)")
-        }
-        let isTranscription = project.form.plainKind == .transcription
-        let unanswered = clips.count { $0.label ?? (isTranscription ? $0.transcript ?? $0.hypothesis : nil) == nil }
-        guard unanswered > 0, project.form.plainQuestion != nil else { return }
-        let advice: Message =
-            unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
-        account.note("\(unanswered) of the rows have no \(Message(isTranscription ? "transcript" : "label"))\(advice)")
-    }
-
     /// Marks a member as a part of a corpus.
-    func use(_ member: String, as layout: Corpus.Layout) {
+    package func use(_ member: String, as layout: Corpus.Layout) {
         usedMembers.insert(member)
         self.layout = self.layout ?? layout
     }
@@ -85,20 +64,21 @@ final class CorpusReader {
         account.leftOut.add(.record, row: row, of: manifest, reason)
     }
 
-    func lines(of member: String) throws(ImportError) -> [Substring] {
-        try set.lines(of: member, encoding: settings.tables.encoding)
+    func lines(of member: String) throws(CorpusError) -> [Substring] {
+        try set.lines(of: member, encoding: options.encoding)
     }
 
-    /// Whether a value is an answer to the project's question, other than a transcript.
-    func isLabel(_ value: String) -> Bool {
-        guard let answers, answers.project.form.plainKind != .transcription else { return false }
-        return (try? answers.clipAnswer(value, row: 0)) != nil
+    /// Returns about the first 64 KB of a member as text, or nothing if the member is binary or cannot be read.
+    func start(of member: String) -> String {
+        (try? TableReader.readStart(set.path(of: member), length: 64 << 10, encoding: options.encoding)) ?? ""
     }
+
+    func isLabel(_ value: String) -> Bool { destination?.isLabel(value) ?? false }
 
     /// Adds a clip with the fields of a record.
     ///
     /// - Parameter content: nil if the record names its recording.
-    func add(_ record: Record, row: Int, of manifest: String, content: Clip.Content? = nil, part: Clip.Part? = nil) {
+    package func add(_ record: Record, row: Int, of manifest: String, content: Clip.Content? = nil, part: Clip.Part? = nil) {
         let fields = fields(of: record)
         var rest = record
         func take(_ role: ClipFields.Role) -> String? {
@@ -134,14 +114,12 @@ final class CorpusReader {
         )
         (clip.language, clip.split) = (take(.language) ?? clip.id.flatMap { languages[$0] }, take(.split))
         clip.split = fixedSplit ?? clip.split ?? split(of: manifest)
-        let form = form(namedIn: record, fields)
-        if let form {
-            do {
-                try fill(&clip, of: form, from: record, rest: rest, fields)
-            } catch {
-                return leaveOut(row: row, of: manifest, "\(error.field ?? "a field"): \(error.message)")
-            }
-        } else if project?.form.plainKind == .transcription {
+        do {
+            if try destination?.fill(&clip, from: record, rest: rest, fields, in: self) == true { return append(clip) }
+        } catch {
+            return leaveOut(row: row, of: manifest, "\(error.field ?? "a field"): \(error.message)")
+        }
+        if project?.form.plainKind == .transcription {
             (clip.transcript, clip.hypothesis) = (take(.transcript), take(.hypothesis))
         } else if fields.names[.label] == nil, peek(.transcript)?.nonEmptyCell.map(isLabel) == true {
             // Kaldi and text files have no other place for a label.
@@ -151,7 +129,11 @@ final class CorpusReader {
             clip.transcript = peek(.transcript)?.nonEmptyCell
             if case .text(let text) = content { clip.transcript = take(.transcript) ?? text }
         }
-        if form == nil { clip.otherFields = json(of: rest) }
+        clip.otherFields = json(of: rest)
+        append(clip)
+    }
+
+    private func append(_ clip: Clip) {
         account.records += 1
         clips.append(clip)
     }
@@ -172,35 +154,16 @@ final class CorpusReader {
     private func fields(of record: Record) -> ClipFields {
         let names = Set(record.keys)
         if let known = fieldsByNames[names] { return known }
-        let fields = ClipFields(Array(names), settings.columns, kind: project?.form.plainKind) {
+        let fields = ClipFields(Array(names), choices, kind: project?.form.plainKind) {
             record[$0]?.nonEmptyCell.map(isLabel) ?? false
         }
         // Each record may have other fields.
         if fieldsByNames.count < 1000 { fieldsByNames[names] = fields }
-        if fieldNames.count < 1000 { fieldNames.formUnion(names) }
-        foundRoles.formUnion(fields.names.keys)
-        report(fields, withAnswers: form(namedIn: record, fields) == nil)
+        destination?.report(fields, of: record, in: self)
         return fields
     }
 
-    private func report(_ fields: ClipFields, withAnswers: Bool) {
-        let isTranscription = project?.form.plainKind == .transcription
-        let subject = layout?.subject(settings.subject) ?? settings.subject
-        let answers: Message = [.annotations: "answers", .gold: "gold answers"][subject] ?? "suggestions"
-        let isTextLabel = !isTranscription && fields.names[.label] == nil && [.kaldi, .quorum].contains(layout)
-        let roles: [(ClipFields.Role, Message)] = [
-            (.transcript, isTranscription || isTextLabel ? answers : "metadata"),
-            (.label, isTranscription ? "metadata" : answers),
-            (.hypothesis, isTranscription ? "suggestions" : "metadata"),
-            (.speaker, "speakers"), (.group, "groups"), (.language, "languages"), (.split, "splits"),
-        ]
-        for (role, meaning) in roles where withAnswers || ![.transcript, .label].contains(role) {
-            if let name = fields.names[role] { account.take(name, as: meaning) }
-        }
-        for name in fields.otherLabels { account.take(name, as: "metadata") }
-    }
-
-    func json(of record: Record) -> String? {
+    package func json(of record: Record) -> String? {
         var fields = record.filter { $0.value != .null && $0.value != .string("") }
         // Quorum's exports keep imported fields together.
         if let nested = fields["metadata"], case .object(let members) = nested.text.flatMap({ JSONTree($0) }) ?? nested
@@ -217,24 +180,5 @@ final class CorpusReader {
             }
         }
         return fields.isEmpty ? nil : JSONTree.object(fields).json
-    }
-}
-
-extension ItemFields {
-    /// A clip's transcript or label in the form in which the project stores it.
-    func clipAnswer(_ value: String, fields: String? = nil, row: Int) throws(ImportError) -> String {
-        let field = project.form.plainKind == .transcription ? settings.columns.text : settings.columns.label
-        var answer = try self.answer(value, row, field)
-        if let question = project.form.plainQuestion, question.kind == .multilabel,
-            let given = project.form.mainValue(in: answer), CanonicalAnswer.labels(given) == nil
-        {
-            let labels = question.labels.contains(given) ? [given] : given.split { ",; ".contains($0) }.map(String.init)
-            answer = try self.answer(CanonicalAnswer.text(labels: labels), row, field)
-        }
-        do {
-            return try project.question.canonical(answer, in: AnswerContext(metadata: fields, purpose: .prediction))
-        } catch {
-            throw self.error(row, field, error.reason)
-        }
     }
 }

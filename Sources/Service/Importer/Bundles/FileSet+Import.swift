@@ -1,0 +1,14 @@
+internal import DatasetReader
+internal import QuorumCore
+
+extension FileSet {
+    /// Returns an import's error about a member.
+    ///
+    /// - Parameter row: zero-based.
+    func failure(
+        _ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message,
+        isDiskFull: Bool = false
+    ) -> ImportError {
+        ImportError(error(code, in: member, row: row, field: field, message, isDiskFull: isDiskFull))
+    }
+}
