@@ -317,7 +317,9 @@ let package = Package(
         .tests(
             "ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", "Transcripts", .crypto]),
         .tests("FileHashingTests", uses: ["FileHashing"]),
-        .tests("ImporterTests", uses: ["DatasetReader", "Importer", "LabelStore", "QuorumCore", "TableIO"], hasFixtures: true),
+        .tests(
+            "ImporterTests", uses: ["DatasetReader", "Importer", "LabelStore", "QuorumCore", "TableIO"],
+            hasFixtures: true),
         .tests(
             "LabelServerTests",
             uses: [

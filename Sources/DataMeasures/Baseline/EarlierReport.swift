@@ -21,7 +21,7 @@ struct EarlierReport {
     let lacksColumnMarkers: Bool
 
     /// Stands for a subset that the earlier report lacks.
-    static let absent = EarlierReport(checks: [], splits: [], targets: nil)
+    static let absent = EarlierReport(checks: [], splits: [], targets: nil, lacksColumnMarkers: false)
 
     subscript(check id: String) -> Check? { checks.first { $0.id == id } }
 
@@ -57,7 +57,9 @@ package struct EarlierFile {
     }
 
     /// The names of the splits, if the file is about a dataset without subsets.
-    package var splitNames: Set<String>? { (try? subsets[""].map { try EarlierReport($0, path: path) }).map { Set($0.splits.map(\.name)) } }
+    package var splitNames: Set<String>? {
+        (try? subsets[""].map { try EarlierReport($0, path: path) }).map { Set($0.splits.map(\.name)) }
+    }
 
     /// - Throws: If the data has no subsets, but the file is about some.
     func report(ofSubset name: String) throws(DatasetError) -> EarlierReport {
@@ -73,7 +75,8 @@ package struct EarlierFile {
 
     fileprivate static func notAReport(_ path: String) -> DatasetError {
         DatasetError(
-            "not_a_report", path, "this is not a report; use a file written by quorum measure --json or --write-baseline")
+            "not_a_report", path,
+            "this is not a report; use a file written by quorum measure --json or --write-baseline")
     }
 }
 
@@ -113,7 +116,9 @@ extension Report {
 
     /// One file with the baseline of each subset.
     static func baseline(ofSubsets reports: [Report]) -> [UInt8] {
-        baseline([.init(name: "subsets", value: .object(reports.map { .init(name: $0.subset, value: .object($0.recorded)) }))])
+        baseline([
+            .init(name: "subsets", value: .object(reports.map { .init(name: $0.subset, value: .object($0.recorded)) }))
+        ])
     }
 
     private static func baseline(_ members: [ReportValue.Member]) -> [UInt8] {

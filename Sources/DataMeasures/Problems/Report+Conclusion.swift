@@ -15,7 +15,8 @@ extension Report {
 
     /// The sentences after the conclusion: the first problem and its size, and what was not searched.
     func reason(_ problems: [Problem]) -> String {
-        ([doubtful?.reason ?? firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(separator: " ")
+        ([doubtful?.reason ?? firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(
+            separator: " ")
     }
 
     private func firstProblem(of problems: [Problem]) -> String {

@@ -74,7 +74,8 @@ public struct CleanPlan: Sendable {
         _ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool,
         accepted: AcceptedFindings? = nil
     ) throws(DatasetError) {
-        try self.init(input, settings: settings, options: options, joiningSimilar: joiningSimilar, accepted: accepted, leaked: [])
+        try self.init(
+            input, settings: settings, options: options, joiningSimilar: joiningSimilar, accepted: accepted, leaked: [])
     }
 
     /// - Parameter leaked: The rows to drop because another subset holds them out.

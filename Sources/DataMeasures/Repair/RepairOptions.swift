@@ -44,15 +44,16 @@ extension Report {
     /// A repair would act on a doubtful reading, would lose the data that was not read, and could hide a failure about
     /// labels without mending it.
     private var allowsRepair: Bool {
-        doubtful == nil && !checks.contains { check in
-            guard check.verdict == .fail else { return false }
-            // The checks that read labels name the label's column also when the fault is in the features or the order.
-            let failsOnLabel =
-                !check.traits.contains(.readsLabels)
-                && check.findings.contains {
-                    $0.isOpen && $0.verdict == .fail && $0.column != nil && $0.column == labelColumn
-                }
-            return check.id == ReadingCheck.files.id || check.traits.contains(.judgesLabels) || failsOnLabel
-        }
+        doubtful == nil
+            && !checks.contains { check in
+                guard check.verdict == .fail else { return false }
+                // The checks that read labels name the label's column also when the fault is in the features or the order.
+                let failsOnLabel =
+                    !check.traits.contains(.readsLabels)
+                    && check.findings.contains {
+                        $0.isOpen && $0.verdict == .fail && $0.column != nil && $0.column == labelColumn
+                    }
+                return check.id == ReadingCheck.files.id || check.traits.contains(.judgesLabels) || failsOnLabel
+            }
     }
 }

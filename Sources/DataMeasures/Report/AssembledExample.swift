@@ -62,7 +62,9 @@ struct AssembledExample: Equatable, Sendable {
         func cell(_ role: String, _ name: String, showing column: Column?) -> Cell? {
             guard let column else { return nil }
             if case .binary = column.storage { return Cell(role: role, column: name, text: "(bytes)") }
-            guard let text = column.text(0), !text.isEmpty else { return Cell(role: role, column: name, text: "(empty)") }
+            guard let text = column.text(0), !text.isEmpty else {
+                return Cell(role: role, column: name, text: "(empty)")
+            }
             let quoted = Excerpt.quoted(Array(text.utf8.prefix(16 * Excerpt.limit)))
             let isWord = text.utf8.count < 40 && !text.contains(where: \.isWhitespace)
             return Cell(role: role, column: name, text: isWord ? String(quoted.dropFirst().dropLast()) : quoted)
@@ -104,7 +106,9 @@ struct AssembledExample: Equatable, Sendable {
     }
 
     var value: ReportValue {
-        let table: FindingTable<Cell> = [.text("role") { $0.role }, .text("column") { $0.column }, .text("text") { $0.text }]
+        let table: FindingTable<Cell> = [
+            .text("role") { $0.role }, .text("column") { $0.column }, .text("text") { $0.text },
+        ]
         return ["file": .text(place), "cells": table.values(cells), "unused": .list(unused.map { .text($0) })]
     }
 }

@@ -41,7 +41,8 @@ struct DoubtfulReading: Equatable, Sendable {
         let text = (["version: \(SettingsFile.version)"] + lines).joined(separator: "\n") + "\n"
         let table: FindingTable<ReadingQuestion> = [
             .text("topic") { $0.topic.rawValue }, .text("question") { $0.text },
-            .json("files") { .list($0.files.map { .text($0) }) }, .json("columns") { .list($0.columns.map { .text($0) }) },
+            .json("files") { .list($0.files.map { .text($0) }) },
+            .json("columns") { .list($0.columns.map { .text($0) }) },
         ]
         return [
             .init(name: "proposal", value: (try? YAMLReader.node(of: text, maxSize: .max)).map(Self.value) ?? .null),
@@ -66,6 +67,7 @@ extension Report {
 
     func repeatsQuestions(_ problem: Problem) -> Bool {
         guard problem.id == ReadingCheck.choices.id else { return false }
-        return reading.account.doubts.isEmpty && self[check: problem.id]!.findings.allSatisfy { $0.kind != ReadingCheck.renamedKind }
+        return reading.account.doubts.isEmpty
+            && self[check: problem.id]!.findings.allSatisfy { $0.kind != ReadingCheck.renamedKind }
     }
 }

@@ -24,10 +24,10 @@ package struct Declarations: Codable, Equatable, Sendable {
             !used.contains(acceptance) && checks.contains { $0.id == acceptance.check }
         }
         return unused.map { acceptance in
-                let hasOthers = checks.contains { $0.id == acceptance.check && $0.verdict > .pass }
-                return "line \(acceptance.line) of \(path) accepts a finding that \(acceptance.check) did not make; "
-                    + (hasOthers
-                        ? "compare its column, splits and kind with the report's" : "remove it if it is mended")
-            }
+            let hasOthers = checks.contains { $0.id == acceptance.check && $0.verdict > .pass }
+            return "line \(acceptance.line) of \(path) accepts a finding that \(acceptance.check) did not make; "
+                + (hasOthers
+                    ? "compare its column, splits and kind with the report's" : "remove it if it is mended")
+        }
     }
 }

@@ -32,7 +32,8 @@ package struct SettingsDraft {
     package var text: String {
         let rows = ["# The data has \(Wording.count(data.rowCount, "row")).", "rows: {min: \(minRows)}"]
         return source.text(
-            asking: questions, sections: [roleLines + suggestedParts, rows, columnLines, Self.examples + acceptedLayout])
+            asking: questions,
+            sections: [roleLines + suggestedParts, rows, columnLines, Self.examples + acceptedLayout])
     }
 
     /// What Quorum has had to guess. The file confirms the guesses, unless its reader corrects them.

@@ -4,7 +4,9 @@ internal import YAMLFiles
 
 extension SettingsFile {
     /// The keys that are about the whole run, and that no subset can override.
-    private static let globalKeys = ["version", "subsets", "subset", "together", "skip", "config", "fail_on", "compare"]
+    private static let globalKeys = [
+        "version", "subsets", "subset", "together", "skip", "config", "fail_on", "compare",
+    ]
     /// A subset that names one key of such a set takes none of the others from the top of the file.
     private static let alternativeKeys = [["label", "target"], ["text", "input"]]
     /// The entries of these keys are added to those at the top of the file.

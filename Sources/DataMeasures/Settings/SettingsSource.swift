@@ -28,8 +28,13 @@ package struct SettingsSource {
             "version: \(version)  # of this file's format",
         ]
         let asked = questions.map { "# - " + TerminalText.plain($0.text) }
-        let all = [header + description.lines + options.map(SettingsDraft.line), asked.isEmpty ? [] : ["# Please check:"] + asked]
-        return (all + sections + [Self.baselineExample]).filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }
-            .joined(separator: "\n")
+        let all = [
+            header + description.lines + options.map(SettingsDraft.line),
+            asked.isEmpty ? [] : ["# Please check:"] + asked,
+        ]
+        return (all + sections + [Self.baselineExample]).filter { !$0.isEmpty }.map {
+            $0.joined(separator: "\n") + "\n"
+        }
+        .joined(separator: "\n")
     }
 }

@@ -38,7 +38,9 @@ package final class CollectionCleaning {
     /// Finds the training rows that any subset holds out. Call this first if the subsets train one model.
     package func findLeaks(among datasets: [Dataset], settings: MeasureSettings) throws(DatasetError) {
         for united in try UnitedSubsets.all(of: Array(zip(collection.subsets, datasets)), threads: settings.threads) {
-            leaked.merge(try united.leakedRows(settings: settings, options: options, joiningSimilar: joinsSimilar)) { $1 }
+            leaked.merge(try united.leakedRows(settings: settings, options: options, joiningSimilar: joinsSimilar)) {
+                $1
+            }
         }
     }
 
@@ -51,13 +53,17 @@ package final class CollectionCleaning {
         own.divides = false
         own.keptSplits = splits.filter { $0 != splits[training] || options.keptSplits.contains($0) }
         let plan = try CleanPlan(
-            dataset, settings: settings, options: own, joiningSimilar: joinsSimilar, accepted: nil, leaked: leaked[index] ?? [])
+            dataset, settings: settings, options: own, joiningSimilar: joinsSimilar, accepted: nil,
+            leaked: leaked[index] ?? [])
         let folder = staged.path + "/" + name
         let (notes, card) = try plan.writeFolder(dataset, to: folder, inInputFormat: inInputFormat, withCard: true)
         // `datasets` allows few signs in the name of a configuration.
         let plain = String(name.map { $0.isLetter || $0.isNumber || "-.".contains($0) ? $0 : "_" })
         configurations.append(
-            (names.insert(plain).inserted ? plain : "\(plain)_\(index)", ["data_dir: " + YAMLNode.quoted(name)] + (try card.configuration(describing: folder))))
+            (
+                names.insert(plain).inserted ? plain : "\(plain)_\(index)",
+                ["data_dir: " + YAMLNode.quoted(name)] + (try card.configuration(describing: folder))
+            ))
         warnings += (plan.warnings + notes).map { "\(name): \($0)" }
         droppedCount += plan.changes.count { $0.to == nil }
         keptCount += plan.rows.reduce(0) { $0 + $1.count }
@@ -67,10 +73,12 @@ package final class CollectionCleaning {
     package func publish() throws {
         if let unknown = options.keptSplits.first(where: { !seenSplits.contains($0) }) {
             let all = seenSplits.sorted().joined(separator: ", ")
-            throw DatasetError("unknown_split", "\(option: .keep)", "there is no split '\(unknown)'; the splits are: \(all)")
+            throw DatasetError(
+                "unknown_split", "\(option: .keep)", "there is no split '\(unknown)'; the splits are: \(all)")
         }
         let body = "Cleaned with Quorum. In the folder of each subset, `changes.csv` lists the rows that were dropped."
-        try AtomicFile.write(Array(CleanCard.text(configurations: configurations, body: body).utf8), to: staged.path + "/README.md")
+        try AtomicFile.write(
+            Array(CleanCard.text(configurations: configurations, body: body).utf8), to: staged.path + "/README.md")
         do { try staged.publish() } catch { throw DatasetError(error) }
     }
 }

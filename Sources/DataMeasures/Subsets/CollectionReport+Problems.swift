@@ -7,13 +7,19 @@ extension CollectionReport {
 
     /// The problems of the whole, and then those of the subsets. A problem that recurs is listed once.
     var problems: [Problem] {
-        let ofWhole = whole.problems.map { Self.ofWhole($0) } + united.flatMap { report in
-            report.problems.map { Self.ofWhole($0, unitedAs: report.subset) }
-        }
+        let ofWhole =
+            whole.problems.map { Self.ofWhole($0) }
+            + united.flatMap { report in
+                report.problems.map { Self.ofWhole($0, unitedAs: report.subset) }
+            }
         let found = subsets.flatMap { report in report.problems.map { (subset: report.subset, problem: $0) } }
-        let groups = Dictionary(grouping: found) { [$0.problem.id, $0.problem.severity.rawValue] }.values.map(Self.grouped)
-            .sorted { ($1.subsets!.count, $0.id) < ($0.subsets!.count, $1.id) }
-        let all = (ofWhole + groups).enumerated().sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
+        let groups = Dictionary(grouping: found) { [$0.problem.id, $0.problem.severity.rawValue] }.values.map(
+            Self.grouped
+        )
+        .sorted { ($1.subsets!.count, $0.id) < ($0.subsets!.count, $1.id) }
+        let all = (ofWhole + groups).enumerated().sorted {
+            ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)
+        }
         return all.map { _, problem in
             var problem = problem
             if !allowsRepair { problem.repair = .leaves }
@@ -48,7 +54,9 @@ extension CollectionReport {
 
     /// One problem for all subsets that have it. It quotes the subset that it harms most.
     private static func grouped(_ members: [(subset: String, problem: Problem)]) -> Problem {
-        let ordered = members.sorted { ($1.problem.extent?.share ?? 0, $0.subset) < ($0.problem.extent?.share ?? 0, $1.subset) }
+        let ordered = members.sorted {
+            ($1.problem.extent?.share ?? 0, $0.subset) < ($0.problem.extent?.share ?? 0, $1.subset)
+        }
         var problem = ordered[0].problem
         let names = ordered.map(\.subset).distinct
         problem.subsets = names
@@ -60,14 +68,18 @@ extension CollectionReport {
         }
         let effects = Set(members.map(\.problem.repair))
         problem.repair = effects.count == 1 ? problem.repair : .reduces
-        let others = ordered.dropFirst().map { subset, own in subset + (own.extent.map { " (\($0.phrase))" } ?? "") }.distinct
+        let others = ordered.dropFirst().map { subset, own in subset + (own.extent.map { " (\($0.phrase))" } ?? "") }
+            .distinct
         if !others.isEmpty {
             let more = others.count > maxNamed ? ["\(Wording.count(others.count - maxNamed)) more"] : []
             problem.details.append("Also in \(Wording.series(others.prefix(maxNamed) + more)).")
         }
         let extents = members.compactMap(\.problem.extent)
         if members.count > 1 {
-            problem.extent = extents.isEmpty ? nil : .init(rows: extents.map(\.rows).reduce(0, +), total: extents.map(\.total).reduce(0, +), split: nil)
+            problem.extent =
+                extents.isEmpty
+                ? nil
+                : .init(rows: extents.map(\.rows).reduce(0, +), total: extents.map(\.total).reduce(0, +), split: nil)
         }
         return problem
     }
@@ -77,9 +89,12 @@ extension CollectionReport {
     /// Whether to use the subsets, and why not.
     func headline(_ problems: [Problem]) -> (conclusion: String, reason: String) {
         let gaps = subsets.filter { !$0.sentencesOnGaps.isEmpty }
-        let notSearched = united.flatMap(\.sentencesOnGaps) + gaps.prefix(1).map { first in
-            "In \(Wording.list(gaps.map(\.subset), limit: 3)), not all was searched. " + first.sentencesOnGaps.joined(separator: " ")
-        }
+        let notSearched =
+            united.flatMap(\.sentencesOnGaps)
+            + gaps.prefix(1).map { first in
+                "In \(Wording.list(gaps.map(\.subset), limit: 3)), not all was searched. "
+                    + first.sentencesOnGaps.joined(separator: " ")
+            }
         let (conclusion, reason) = verdictInWords(problems.filter { $0.severity > .minor })
         return (conclusion, ([reason] + notSearched).filter { !$0.isEmpty }.joined(separator: " "))
     }
@@ -92,19 +107,30 @@ extension CollectionReport {
         func share(_ part: Int) -> String { "\(Wording.count(part)) of \(Wording.count(count, "subset"))" }
         if let doubtful { return (DoubtfulReading.conclusion, doubtful.reason) }
         if !unreadable.isEmpty {
-            return ("This report is incomplete.", "\(share(unreadable.count)) could not be read\(names(unreadable.map(\.subset))).")
+            return (
+                "This report is incomplete.",
+                "\(share(unreadable.count)) could not be read\(names(unreadable.map(\.subset)))."
+            )
         }
         if !isComplete { return ("This report is incomplete.", "") }
         if verdict == .skipped { return (checkIDs.isEmpty ? "No checks were run." : "Nothing could be measured.", "") }
         let failed = Set(problems.filter { $0.severity == .fail }.flatMap { $0.subsets! })
         let warned = Set(problems.flatMap { $0.subsets! }).subtracting(failed)
-        let main = problems.first.map { "The main problem: \($0.title.prefix(1).lowercased() + $0.heading.dropFirst())." } ?? ""
-        if problems.contains(where: { $0.severity == .fail && $0.subsets == [] }) { return ("Do not train on this yet.", main) }
+        let main =
+            problems.first.map { "The main problem: \($0.title.prefix(1).lowercased() + $0.heading.dropFirst())." }
+            ?? ""
+        if problems.contains(where: { $0.severity == .fail && $0.subsets == [] }) {
+            return ("Do not train on this yet.", main)
+        }
         if !failed.isEmpty {
-            let more = warned.isEmpty ? "" : "\(Wording.count(warned.count)) more \(warned.count == 1 ? "has" : "have") warnings."
+            let more =
+                warned.isEmpty
+                ? "" : "\(Wording.count(warned.count)) more \(warned.count == 1 ? "has" : "have") warnings."
             return ("Do not use \(share(failed.count)) yet\(names(failed.sorted())).", more)
         }
-        if !warned.isEmpty { return ("Look at \(share(warned.count)) before you train\(names(warned.sorted())).", main) }
+        if !warned.isEmpty {
+            return ("Look at \(share(warned.count)) before you train\(names(warned.sorted())).", main)
+        }
         if !problems.isEmpty { return ("Look at this before you train.", main) }
         let unchecked = subsets.count { $0.skippedOverlapChecks }
         let leakage = unchecked == 0 ? "" : "Leakage was not checked in \(share(unchecked))."
@@ -117,12 +143,19 @@ extension CollectionReport {
     func rows(_ problems: [Problem]) -> [(subset: String, rows: String, verdict: Verdict, problems: String)] {
         let listed = problems.filter { $0.severity > .minor && (doubtful == nil || $0.id != ReadingCheck.files.id) }
         var numbers: [String: [Int]] = [:]
-        for (index, problem) in listed.enumerated() { for name in problem.subsets! { numbers[name, default: []].append(index) } }
+        for (index, problem) in listed.enumerated() {
+            for name in problem.subsets! { numbers[name, default: []].append(index) }
+        }
         let measured = subsets.map { report in
             let own = numbers[report.subset] ?? []
-            let sizes = report.inputs.map { ($0.split == DataLayout.unnamed ? "" : $0.split + " ") + Wording.count($0.rows) }
+            let sizes = report.inputs.map {
+                ($0.split == DataLayout.unnamed ? "" : $0.split + " ") + Wording.count($0.rows)
+            }
             let verdict = own.map { listed[$0].verdict }.max() ?? (report.verdict == .skipped ? .skipped : .pass)
-            return (report.subset, sizes.joined(separator: ", "), verdict, own.map { String($0 + 1) }.joined(separator: ", "))
+            return (
+                report.subset, sizes.joined(separator: ", "), verdict,
+                own.map { String($0 + 1) }.joined(separator: ", ")
+            )
         }
         return (measured + unreadable.map { ($0.subset, "", .fail, "unreadable") }).sorted { $0.0 < $1.0 }
     }
@@ -131,14 +164,19 @@ extension CollectionReport {
     func accountLines(isComplete: Bool) -> [AccountLine] {
         let limit = isComplete ? Int.max : 3
         let rows = subsets.flatMap(\.inputs).reduce(0) { $0 + $1.rows }
-        let shown = patterns.distinct.prefix(limit).joined(separator: ", ") + (patterns.distinct.count > limit ? ", …" : "")
+        let shown =
+            patterns.distinct.prefix(limit).joined(separator: ", ") + (patterns.distinct.count > limit ? ", …" : "")
         let read = "\(Wording.count(subsets.count, "subset")), \(Wording.count(rows, "row")), each measured by itself"
         let ofSubsets = subsets.flatMap { report in
-            report.reading.lines(isComplete: false).filter { $0.heading == "Left out" }.map { "\(report.subset): \($0.text)" }
+            report.reading.lines(isComplete: false).filter { $0.heading == "Left out" }.map {
+                "\(report.subset): \($0.text)"
+            }
         }
-        let guesses = Self.recurring(subsets.map { ($0.subset, [$0.reading.guesses].filter { !$0.isEmpty }) }, among: subsets.count)
+        let guesses = Self.recurring(
+            subsets.map { ($0.subset, [$0.reading.guesses].filter { !$0.isEmpty }) }, among: subsets.count)
         return [("Read", shown.isEmpty ? read : "\(shown): \(read)")] + whole.reading.lines(isComplete: isComplete)
-            + Self.limited(ofSubsets, to: limit).map { ("Left out", $0) } + Self.limited(guesses, to: limit).map { ("Guessed", $0) }
+            + Self.limited(ofSubsets, to: limit).map { ("Left out", $0) }
+            + Self.limited(guesses, to: limit).map { ("Guessed", $0) }
             + whole.accountLines(isComplete: false).filter { $0.heading == "Example" }
             + unreadable.map { ("Error", "\($0.subset): \($0.error)") }
     }
@@ -147,7 +185,12 @@ extension CollectionReport {
     func notes(isComplete: Bool) -> [String] {
         let idle = Set(subsets.flatMap { $0.declared?.notesOnIdleAcceptances($0.checks) ?? [] })
         let notes = subsets.map { report in
-            (report.subset, ([report.shape.map { "the examples are \($0)" }].compactMap(\.self) + report.remarks).filter { !MissingInputNotes.isDetail($0) })
+            (
+                report.subset,
+                ([report.shape.map { "the examples are \($0)" }].compactMap(\.self) + report.remarks).filter {
+                    !MissingInputNotes.isDetail($0)
+                }
+            )
         }
         // An acceptance for all subsets is only idle if no subset needs it.
         let counts = Dictionary(notes.flatMap(\.1).map { ($0, 1) }, uniquingKeysWith: +)
@@ -164,7 +207,9 @@ extension CollectionReport {
     }
 
     var acceptedLines: [String] {
-        allReports.flatMap { report in report.acceptedLines.map { report.subset.isEmpty ? $0 : "\(report.subset): \($0)" } }
+        allReports.flatMap { report in
+            report.acceptedLines.map { report.subset.isEmpty ? $0 : "\(report.subset): \($0)" }
+        }
     }
 
     /// Lists each text once, the commonest first, with the subsets that have it unless all do.
@@ -176,11 +221,13 @@ extension CollectionReport {
         }
         return ordered.map { _, text in
             let names = subsets[text]!
-            return names.count == count ? text : "in \(names.count > 2 ? Wording.count(names.count, "subset") : Wording.series(names)): \(text)"
+            return names.count == count
+                ? text : "in \(names.count > 2 ? Wording.count(names.count, "subset") : Wording.series(names)): \(text)"
         }
     }
 
     private static func limited(_ lines: [String], to limit: Int) -> [String] {
-        lines.prefix(limit) + (lines.count > limit ? ["\(option: .all) lists \(Wording.count(lines.count - limit)) more"] : [])
+        lines.prefix(limit)
+            + (lines.count > limit ? ["\(option: .all) lists \(Wording.count(lines.count - limit)) more"] : [])
     }
 }

@@ -4,7 +4,9 @@ internal import QuorumCore
 extension CollectionReport {
     private var title: String { "Data report: \(verdict.rawValue)" }
 
-    private func linesToAccept(_ problems: [Problem]) -> [String] { problems.flatMap(\.acceptances).map { "  - " + $0 } }
+    private func linesToAccept(_ problems: [Problem]) -> [String] {
+        problems.flatMap(\.acceptances).map { "  - " + $0 }
+    }
 
     // MARK: - Terminal
 
@@ -20,12 +22,14 @@ extension CollectionReport {
         text.addBlank()
         let words: [Verdict: String] = [.pass: "ok  ", .warn: "warn", .fail: "FAIL", .skipped: "-   "]
         text.addTable(
-            [["subset", "rows", "problems"]] + rows(problems).map { [$0.subset, $0.rows, "\(words[$0.verdict]!)  \($0.problems)"] })
+            [["subset", "rows", "problems"]]
+                + rows(problems).map { [$0.subset, $0.rows, "\(words[$0.verdict]!)  \($0.problems)"] })
         text.add(problems, isConditional: doubtful != nil)
         text.add([across.sentences.joined(separator: " ")].filter { !$0.isEmpty }, under: "Across")
         text.add(acceptedLines, under: "Accepted")
         text.add(notes(isComplete: listsAllChecks), under: "Notes")
-        text.add("\(Wording.count(checkIDs.count)) for each subset, in \(Wording.decimal(seconds, 2)) s", under: "Checks")
+        text.add(
+            "\(Wording.count(checkIDs.count)) for each subset, in \(Wording.decimal(seconds, 2)) s", under: "Checks")
         if let comparison = whole.comparison {
             text.addBlank()
             text.add("Since \(comparison.path):")
@@ -37,7 +41,8 @@ extension CollectionReport {
             text.addUnwrapped("For one subset in full: \(measureCommand) --subset \(ShellWord.quoted(subset))")
         }
         text.addNextSteps(
-            doubtful: doubtful, repair: repair(problems), acceptance: (whole.instructionToAccept, linesToAccept(problems)),
+            doubtful: doubtful, repair: repair(problems),
+            acceptance: (whole.instructionToAccept, linesToAccept(problems)),
             showsAcceptance: whole.declared != nil, listsAll: listsAllChecks, hint: nil)
         return text.lines.joined(separator: "\n") + "\n"
     }
@@ -69,31 +74,41 @@ extension CollectionReport {
         let summary: [ReportValue] = accountLines(isComplete: false).filter { $0.heading != "Example" }
             .map { ["heading": .text($0.heading), "text": .text($0.text)] }
         let reading: ReportValue = [
-            "read": .list(subsets.flatMap { report in report.reading.value["read"]!.arrayValue!.map { named($0, report) } }),
-            "left_out": .list(allReports.flatMap { $0.reading.value["left_out"]!.arrayValue! }), "rewritten": .object([]),
+            "read": .list(
+                subsets.flatMap { report in report.reading.value["read"]!.arrayValue!.map { named($0, report) } }),
+            "left_out": .list(allReports.flatMap { $0.reading.value["left_out"]!.arrayValue! }),
+            "rewritten": .object([]),
             "roles": subsets[0].reading.value["roles"]!, "summary": .list(summary),
         ]
         let value: ReportValue = [
             "schema": .text(Report.schema), "quorum_version": .text(QuorumVersion.current),
             "notes": texts(notes(isComplete: true)),
-            "inputs": .list(subsets.flatMap { report in report.inputs.map { named($0.value, report) } }), "reading": reading,
+            "inputs": .list(subsets.flatMap { report in report.inputs.map { named($0.value, report) } }),
+            "reading": reading,
             "settings": subsets[0].settings, "not_searched": texts(allReports.flatMap(\.sentencesOnGaps).distinct),
             "problems": .list(problems.map(\.value)), "checks": .list(worst.map { named($0.check.value, $0.report) }),
             "verdict": .text(verdict.rawValue), "seconds": .number(seconds),
-            "subsets": .object(subsets.map { .init(name: $0.subset, value: $0.value) }), "unreadable": errors.values(unreadable),
+            "subsets": .object(subsets.map { .init(name: $0.subset, value: $0.value) }),
+            "unreadable": errors.values(unreadable),
             "across": across.value, "together": .list(united.map(\.value)),
         ]
         let optional: [(String, ReportValue?)] = [
             ("settings_file", whole.declared.map { .text($0.path) }), ("comparison", whole.comparison?.reported),
             ("gate", gateFailures.map(Report.gateValue)),
         ]
-        return value.adding((doubtful?.members ?? []) + optional.compactMap { name, value in value.map { .init(name: name, value: $0) } }).json()
+        return value.adding(
+            (doubtful?.members ?? [])
+                + optional.compactMap { name, value in value.map { .init(name: name, value: $0) } }
+        ).json()
     }
 
     // MARK: - HTML and Markdown
 
     private func table(_ problems: [Problem]) -> (columns: [String], rows: [[String]]) {
-        (["Subset", "Rows", "Verdict", "Problems"], rows(problems).map { [$0.subset, $0.rows, $0.verdict.rawValue, $0.problems] })
+        (
+            ["Subset", "Rows", "Verdict", "Problems"],
+            rows(problems).map { [$0.subset, $0.rows, $0.verdict.rawValue, $0.problems] }
+        )
     }
 
     package func html() -> [UInt8] {
@@ -102,9 +117,12 @@ extension CollectionReport {
         let command = repair(problems).map { repair -> HTML in
             #"<p class="repair">\#(repair.promise): <code>\#(repair.command)</code></p>"#
         }
-        let account = accountLines(isComplete: true).map { line -> HTML in "<dt>\(line.heading)</dt><dd>\(line.text)</dd>" }
+        let account = accountLines(isComplete: true).map { line -> HTML in
+            "<dt>\(line.heading)</dt><dd>\(line.text)</dd>"
+        }
         func list(_ title: String, _ items: [String]) -> HTML? {
-            items.isEmpty ? nil : #"<section><h2>\#(title)</h2><ul class="notes">\#(Report.listItems(items))</ul></section>"#
+            items.isEmpty
+                ? nil : #"<section><h2>\#(title)</h2><ul class="notes">\#(Report.listItems(items))</ul></section>"#
         }
         let details = (united + subsets).filter { !$0.shownProblems.isEmpty }.map { report -> HTML in
             let name = united.contains(report) ? "All subsets together \(report.subset)" : report.subset
@@ -146,7 +164,8 @@ extension CollectionReport {
             items.isEmpty ? [] : ["## " + Report.escaped(title), ""] + items.map { "- " + Report.escaped($0) } + [""]
         }
         var lines = ["# \(title)", "", "**\(Report.escaped(conclusion))** \(Report.escaped(reason))", ""]
-        lines += Report.markdown(of: accountLines(isComplete: false), doubtful: doubtful, problems, repair: repair(problems))
+        lines += Report.markdown(
+            of: accountLines(isComplete: false), doubtful: doubtful, problems, repair: repair(problems))
         lines += ["## Subsets", ""] + Report.table(columns, rows) + list("Across subsets", across.sentences)
         lines += whole.comparison.map { list("Since \($0.path)", changeLines) } ?? []
         lines += list("Accepted", acceptedLines) + list("Notes", notes(isComplete: false))

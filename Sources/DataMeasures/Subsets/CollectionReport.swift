@@ -1,4 +1,4 @@
-package import DatasetReader
+internal import DatasetReader
 internal import QuorumCore
 
 /// The reports of several subsets, each of which was measured by itself.
@@ -76,7 +76,8 @@ package struct CollectionReport: GatedReport {
         let earlier = try EarlierFile(contentsOf: path)
         func comparison(of report: Report) throws -> ReportComparison {
             let isKnown = earlier.subsets[report.subset] != nil
-            return ReportComparison(report, since: isKnown ? try earlier.report(ofSubset: report.subset) : .absent, path: path)
+            return ReportComparison(
+                report, since: isKnown ? try earlier.report(ofSubset: report.subset) : .absent, path: path)
         }
         for index in subsets.indices { subsets[index].comparison = try comparison(of: subsets[index]) }
         for index in united.indices { united[index].comparison = try comparison(of: united[index].underUnitedName) }
@@ -93,7 +94,9 @@ package struct CollectionReport: GatedReport {
                 ? "the dataset without subsets is"
                 : names.count == 1 ? "the subset '\(names[0])' is" : "the subsets \(Wording.list(names)) are"
             let findings = names.map { Finding(verdict: verdict, splits: [$0], kind: kind, size: .whole) }
-            return [Symptom(kind: kind, verdict: verdict, summary: "\(subject) \(state)", advice: "", findings: findings)]
+            return [
+                Symptom(kind: kind, verdict: verdict, summary: "\(subject) \(state)", advice: "", findings: findings)
+            ]
         }
         var measurement = Measurement(
             symptom("absent", .fail, "gone", lost.sorted()) + symptom("added", .warn, "new", added.sorted()),
@@ -112,18 +115,23 @@ package struct CollectionReport: GatedReport {
         for index in united.indices { united[index].gateFailures = ofChecksThatRan(united[index]) }
         whole.gateFailures = ofChecksThatRan(whole)
         let ofSubsets = subsets.flatMap { report in
-            report.gateFailures!.map { Gate.Failure(id: $0.id, couldRun: $0.couldRun, reason: "\(report.subset): \($0.reason)") }
+            report.gateFailures!.map {
+                Gate.Failure(id: $0.id, couldRun: $0.couldRun, reason: "\(report.subset): \($0.reason)")
+            }
         }
         gateFailures =
             ([whole] + united).flatMap { $0.gateFailures! } + ofSubsets
-            + unreadable.map { Gate.Failure(id: ReadingCheck.files.id, couldRun: false, reason: "\($0.subset): \($0.error)") }
+            + unreadable.map {
+                Gate.Failure(id: ReadingCheck.files.id, couldRun: false, reason: "\($0.subset): \($0.error)")
+            }
     }
 
     /// What the repair must do beyond plain cleaning. Cleaning a collection always keeps the held-out splits.
     package var repairOptions: RepairOptions {
         let all = (subsets + united).map(\.repairOptions)
         return RepairOptions(
-            keptSplits: [], droppedChecks: all.flatMap(\.droppedChecks).distinct, joinsSimilar: all.contains(where: \.joinsSimilar))
+            keptSplits: [], droppedChecks: all.flatMap(\.droppedChecks).distinct,
+            joinsSimilar: all.contains(where: \.joinsSimilar))
     }
 }
 

@@ -1,4 +1,5 @@
 package import DatasetReader
+internal import QuorumCore
 
 /// Gathers the reports of a collection's subsets, which are read one at a time, and then compares the subsets.
 package struct CollectionSurvey {
@@ -45,7 +46,8 @@ package struct CollectionSurvey {
         var ofUnited = settings
         ofUnited.checks = UnitedSubsets.checkIDs.intersection(settings.checks ?? UnitedSubsets.checkIDs)
         (ofUnited.takesSnapshot, ofUnited.triesRepair, ofUnited.embeddings, ofUnited.heard) = (false, false, nil, nil)
-        let united = try UnitedSubsets.all(of: ofUnited.checks == [] ? [] : kept, threads: settings.threads).map { united in
+        let united = try UnitedSubsets.all(of: ofUnited.checks == [] ? [] : kept, threads: settings.threads).map {
+            united in
             var report = Measures.run(united.dataset, settings: ofUnited)
             report.subset = united.variant
             report.ranAllChecks = settings.checks == nil

@@ -38,7 +38,9 @@ struct SharedInputs: Sendable {
         }
         let isTraining = dataset.splits.map(\.isTraining)
         hasTraining = hasTraining || isTraining.contains(true)
-        func inputs(ofTraining wanted: Bool) -> [UInt64] { zip(hashes, isTraining).filter { $1 == wanted }.flatMap(\.0) }
+        func inputs(ofTraining wanted: Bool) -> [UInt64] {
+            zip(hashes, isTraining).filter { $1 == wanted }.flatMap(\.0)
+        }
         members.append(
             Member(
                 name: layout.subset, variant: layout.variant, training: inputs(ofTraining: true),

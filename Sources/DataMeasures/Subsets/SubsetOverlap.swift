@@ -8,13 +8,16 @@ struct SubsetOverlap {
     init(_ inputs: SharedInputs, isTogether: Bool, wasUnited: Bool) {
         overlaps = inputs.overlaps
         guard !wasUnited else {
-            sentences = ["The subsets train one model, so the held-out rows of each were checked against all training rows."]
+            sentences = [
+                "The subsets train one model, so the held-out rows of each were checked against all training rows."
+            ]
             return
         }
         var sentences: [String] = []
         let rows = overlaps.reduce(0) { $0 + $1.rows }
         let (subject, place) =
-            inputs.hasTraining ? ("held-out row", "a training row of another subset") : ("row", "a row of another subset")
+            inputs.hasTraining
+            ? ("held-out row", "a training row of another subset") : ("row", "a row of another subset")
         if rows > 0 {
             let shown = overlaps.prefix(3).map { "\($0.subset) \(Wording.count($0.rows)) (as \($0.other))" }
             let more = overlaps.count > 3 ? " and \(Wording.count(overlaps.count - 3, "more subset"))" : ""
@@ -22,7 +25,8 @@ struct SubsetOverlap {
                 "\(Wording.count(rows, subject)) \(rows == 1 ? "has" : "have") the same input as \(place): "
                     + shown.joined(separator: ", ") + more + ".")
             if inputs.hasTraining, !isTogether {
-                sentences.append("If one model trains on all subsets, that is a leak; set together: true in a settings file.")
+                sentences.append(
+                    "If one model trains on all subsets, that is a leak; set together: true in a settings file.")
             }
         } else if inputs.hasPairs {
             sentences.append("No \(subject) has the same input as \(place).")

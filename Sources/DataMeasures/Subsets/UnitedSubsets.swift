@@ -19,7 +19,8 @@ struct UnitedSubsets {
         let byVariant = Dictionary(grouping: subsets.indices) { subsets[$0].layout.variant }
         for (variant, indices) in byVariant.sorted(by: { $0.key < $1.key }) where indices.count > 1 {
             // A subset without splits is training data.
-            let (dataset, origins) = try Dataset.uniting(indices.map { subsets[$0].dataset }, threads: threads) { split in
+            let (dataset, origins) = try Dataset.uniting(indices.map { subsets[$0].dataset }, threads: threads) {
+                split in
                 split.isTraining || split.name == DataLayout.unnamed ? "train" : split.name
             }
             guard dataset.splits.count > 1, dataset.splits[0].isTraining else { continue }

@@ -35,12 +35,14 @@ extension ReadingReport {
                 .map { "\(name($0.path)) (\(Wording.count($0.rows, "row")))" }
             return (splits == [DataLayout.unnamed] ? "" : splits.joined(separator: ", ") + ": ") + list(files)
         }
-        let unread = UnreadFiles.Reason.allCases.filter { isComplete || $0.isData || $0 == .annotation || $0 == .joined }
-            .compactMap { reason -> (heading: String, text: String)? in
-                let files = account.unread.filter { $0.reason == reason }
-                    .map { ($0.count > 1 ? "\(Wording.count($0.count)) files in " : "") + name($0.path) }
-                return files.isEmpty ? nil : (reason == .joined ? "Joined" : "Left out", "\(list(files)): \(reason.phrase)")
-            }
+        let unread = UnreadFiles.Reason.allCases.filter {
+            isComplete || $0.isData || $0 == .annotation || $0 == .joined
+        }
+        .compactMap { reason -> (heading: String, text: String)? in
+            let files = account.unread.filter { $0.reason == reason }
+                .map { ($0.count > 1 ? "\(Wording.count($0.count)) files in " : "") + name($0.path) }
+            return files.isEmpty ? nil : (reason == .joined ? "Joined" : "Left out", "\(list(files)): \(reason.phrase)")
+        }
         let skipped = account.sources.flatMap { source in
             source.skipped.filter { isComplete || $0.reason.isGuess || $0.reason == .comment }
                 .map { "\($0.phrase) of \(name(source.path))" }

@@ -11,7 +11,8 @@ extension Report {
         let problems = problems
         var lines = ["# \(title)", "", "**\(conclusion(problems))** \(Self.escaped(reason(problems)))", ""]
         let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + remarks
-        lines += Self.markdown(of: accountLines(isComplete: false), doubtful: doubtful, shownProblems, repair: repair(problems))
+        lines += Self.markdown(
+            of: accountLines(isComplete: false), doubtful: doubtful, shownProblems, repair: repair(problems))
         lines += ["## What was measured", "", "Checks: \(tally).", ""]
         if !notes.isEmpty { lines += notes.map { "- " + Self.escaped($0) } + [""] }
         lines += Self.table(
@@ -65,7 +66,10 @@ extension Report {
                 lines += [escaped(heading), ""] + table(["Role", "Column", "Cell"], example.table)
             }
             lines += ["## Please check", ""] + zip(1..., doubtful.questions).map { "\($0). " + escaped($1.text) }
-            lines += ["", escaped(doubtful.nextStep), "", DoubtfulReading.heading(ofProblems: problems.count { $0.severity > .minor }), ""]
+            lines += [
+                "", escaped(doubtful.nextStep), "",
+                DoubtfulReading.heading(ofProblems: problems.count { $0.severity > .minor }), "",
+            ]
         }
         for (index, problem) in problems.enumerated() where problem.severity > .minor {
             let size = problem.size.map { ", in " + Self.escaped($0) } ?? ""

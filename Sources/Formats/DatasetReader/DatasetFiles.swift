@@ -60,7 +60,9 @@ public enum DatasetFiles {
             raw.append(try RawDataset(reading: layout, options: options, threads: threads))
         } catch {
             // The wrong choice of files may be the cause.
-            guard description.folder != nil || layout.account.proposal != nil, layout.splits.contains(where: { $0.files.count > 1 }) else { throw error }
+            guard description.folder != nil || layout.account.proposal != nil,
+                layout.splits.contains(where: { $0.files.count > 1 })
+            else { throw error }
             throw DatasetError(
                 error.code, error.path,
                 "\(error.reason); to read other files, name them with \(option: .train) and \(option: .test)")
@@ -80,7 +82,8 @@ public enum DatasetFiles {
             return tasks
         }
         let roles = roles.adapted(toSubset: layout.subset, hasEdits: !layout.edits.isEmpty)
-        return try assemble(raw, roles: roles, references: references, options, mayDivide: layout.mayDivide, threads: threads)
+        return try assemble(
+            raw, roles: roles, references: references, options, mayDivide: layout.mayDivide, threads: threads)
     }
 
     /// Loads explicitly listed splits.

@@ -1,4 +1,4 @@
-internal import DatasetReader
+package import DatasetReader
 internal import FileHashing
 package import LabelStore
 package import QuorumCore

@@ -106,7 +106,8 @@ struct MapReduceStartCommand: ParsableCommand {
 
     private func layout(settings: SettingsFile?) throws -> PartLayout {
         let inputCount = [data != nil, !splits.files.isEmpty, !parts.isEmpty].count { $0 }
-        let references = columns.reference.isEmpty && referenceParts == nil ? settings?.references ?? [] : columns.reference
+        let references =
+            columns.reference.isEmpty && referenceParts == nil ? settings?.references ?? [] : columns.reference
         guard inputCount == 1 || inputCount == 0 && settings?.description.isEmpty == false else {
             throw CommandFailure(
                 "usage",

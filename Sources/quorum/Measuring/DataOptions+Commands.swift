@@ -15,8 +15,11 @@ extension DataOptions {
     func repairCommand(_ repair: RepairOptions, settings: String?, vectorColumn: String?, mayDivide: Bool) -> String? {
         guard !frozen.isSpecified else { return nil }
         let repeated = [("subset", splits.subsets), ("keep", repair.keptSplits), ("drop", repair.droppedChecks)]
-        let flags = [mayDivide && repair.keptSplits.isEmpty ? "--no-split" : nil, repair.joinsSimilar ? "--join-similar" : nil]
-        let words = repeated.flatMap { name, values in values.flatMap { ["--" + name, $0] } } + flags.compactMap(\.self)
+        let flags = [
+            mayDivide && repair.keptSplits.isEmpty ? "--no-split" : nil, repair.joinsSimilar ? "--join-similar" : nil,
+        ]
+        let words =
+            repeated.flatMap { name, values in values.flatMap { ["--" + name, $0] } } + flags.compactMap(\.self)
         return command("clean", settings: settings, vectorColumn: vectorColumn, adding: words + ["--out", "clean"])
     }
 

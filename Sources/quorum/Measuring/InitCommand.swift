@@ -74,10 +74,14 @@ struct InitCommand: AsyncParsableCommand {
             do {
                 let draft = try SettingsDraft(try source.load(threads: threads), source: start, threads: threads)
                 return (draft.text, asking(draft.questions) + draft.warnings.map { "Warning: " + $0 })
-            } catch let error as DatasetError where error.code != "usage" && collection.proposal != nil && data.columns.roles == ColumnRoles() {
+            } catch let error as DatasetError
+                where error.code != "usage" && collection.proposal != nil && data.columns.roles == ColumnRoles()
+            {
                 // The description is what the user needs to correct the reading.
                 let proposed = settingsSource(collection.proposal!)
-                return (proposed.text(asking: [], sections: []), ["Warning: the data cannot be read like this: \(error)"])
+                return (
+                    proposed.text(asking: [], sections: []), ["Warning: the data cannot be read like this: \(error)"]
+                )
             }
         }
         var draft = CollectionDraft(collection, source: start)
@@ -96,7 +100,8 @@ struct InitCommand: AsyncParsableCommand {
     private func settingsSource(_ description: DatasetDescription) -> SettingsSource {
         let paths = [("reference", data.columns.reference), ("audio_root", [data.audioRoot].compactMap(\.self))]
         let options: [(String, String?)] = [
-            ("config", description.folder == nil ? nil : data.splits.configuration), ("header", data.files.header?.description),
+            ("config", description.folder == nil ? nil : data.splits.configuration),
+            ("header", data.files.header?.description),
             ("separator", data.files.separator.map { String(Unicode.Scalar($0)) }), ("encoding", data.files.encoding),
             ("sheet", data.files.sheet), ("exact_labels", data.exactLabels ? "true" : nil),
         ]
@@ -104,7 +109,9 @@ struct InitCommand: AsyncParsableCommand {
         let folder = DatasetDescription(data: data.file ?? "").folder
         let prefix = folder.map(relative).map { $0 == "." ? "" : $0 + "/" }
         let located = description.mappingPaths { path in
-            guard let folder, let prefix, path.hasPrefix(folder + "/") , path.count > folder.count + 1 else { return relative(path) }
+            guard let folder, let prefix, path.hasPrefix(folder + "/"), path.count > folder.count + 1 else {
+                return relative(path)
+            }
             return prefix + path.dropFirst(folder.count + 1)
         }
         return SettingsSource(

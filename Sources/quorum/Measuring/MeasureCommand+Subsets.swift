@@ -13,7 +13,9 @@ extension MeasureCommand {
         let (measuring, cleaning) = run.status.divided(at: shouldClean ? 0.5 : 1)
         var survey = CollectionSurvey(collection)
         for (index, layout) in collection.subsets.enumerated() {
-            measuring.show("Subset \(index + 1) of \(collection.subsets.count): \(layout.subset)", fraction: Double(index) / Double(collection.subsets.count))
+            measuring.show(
+                "Subset \(index + 1) of \(collection.subsets.count): \(layout.subset)",
+                fraction: Double(index) / Double(collection.subsets.count))
             let input: Dataset
             do {
                 input = try source.load(subset: index, threads: settings.threads)
@@ -23,7 +25,9 @@ extension MeasureCommand {
             }
             let own = try await self.settings(for: input, file: try source.settings(ofSubset: index), status: .silent)
             let rowFolder = try run.rowFolder?.folder(ofSubset: layout.subset)
-            survey.add(try Measures.run(input, settings: own, writingRowsTo: rowFolder) { _, _, _ in }, of: input, subset: index)
+            survey.add(
+                try Measures.run(input, settings: own, writingRowsTo: rowFolder) { _, _, _ in }, of: input,
+                subset: index)
             try rowFolder?.publish()
         }
         var report = try survey.report(settings: settings, isWhole: source.selection.subsets.isEmpty)
@@ -31,14 +35,16 @@ extension MeasureCommand {
         report.selection = source.selection.subsets
         report.repairCommand = repairCommand(report.repairOptions, mayDivide: false)
         if Surface.current == .command, !shouldClean {
-            report.measureCommand = data.command("measure", settings: described.settings, vectorColumn: embedding.column)
+            report.measureCommand = data.command(
+                "measure", settings: described.settings, vectorColumn: embedding.column)
         }
         try output.write(&report, gate: run.gate)
         try run.rowFolder?.publish()
         if !run.isSilent { output.printSummary(report, alsoWritten: rows, hasNoChecks: isOnlyCleaning) }
         if let writeClean {
             try report.requireComplete()
-            let summary = try await cleanSubsets(of: source, into: writeClean, settings: settings, run, status: cleaning)
+            let summary = try await cleanSubsets(
+                of: source, into: writeClean, settings: settings, run, status: cleaning)
             if !run.isSilent { print(summary) }
         }
         try finish(report, run)
@@ -66,7 +72,8 @@ extension MeasureCommand {
         try writer.publish()
         status.clear()
         Self.warn(writer.warnings)
-        return "Wrote \(folder): \(subsets.count) subsets with \(writer.keptCount) rows; \(writer.droppedCount) rows dropped "
+        return
+            "Wrote \(folder): \(subsets.count) subsets with \(writer.keptCount) rows; \(writer.droppedCount) rows dropped "
             + "(changes.csv in each folder)"
     }
 
@@ -77,6 +84,7 @@ extension MeasureCommand {
             ("--recogniser", recognition.recogniser != nil),
         ]
         guard let option = given.first(where: \.1)?.0 else { return }
-        throw CommandFailure("usage", "\(option) is for one dataset, but the data has subsets; choose one with \(option: .subset)")
+        throw CommandFailure(
+            "usage", "\(option) is for one dataset, but the data has subsets; choose one with \(option: .subset)")
     }
 }

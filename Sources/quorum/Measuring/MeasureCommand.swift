@@ -6,6 +6,7 @@ import DurableFiles
 import Foundation
 import LabelWorker
 import QuorumCore
+import TableIO
 import VersionMeasures
 
 /// `quorum measure`: reports on the quality of a dataset.
@@ -18,7 +19,7 @@ struct MeasureCommand: AsyncParsableCommand {
         commandName: "measure",
         abstract: "Check a dataset for duplicates, leakage, contamination and label errors, or clean it.",
         discussion: """
-            The data can be a file (CSV, TSV, JSONL, Parquet, Arrow, WebDataset tar), a folder with splits (a Hugging \
+            The data can be a file (\(TableFormat.listedTitles)), a folder with splits (a Hugging \
             Face repository, save_to_disk output, or recordings with a metadata file), separate files per split, or a \
             frozen version of a project:
 
@@ -225,7 +226,8 @@ struct MeasureCommand: AsyncParsableCommand {
     /// The files that the run reads for another purpose than to measure them.
     func otherInputs(_ file: SettingsFile?) -> [String] {
         embedding.vectors + data.columns.reference + (file?.references ?? [])
-            + [checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan].compactMap(\.self)
+            + [checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon, cleanPlan].compactMap(
+                \.self)
     }
 
     /// The settings of the checks, with the embeddings and transcripts of a dataset if the options ask for them.
@@ -246,7 +248,8 @@ struct MeasureCommand: AsyncParsableCommand {
     func repairCommand(_ options: RepairOptions, mayDivide: Bool) -> String? {
         guard !shouldClean else { return nil }
         return repairCall.map(options.completing(pythonCall:))
-            ?? data.repairCommand(options, settings: described.settings, vectorColumn: embedding.column, mayDivide: mayDivide)
+            ?? data.repairCommand(
+                options, settings: described.settings, vectorColumn: embedding.column, mayDivide: mayDivide)
     }
 
     func finish(_ report: some GatedReport, _ run: Run) throws {

@@ -70,7 +70,8 @@ struct SplitOptions: ParsableArguments {
         let description = settings.map { own.isEmpty ? $0.description : $0.description.replacingData(with: own) } ?? own
         let chosen = subsets.isEmpty ? settings?.chosenSubsets ?? [] : subsets
         let selection = DatasetCollection.Selection(
-            configuration: configuration ?? (description.folder == nil ? nil : settings?.configuration), subsets: chosen,
+            configuration: configuration ?? (description.folder == nil ? nil : settings?.configuration),
+            subsets: chosen,
             needsOneDataset: chosen.isEmpty && (!readsSubsets || settings?.predatesSubsets == true))
         return (description, selection)
     }

@@ -19,7 +19,8 @@ package enum OptionName: String, Sendable, CaseIterable {
     case method, missing, model, noHeader, noSplit, oidcClient, oidcIssuer, oidcTenants, oldData, on, option, out
     case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question, rank
     case recogniser, recogniserEndpoint, recording, records, reference, rows, scores, separator, settings, shardSize
-    case sheet, slice, split, subset, tags, target, task, temporary, test, text, thorough, tier, time, train, translation, user
+    case sheet, slice, split, subset, tags, target, task, temporary, test, text, thorough, tier, time, train,
+        translation, user
     case vadWeights, validation, version, whole, withoutRevocations, worker, writeBaseline
 
     /// Values that only say what kind of value belongs there.

@@ -137,7 +137,8 @@ enum ReadingCheck: String, CaseIterable, Check {
                     kind: Self.renamedKind,
                     summary:
                         "\(split.name) has '\(new.name)' where \(base.name) has '\(old.name)', so they were not compared",
-                    advice: "If the column was renamed, give it one name in all splits, or say so under rename in a settings file.",
+                    advice:
+                        "If the column was renamed, give it one name in all splits, or say so under rename in a settings file.",
                     columns: [old.name])
             }
         }

@@ -4,7 +4,9 @@ extension HTML {
     /// A table with right-aligned numeric columns. Long tables are truncated with a note.
     ///
     /// - Parameter quoted: The columns that quote the dataset, which are set in a different typeface.
-    static func table(title: String = "", columns: [String], rows: [[String]], quoted: Set<String> = [], maxRows: Int = maxTableRows) -> HTML {
+    static func table(
+        title: String = "", columns: [String], rows: [[String]], quoted: Set<String> = [], maxRows: Int = maxTableRows
+    ) -> HTML {
         let alignments = columns.indices.map { column -> HTML in
             let isNumeric = rows.allSatisfy { looksNumeric($0[column]) } && rows.contains { !$0[column].isEmpty }
             return isNumeric ? #" class="number""# : ""

@@ -26,7 +26,8 @@ extension Report {
         let command = repair(problems).map { repair -> HTML in
             #"<p class="repair">\#(repair.promise): <code>\#(repair.command)</code></p>"#
         }
-        let look = doubtful != nil ? .warn : problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
+        let look =
+            doubtful != nil ? .warn : problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
         var source: HTML?
         if case .text(let name) = settings["source"] { source = #"<p class="source" tabindex="0">\#(name)</p>"# }
         return """

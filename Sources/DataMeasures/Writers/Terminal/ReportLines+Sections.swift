@@ -29,7 +29,9 @@ extension ReportLines {
         }
         addBlank()
         add("Please check:")
-        for (number, question) in zip(1..., reading.questions) { add("\(number). \(question.text)", indent: 2, hanging: 3) }
+        for (number, question) in zip(1..., reading.questions) {
+            add("\(number). \(question.text)", indent: 2, hanging: 3)
+        }
     }
 
     /// Adds the problems, and then the minor ones in a line each.
@@ -38,7 +40,9 @@ extension ReportLines {
     mutating func add(_ problems: [Problem], isConditional: Bool) {
         let listed = problems.filter { $0.severity > .minor }
         // A run that fails for unread files does so whatever they hold.
-        let (unread, found) = (listed.filter { $0.id == ReadingCheck.files.id }, listed.filter { $0.id != ReadingCheck.files.id })
+        let (unread, found) = (
+            listed.filter { $0.id == ReadingCheck.files.id }, listed.filter { $0.id != ReadingCheck.files.id }
+        )
         if isConditional {
             addBlank()
             add(DoubtfulReading.heading(ofProblems: found.count))
@@ -49,7 +53,9 @@ extension ReportLines {
         }
         if isConditional, !unread.isEmpty {
             addBlank()
-            add("Much of the data was left out, so the run fails until you confirm that. [\(unread[0].id)]", after: .fail)
+            add(
+                "Much of the data was left out, so the run fails until you confirm that. [\(unread[0].id)]",
+                after: .fail)
         }
         addBlank()
         add(problems.filter { $0.severity == .minor }.map(\.line), under: "Minor")

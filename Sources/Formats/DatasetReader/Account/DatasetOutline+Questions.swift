@@ -13,7 +13,9 @@ extension DatasetOutline {
 
     private func questionsAboutMedia(usesMedia: Bool) -> [ReadingQuestion] {
         let count = account.unread.filter { $0.reason == .media }.reduce(0) { $0 + $1.count }
-        guard usesMedia else { return count < Self.minMediaFiles ? [] : [ReadingQuestion(topic: .media, detail: "\(count)")] }
+        guard usesMedia else {
+            return count < Self.minMediaFiles ? [] : [ReadingQuestion(topic: .media, detail: "\(count)")]
+        }
         // Beside images and recordings, even a small file may hold all labels or splits.
         let beside = account.unread.filter { [.annotation, .noSplit, .unsupported].contains($0.reason) }
         guard account.rowsAreFiles, !roles.textIsAnswer, !beside.isEmpty, account.missedFiles.isEmpty else { return [] }
@@ -24,7 +26,8 @@ extension DatasetOutline {
     private var inputQuestion: ReadingQuestion? {
         guard roles.input.isEmpty, roles.target.isEmpty else { return nil }
         let names = splits[0].columnNames
-        let targets = roles.schema.target.filter { $0.role != .other }.map(\.source) + [roles.label?.column].compactMap(\.self)
+        let targets =
+            roles.schema.target.filter { $0.role != .other }.map(\.source) + [roles.label?.column].compactMap(\.self)
         let end = names.lastIndex(where: targets.contains) ?? names.count
         let unplaced = names[..<end].filter(roles.schema.unplacedTexts.contains)
         return unplaced.isEmpty ? nil : ReadingQuestion(topic: .input, columns: unplaced)
@@ -38,9 +41,12 @@ extension DatasetOutline {
         let label = roles.label?.column
         guard label.map({ !RoleNames.genericLabels.contains(ColumnName.snakeCased($0)) }) ?? true else { return nil }
         let others = splits[0].columnNames.filter { name in
-            name != label && !roles.ignored.contains(name) && !roles.isProbability(name) && RoleNames.suggestsTarget(name)
+            name != label && !roles.ignored.contains(name) && !roles.isProbability(name)
+                && RoleNames.suggestsTarget(name)
         }
-        guard !others.isEmpty, label.map(RoleNames.suggestsTarget) != true || roles.label?.choice == .byName else { return nil }
+        guard !others.isEmpty, label.map(RoleNames.suggestsTarget) != true || roles.label?.choice == .byName else {
+            return nil
+        }
         return ReadingQuestion(
             topic: .target, columns: [label].compactMap(\.self) + others,
             detail: label.map { "'\($0)' was taken." } ?? "None was taken.")

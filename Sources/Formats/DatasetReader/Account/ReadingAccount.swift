@@ -57,7 +57,8 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     func adding(_ other: ReadingAccount) -> ReadingAccount {
         ReadingAccount(
             sources: sources + other.sources, unread: unread + other.unread, readBytes: readBytes + other.readBytes,
-            proposal: proposal ?? other.proposal, questions: questions + other.questions, doubts: doubts + other.doubts, omissions: omissions + other.omissions, tornRows: tornRows + other.tornRows,
+            proposal: proposal ?? other.proposal, questions: questions + other.questions, doubts: doubts + other.doubts,
+            omissions: omissions + other.omissions, tornRows: tornRows + other.tornRows,
             rowsAreFiles: rowsAreFiles || other.rowsAreFiles)
     }
 

@@ -20,7 +20,8 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
 
         /// Whether nothing suggests that the dataset is complete without such files.
         package var mayHoldExamples: Bool {
-            [.noSplit, .unsupported, .unlisted, .larger, .otherRows, .sameColumns, .otherColumns, .undescribed].contains(self)
+            [.noSplit, .unsupported, .unlisted, .larger, .otherRows, .sameColumns, .otherColumns, .undescribed]
+                .contains(self)
         }
 
         /// Whether a description must name a file that is left out only for this reason, or else skip it.

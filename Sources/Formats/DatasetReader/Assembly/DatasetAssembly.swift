@@ -40,7 +40,9 @@ struct DatasetAssembly {
         try addExportColumns()
         try addNestedFields()
         self.roles = try self.roles.resolved(in: tables)
-        notes += self.roles.partialInput.map { "not every split has '\($0)', so rows are compared by the rest of the input" }
+        notes += self.roles.partialInput.map {
+            "not every split has '\($0)', so rows are compared by the rest of the input"
+        }
         try normaliseValues()
         let rule: SplitDivision.Rule?
         do {

@@ -34,7 +34,8 @@ extension ColumnRoles {
         resolved.split = try column(split)
         resolved.groups = try Self.all(groups, column)
         resolved.protected = try Self.all(protected, column)
-        resolved.input = try listed(resolved.setAsidePartialInput(in: partitioned), in: partitioned, isInAllSplits: true)
+        resolved.input = try listed(
+            resolved.setAsidePartialInput(in: partitioned), in: partitioned, isInAllSplits: true)
         resolved.target = try listed(target, in: partitioned, isInAllSplits: false)
         resolved.ignored = try listed(ignored, in: partitioned, isInAllSplits: false)
         try resolved.checkLists(path: paths[0])

@@ -134,7 +134,8 @@ final class RoleDetection {
             {
                 try self.take(RoleNames.labels) { name in
                     let checks = try together(
-                        { try fits(name, mayBeContinuous: false) }, { try LabelColumn.isNearlyConstant(name, in: self.tables) })
+                        { try fits(name, mayBeContinuous: false) },
+                        { try LabelColumn.isNearlyConstant(name, in: self.tables) })
                     return checks.0 && !checks.1
                 }
             },
@@ -209,7 +210,9 @@ final class RoleDetection {
         guard !roles.input.isEmpty || roles.schema.hasParts && roles.schema.shape != .picture else { return }
         let used = Set(sources + roles.input + roles.target + label + [roles.audio?.column].compactMap { $0 })
         let unused = Set(names.filter { !used.contains($0) && !roles.isProbability($0) })
-        if !roles.isInputDeclared || roles.isOfSubset { roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata) }
+        if !roles.isInputDeclared || roles.isOfSubset {
+            roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata)
+        }
         roles.schema.metadata.formUnion(unused)
     }
 

@@ -18,7 +18,9 @@ package struct Corpus {
     /// - Parameters:
     ///   - destination: The import that takes the clips; nil if they are only listed.
     ///   - extractsRecordings: Whether to write out embedded recordings, which a preview does not need.
-    package init?(in set: FileSet, options: TableOptions, for destination: (any ClipDestination)?, extractsRecordings: Bool) throws {
+    package init?(
+        in set: FileSet, options: TableOptions, for destination: (any ClipDestination)?, extractsRecordings: Bool
+    ) throws {
         let reader = CorpusReader(set, options: options, for: destination, extractsRecordings: extractsRecordings)
         let export = try set.export()
         kind = export?.folder.kind

@@ -78,7 +78,9 @@ package final class CorpusReader {
     /// Adds a clip with the fields of a record.
     ///
     /// - Parameter content: nil if the record names its recording.
-    package func add(_ record: Record, row: Int, of manifest: String, content: Clip.Content? = nil, part: Clip.Part? = nil) {
+    package func add(
+        _ record: Record, row: Int, of manifest: String, content: Clip.Content? = nil, part: Clip.Part? = nil
+    ) {
         let fields = fields(of: record)
         var rest = record
         func take(_ role: ClipFields.Role) -> String? {

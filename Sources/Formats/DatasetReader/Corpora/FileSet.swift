@@ -88,7 +88,7 @@ package final class FileSet {
 
     /// The split that a member's path names. A folder around the whole set counts only if a split is all that it is
     /// named after, since `test-data/train.csv` is no test split.
-    func split(of member: String, byFileName: Bool) -> String? {
+    package func split(of member: String, byFileName: Bool) -> String? {
         let inner = String(decoding: member.utf8.dropFirst(commonFolder.utf8.count), as: UTF8.self)
         return (byFileName ? SplitName.of(inner) : SplitName.ofFolders(inner))
             ?? ([name] + MemberPath.components(of: commonFolder)).last { SplitWords.ordered.contains($0.lowercased()) }
@@ -102,7 +102,7 @@ package final class FileSet {
     package func size(of member: String) -> Int64 { Self.attributes(of: path(of: member))?.size ?? 0 }
 
     /// The member's content as text, in any encoding.
-    func text(of member: String, encoding: String?) throws(CorpusError) -> String {
+    package func text(of member: String, encoding: String?) throws(CorpusError) -> String {
         do {
             return try TextFile.intact(path(of: member), encoding: encoding)
         } catch {

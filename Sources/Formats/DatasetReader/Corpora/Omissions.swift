@@ -45,7 +45,7 @@ package struct Omissions: Sendable, Equatable {
         }
     }
 
-    package func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }) }
+    package func only(_ part: Part) -> Omissions { Omissions(reasons: reasons.filter { $0.part == part }, notes: []) }
 
     package static func + (lhs: Omissions, rhs: Omissions) -> Omissions {
         Omissions(reasons: lhs.reasons + rhs.reasons, notes: lhs.notes + rhs.notes)

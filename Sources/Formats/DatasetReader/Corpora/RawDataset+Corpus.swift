@@ -11,7 +11,9 @@ extension RawDataset {
         let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         guard try !DataLayout.isDeclared(in: folder) else { return nil }
         let files = try FolderListing(folder).files
-        guard Self.mayBeCorpus(files, in: folder), let corpus = try CorpusListing(folder, files: files, options: options.tables) else {
+        guard Self.mayBeCorpus(files, in: folder),
+            let corpus = try CorpusListing(folder, files: files, options: options.tables)
+        else {
             return nil
         }
         let named = (roles.specifiedColumns + roles.input + roles.target).filter { $0 != "none" }

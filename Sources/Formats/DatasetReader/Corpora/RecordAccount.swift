@@ -29,9 +29,13 @@ package struct RecordAccount: Sendable {
     package init() {}
 
     /// Only the first use of a field is kept, so this can be called for each record.
-    package mutating func take(_ field: String, as role: Message) { add(Field(name: field, takenAs: role, reason: nil)) }
+    package mutating func take(_ field: String, as role: Message) {
+        add(Field(name: field, takenAs: role, reason: nil))
+    }
 
-    package mutating func leaveOut(field: String, _ reason: Message) { add(Field(name: field, takenAs: nil, reason: reason)) }
+    package mutating func leaveOut(field: String, _ reason: Message) {
+        add(Field(name: field, takenAs: nil, reason: reason))
+    }
 
     package mutating func note(_ sentence: Message) {
         if notes.count < Self.maxNotes, !notes.contains(sentence) { notes.append(sentence) }

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 extension Dataset {
@@ -23,7 +24,9 @@ extension Dataset {
         _ subsets: [Dataset], threads: Int, name: (Split) -> String
     ) throws(DatasetError) -> (dataset: Dataset, origins: [[UnitedRows]]) {
         let first = subsets[0]
-        let areAlike = subsets.allSatisfy { $0.comparedInput == first.comparedInput && $0.roles.audio == first.roles.audio }
+        let areAlike = subsets.allSatisfy {
+            $0.comparedInput == first.comparedInput && $0.roles.audio == first.roles.audio
+        }
         if !areAlike, let table = subsets.first(where: { $0.roles.text == nil }) {
             throw DatasetError(
                 "no_shared_column", table.splits[0].displayPath,
@@ -38,7 +41,9 @@ extension Dataset {
                 let mayRepeat = !split.files.isEmpty && name(split) != "train"
                 guard !mayRepeat || seen.insert([split.name] + split.files.map(\.path)).inserted else { continue }
                 var part = split
-                part.table = Table(columns: areAlike ? split.table.columns : [split.table[subset.roles.text!.column]!.renamed(unitedInput)])
+                part.table = Table(
+                    columns: areAlike
+                        ? split.table.columns : [split.table[subset.roles.text!.column]!.renamed(unitedInput)])
                 let start = parts[name(split)]?.last?.origin.rows.upperBound ?? 0
                 parts[name(split), default: []].append(
                     (UnitedRows(subset: index, split: number, rows: start..<start + split.rowCount), part))
@@ -47,7 +52,11 @@ extension Dataset {
         let names = parts.keys.sorted(by: SplitName.precedes)
         var roles = ColumnRoles(label: .init("none"), text: .init(unitedInput), id: .init("none"))
         if areAlike {
-            roles = ColumnRoles(label: .init("none"), groups: first.roles.groups.filter { group in group.choice == .given && subsets.allSatisfy { $0.roles.groups.contains(group) } }, audio: first.roles.audio)
+            roles = ColumnRoles(
+                label: .init("none"),
+                groups: first.roles.groups.filter { group in
+                    group.choice == .given && subsets.allSatisfy { $0.roles.groups.contains(group) }
+                }, audio: first.roles.audio)
             roles.input = first.roles.audio == nil ? first.comparedInput : []
         }
         var options = ReadingOptions()
@@ -73,7 +82,9 @@ extension Dataset.Split {
         var fileRows: [Int] = []
         var start = 0
         for split in splits {
-            let own = split.files.isEmpty ? [Dataset.File(path: split.displayPath, sha256: nil, rows: split.rowCount)] : split.files
+            let own =
+                split.files.isEmpty
+                ? [Dataset.File(path: split.displayPath, sha256: nil, rows: split.rowCount)] : split.files
             fileRows += (0..<split.rowCount).map { start + split.position($0) }
             start += own.reduce(0) { $0 + $1.rows }
             files += own
@@ -82,6 +93,7 @@ extension Dataset.Split {
         self.init(
             name: name, path: files.count == 1 ? files[0].path : name, table: Table.joined(splits.map(\.table)),
             fileRows: fileRows, files: files,
-            recordings: hasRecordings ? splits.flatMap { $0.recordings ?? Array(repeating: nil, count: $0.rowCount) } : nil)
+            recordings: hasRecordings
+                ? splits.flatMap { $0.recordings ?? Array(repeating: nil, count: $0.rowCount) } : nil)
     }
 }

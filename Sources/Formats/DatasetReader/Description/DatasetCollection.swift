@@ -122,7 +122,9 @@ package struct DatasetCollection {
         let names = subsets.map(\.subset)
         let known = Set(names)
         for override in description.overrides where !known.contains(override.subset) {
-            guard !names.contains(where: { !$0.isEmpty && SubsetPattern.matches(override.subset, $0) }) else { continue }
+            guard !names.contains(where: { !$0.isEmpty && SubsetPattern.matches(override.subset, $0) }) else {
+                continue
+            }
             throw override.line.locating(noSuchSubset(override.subset))
         }
     }
@@ -136,7 +138,9 @@ package struct DatasetCollection {
             subsets = [named]
             return
         }
-        if !patterns.isEmpty { subsets.removeAll { layout in !patterns.contains { SubsetPattern.matches($0, layout.subset) } } }
+        if !patterns.isEmpty {
+            subsets.removeAll { layout in !patterns.contains { SubsetPattern.matches($0, layout.subset) } }
+        }
         hasSubsets = subsets.contains { !$0.subset.isEmpty }
         // Files outside the blocks under `subsets` are a subset too.
         if hasSubsets, subsets[0].subset.isEmpty { subsets[0].subset = "default" }

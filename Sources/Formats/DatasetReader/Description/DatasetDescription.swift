@@ -6,7 +6,7 @@ internal import QuorumCore
 /// a description into files to read.
 package struct DatasetDescription: Equatable, Sendable {
     /// A file, pattern or folder, and what it holds.
-    struct Entry: Equatable, Sendable {
+    struct Entry: Hashable, Sendable {
         /// Nil for the key `data`, whose files name their own splits.
         var split: String?
         var path: String

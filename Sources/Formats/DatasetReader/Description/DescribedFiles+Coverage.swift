@@ -14,7 +14,8 @@ extension DescribedFiles {
         for (root, depth) in depths.sorted(by: <) {
             let folder = root.isEmpty ? "." : FilePattern.withoutTrailingSlash(root)
             let files = try FolderListing(folder, maxDepth: depth).files
-            let paths = Dictionary(uniqueKeysWithValues: files.map { ($0, ReadingAccount.canonical(folder + "/" + $0)) })
+            let paths = Dictionary(
+                uniqueKeysWithValues: files.map { ($0, ReadingAccount.canonical(folder + "/" + $0)) })
             let outputs = FolderContents.outputs(among: files, in: folder)
             let others = files.filter { file in
                 listed.insert(paths[file]!).inserted && !Self.isInside(folders, paths[file]!)

@@ -23,7 +23,8 @@ extension DescribedFiles {
             if let folder {
                 layout.splits = layout.splits.map { split in
                     let files = split.files.sorted()
-                    return DataLayout.Split(name: split.name, files: files, origin: files.count == 1 ? files[0] : folder)
+                    return DataLayout.Split(
+                        name: split.name, files: files, origin: files.count == 1 ? files[0] : folder)
                 }
             }
             layout.account.readBytes = layout.files.compactMap(FilePattern.size).reduce(0, +)
@@ -64,7 +65,8 @@ extension DescribedFiles {
             layout.notes += inner.notes
         }
         guard !files.isEmpty else { return }
-        let origin = matches.map { PathTemplate($0.entry.path).filled(with: $0.values) }.distinct.joined(separator: ", ")
+        let origin = matches.map { PathTemplate($0.entry.path).filled(with: $0.values) }.distinct.joined(
+            separator: ", ")
         let isListed = matches.allSatisfy { $0.entry.split != nil }
         layout.splits.append(
             DataLayout.Split(

@@ -24,7 +24,9 @@ struct FileEdit: Codable, Hashable, Sendable {
         to table: Table, from path: String, options: ReadingOptions, partners: JoinPartners
     ) throws(DatasetError) -> Table {
         var edited = table
-        if let join = joins.first(where: \.keys.isEmpty), TableFormat.isPlainText(path), ParallelFiles.column(of: path) == nil || table.columns.count == 1 {
+        if let join = joins.first(where: \.keys.isEmpty), TableFormat.isPlainText(path),
+            ParallelFiles.column(of: path) == nil || table.columns.count == 1
+        {
             // A first line that was taken for a header is a row if the other file has a line for it.
             let lines = try Self.lines(of: path, encoding: options.tables.encoding)
             let count = try partners.table(of: join, rowCount: lines.rowCount, options: options).rowCount
@@ -119,7 +121,8 @@ package final class JoinPartners {
     }
 
     /// Finds the one partner of each row.
-    fileprivate func rows(for table: Table, path: String, by join: DatasetDescription.Join) throws(DatasetError) -> [Int]
+    fileprivate func rows(for table: Table, path: String, by join: DatasetDescription.Join) throws(DatasetError)
+        -> [Int]
     {
         if rowsByKey[join] == nil {
             let keys = try Self.keys(join.keys, of: tables[join]!, path: join.path)

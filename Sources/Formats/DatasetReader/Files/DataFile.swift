@@ -73,7 +73,9 @@ package struct DataFile: Sendable {
 
     /// Reads a file and computes its SHA-256, concurrently if threads allow. The digest is nil for pipes and other
     /// input that can be read only once.
-    package static func read(_ path: String, options: ReadingOptions, threads: Int, partners: JoinPartners = JoinPartners()) throws(DatasetError) -> (
+    package static func read(
+        _ path: String, options: ReadingOptions, threads: Int, partners: JoinPartners = JoinPartners()
+    ) throws(DatasetError) -> (
         file: DataFile, sha256: String?
     ) {
         // Only a regular file can be read twice.

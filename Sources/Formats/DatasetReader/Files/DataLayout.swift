@@ -59,7 +59,8 @@ package struct DataLayout {
     /// Expands the files, patterns and folders of one split, removing duplicates.
     package static func files(_ paths: [String]) throws(DatasetError) -> [String] {
         guard !paths.isEmpty else { return [] }
-        return try DatasetCollection(DatasetDescription(splits: [(unnamed, paths)]), selection: .init()).onlyLayout().files
+        return try DatasetCollection(DatasetDescription(splits: [(unnamed, paths)]), selection: .init()).onlyLayout()
+            .files
     }
 
     /// The files of a folder that may be read. None of them is opened to choose among them.
@@ -124,7 +125,8 @@ package struct DataLayout {
     static func note(chosen: String, of names: [String], noun: String) -> String {
         let others = names.filter { $0 != chosen }
         let maxListed = 20
-        return "only the \(noun) '\(chosen)' was measured; measure all with \(option: .subset, "'*'"), or choose another with \(option: .config): "
+        return
+            "only the \(noun) '\(chosen)' was measured; measure all with \(option: .subset, "'*'"), or choose another with \(option: .config): "
             + others.prefix(maxListed).joined(separator: ", ")
             + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")
     }
@@ -146,7 +148,8 @@ package struct DataLayout {
         }
         for index in layouts.indices where layouts[index].failure == nil {
             guard !layouts[index].splits.isEmpty else {
-                throw DatasetError("empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
+                throw DatasetError(
+                    "empty", folder, "its metadata lists no splits; name the files with \(option: .train)")
             }
             try layouts[index].checkSplitNames(in: folder)
             layouts[index].account.unread.removeAll { !$0.reason.isData }

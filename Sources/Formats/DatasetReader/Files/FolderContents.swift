@@ -26,7 +26,8 @@ package struct FolderContents {
     ///   - joined: The canonical paths of the files that the user joins to others.
     package init(_ folder: String, skipped: Set<String> = [], joined: Set<String> = []) throws(DatasetError) {
         let listed = try FolderListing(folder).files
-        var known = Dictionary(uniqueKeysWithValues: Self.outputs(among: listed, in: folder).map { ($0, UnreadFiles.Reason.notData) })
+        var known = Dictionary(
+            uniqueKeysWithValues: Self.outputs(among: listed, in: folder).map { ($0, UnreadFiles.Reason.notData) })
         for file in listed where !skipped.isEmpty || !joined.isEmpty {
             let path = ReadingAccount.canonical(folder + "/" + file)
             known[file] = joined.contains(path) ? .joined : skipped.contains(path) ? .skipped : known[file]
@@ -50,7 +51,9 @@ package struct FolderContents {
         data = (sources + (sources.isEmpty ? recordings : Self.unlisted(recordings, in: sources))).sorted()
         if data.isEmpty { data = Self.exampleFiles(among: all, tableCount: plain.count + documents.count) }
         hasExampleFiles = data.count > sources.count
-        if data.isEmpty { data = !plain.isEmpty ? plain : !documents.isEmpty ? documents : Self.otherTexts(among: all, in: folder) }
+        if data.isEmpty {
+            data = !plain.isEmpty ? plain : !documents.isEmpty ? documents : Self.otherTexts(among: all, in: folder)
+        }
         let examples = tables.filter { FileRole($0, in: folder) == .data } + plain + documents
         candidates = manifests.isEmpty && !examples.isEmpty ? examples.sorted() : data
         // A manifest of all recordings leaves no examples to other tables.
@@ -107,7 +110,9 @@ package struct FolderContents {
             let base = FileVariants.base(of: file)
             if SplitName.of(String(name(file))) == nil, mediaNames.contains(name(base)) { return .annotation }
             guard role != .other else { return .notData }
-            if role == .auxiliary || CommonVoice.listsBesideSplits.contains(String(name(file))) && read.contains(where: isCommonVoice) {
+            if role == .auxiliary
+                || CommonVoice.listsBesideSplits.contains(String(name(file))) && read.contains(where: isCommonVoice)
+            {
                 return .auxiliary
             }
             let isReadable = DataFile.Format(path: file) != nil || TableFormat.isPlainText(file)
@@ -146,7 +151,9 @@ package struct FolderContents {
 
     /// The JSON files that name no split, and are no annotations of pictures or recordings.
     private static func documents(among all: [String], in folder: String) -> [String] {
-        let documents = all.filter { DataFile.Format(path: $0) != nil && !isTable($0) && FileRole($0, in: folder) == .data }
+        let documents = all.filter {
+            DataFile.Format(path: $0) != nil && !isTable($0) && FileRole($0, in: folder) == .data
+        }
         guard !documents.isEmpty else { return [] }
         let reasons = reasons(forUnread: documents + all.filter(MediaPath.isMedia), besides: [], in: folder)
         return documents.filter { reasons[$0] != .annotation }
@@ -181,8 +188,10 @@ package struct FolderContents {
     static func outputs(among files: [String], in folder: String) -> Set<String> {
         let cleaned = files.filter { $0.contains("/") && isChangeLog($0) }.map(ClassFolders.folder)
             .filter { isCleaned(folder + "/" + $0) }
-        let inside = Set(cleaned.isEmpty ? [] : files.filter { file in cleaned.contains(ClassFolders.folder(of: file)) })
-        let hasOtherData = !inside.isEmpty && files.contains { !inside.contains($0) && FileRole($0, in: folder) != .other }
+        let inside = Set(
+            cleaned.isEmpty ? [] : files.filter { file in cleaned.contains(ClassFolders.folder(of: file)) })
+        let hasOtherData =
+            !inside.isEmpty && files.contains { !inside.contains($0) && FileRole($0, in: folder) != .other }
         let flagged = files.filter { file in
             DataFile.Format(path: file) == .table(.csv) && file.split(separator: "/").last!.count { $0 == "." } == 2
                 && starts(folder + "/" + file, with: "split,position,file,row,group,")

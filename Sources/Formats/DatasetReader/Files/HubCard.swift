@@ -66,7 +66,8 @@ package struct HubCard {
             }
             layout.subset = isCleaned ? configuration.folder! : configuration.name
             if !DataLayout.isSafeRelativePath(layout.subset) {
-                layout.failure = DatasetError("bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")
+                layout.failure = DatasetError(
+                    "bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")
             }
             return layout
         }.sorted { $0.subset < $1.subset }

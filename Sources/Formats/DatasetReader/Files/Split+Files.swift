@@ -18,7 +18,8 @@ extension Dataset.Split {
         let partners = JoinPartners()
         if ParallelFiles.areParallel(paths) {
             let table = try ParallelFiles.table(paths, encoding: encoding)
-            let edited = try options.edits[paths[0]]?.applied(to: table, from: paths[0], options: options, partners: partners)
+            let edited = try options.edits[paths[0]]?.applied(
+                to: table, from: paths[0], options: options, partners: partners)
             self.init(name: name, path: origin, table: edited ?? table)
             return
         }
@@ -117,7 +118,8 @@ private struct Shards {
         files.append(
             Dataset.File(
                 path: file.path, sha256: sha256, rows: file.table.rowCount,
-                skipped: SkippedSummary.all(of: file.table.lines.skipped), records: FileRecords(file.table), isEdited: isEdited))
+                skipped: SkippedSummary.all(of: file.table.lines.skipped), records: FileRecords(file.table),
+                isEdited: isEdited))
         guard paths.count > 1 else { return outlines.append(file.table) }
         outlines.append(Table.joined([file.table], columns: file.table.columns.map { $0.rows([]) }))
         // Files differ in size and in compression, so the higher estimate is the safer one.

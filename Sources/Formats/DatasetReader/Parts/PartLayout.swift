@@ -39,7 +39,9 @@ package struct PartLayout: Codable, Sendable {
     package var subset = ""
 
     /// Returns the roles as they apply to a subset or to edited files.
-    package func adapting(_ roles: ColumnRoles) -> ColumnRoles { roles.adapted(toSubset: subset, hasEdits: !edits.isEmpty) }
+    package func adapting(_ roles: ColumnRoles) -> ColumnRoles {
+        roles.adapted(toSubset: subset, hasEdits: !edits.isEmpty)
+    }
 
     /// Parts that the engine supplies.
     package init(counts: [(split: String, parts: Int)], referenceParts: Int?) throws(DatasetError) {

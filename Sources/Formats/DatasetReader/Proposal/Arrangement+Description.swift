@@ -46,15 +46,19 @@ extension Arrangement {
                 }
                 return template
             }
-            let joins = source.joins.map { DatasetDescription.Join(path: template($0.path), keys: $0.keys, rename: $0.rename) }
+            let joins = source.joins.map {
+                DatasetDescription.Join(path: template($0.path), keys: $0.keys, rename: $0.rename)
+            }
             if joinsOnce { description.joins += joins }
             let siblings = splits[[placement.subset, placement.split]]!
             for glob in source.globs {
                 let file = source.globs.count == 1 ? source.files[0] : glob
                 let values = matcher?.values(in: file)
                 let followsPattern =
-                    placement.block == nil && (namesOwnSplit || source.split == nil) && values?.subsetName == placement.subset
-                let path = siblings.count > 2 ? Self.glob(forFilesLike: glob, in: siblings.flatMap(\.source.files)) : glob
+                    placement.block == nil && (namesOwnSplit || source.split == nil)
+                    && values?.subsetName == placement.subset
+                let path =
+                    siblings.count > 2 ? Self.glob(forFilesLike: glob, in: siblings.flatMap(\.source.files)) : glob
                 description.entries.append(
                     DatasetDescription.Entry(
                         split: namesOwnSplit || placement.split == DataLayout.unnamed ? nil : placement.split,
@@ -114,12 +118,15 @@ extension Arrangement {
         func candidates(_ file: String) -> [String] {
             let folders = file.indices.filter { file[$0] == "/" }.map { String(file[...$0]) }
             let fileExtension = file.dropFirst(FileVariants.base(of: file).count)
-            return folders.map { $0 + "**" } + (fileExtension.isEmpty ? [] : [(folders.last ?? "") + "*" + fileExtension])
+            return folders.map { $0 + "**" }
+                + (fileExtension.isEmpty ? [] : [(folders.last ?? "") + "*" + fileExtension])
         }
         let forbidden = Set(spared.flatMap(candidates))
         let counts = Dictionary(files.flatMap(candidates).map { ($0, 1) }, uniquingKeysWith: +)
         return files.sorted().map { file in
-            candidates(file).first { counts[$0]! > 2 && !forbidden.contains($0) && !FilePattern.isPattern(String($0.prefix { $0 != "*" })) }
+            candidates(file).first {
+                counts[$0]! > 2 && !forbidden.contains($0) && !FilePattern.isPattern(String($0.prefix { $0 != "*" }))
+            }
                 ?? file
         }.distinct
     }

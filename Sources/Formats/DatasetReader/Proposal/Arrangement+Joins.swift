@@ -9,7 +9,9 @@ extension Arrangement {
         let candidates = (sources + unknown).filter { $0.files.count == 1 }
         guard candidates.count <= Self.maxPairedFiles else { return }
         let words = Dictionary(candidates.map { ($0.files[0], Set(PathWords.words(of: $0.files[0]))) }) { $1 }
-        let indices = Dictionary(grouping: sources.indices.filter { sources[$0].files.count == 1 }) { sources[$0].split }
+        let indices = Dictionary(grouping: sources.indices.filter { sources[$0].files.count == 1 }) {
+            sources[$0].split
+        }
         var joined: Set<String> = []
         for partner in candidates.sorted(by: { evidence.size(of: $0) < evidence.size(of: $1) }) {
             let own = words[partner.files[0]]!
@@ -47,9 +49,13 @@ extension Arrangement {
             let name = evidence.head(of: partner)?.textColumns.isEmpty == false ? "target" : label
             return DatasetDescription.Join(path: path, rename: [FileEdit.lineColumn: name])
         }
-        guard let columns = evidence.head(of: partner)?.names, !Set(columns).isSuperset(of: head.names) else { return nil }
+        guard let columns = evidence.head(of: partner)?.names, !Set(columns).isSuperset(of: head.names) else {
+            return nil
+        }
         // A table without a header numbers its columns.
-        let rename = columns == ["column_1"] ? ["column_1": label] : columns == ["column_1", "column_2"] ? ["column_2": label] : [:]
+        let rename =
+            columns == ["column_1"]
+            ? ["column_1": label] : columns == ["column_1", "column_2"] ? ["column_2": label] : [:]
         let shared = columns.filter { rename[$0] == nil && head.names.contains($0) }
         guard shared.count < columns.count, shared.count == (columns.count == 1 ? 0 : 1),
             let own = evidence.summary(of: source), let other = evidence.summary(of: partner),

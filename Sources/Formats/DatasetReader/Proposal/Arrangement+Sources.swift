@@ -135,7 +135,9 @@ extension Arrangement {
         guard Folds.name(in: name) == nil else { return (path, nil) }
         let base = FileVariants.base(of: name)
         var pieces = PathWords.pieces(of: base)
-        let numbers = pieces.indices.filter { Int(pieces[$0]) != nil && ($0 == 0 || pieces[$0 - 1].lowercased() != "v") }
+        let numbers = pieces.indices.filter {
+            Int(pieces[$0]) != nil && ($0 == 0 || pieces[$0 - 1].lowercased() != "v")
+        }
         let last = numbers.last.flatMap { Int(pieces[$0]) }
         for index in everyNumber ? numbers : numbers.suffix(1) { pieces[index] = "*" }
         return (folder + pieces.joined() + name.dropFirst(base.count), last)

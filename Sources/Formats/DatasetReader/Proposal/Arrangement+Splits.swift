@@ -78,7 +78,8 @@ extension Arrangement {
             switch index < Self.maxCompared ? evidence.relation(of: source, to: main) : .unknown {
             case .copy:
                 let counts = [source, main].map { evidence.summary(of: $0)!.rowCount }
-                leaveOut(source, as: counts[0] == counts[1] && !evidence.canJoin(source, main) ? .unlabeledCopy : .repeated)
+                leaveOut(
+                    source, as: counts[0] == counts[1] && !evidence.canJoin(source, main) ? .unlabeledCopy : .repeated)
             case .version: leaveOut(source, as: .otherVersion)
             case .larger: leaveOut(source, as: .larger)
             case .overlapping:
@@ -105,14 +106,16 @@ extension Arrangement {
         of source: TableSource, among others: [TableSource], values: PathTemplate.Values, taken: inout Set<String>
     ) -> String {
         let path = values.values.reduce(source.name) { PathWords.replacing($1, with: "", in: $0) ?? $0 }
-        let base = source.isParallel && !path.contains("_") ? String(path.prefix { $0 != "." }) : FileVariants.base(of: path)
+        let base =
+            source.isParallel && !path.contains("_") ? String(path.prefix { $0 != "." }) : FileVariants.base(of: path)
         let components = base.split(separator: "/")
         let name = String(components.last ?? "")
         let isEnough = SplitName.of(name) != nil && !SplitName.isWholeName(of: name + ".csv")
         func joined(_ text: String) -> String {
             text.split { !$0.isLetter && !$0.isNumber }.map(String.init).distinct.joined(separator: "_")
         }
-        let candidates = (isEnough ? [joined(name)] : []) + [joined(base)] + (2...).lazy.map { "\(joined(base))_\($0)" }.prefix(others.count)
+        let numbered = others.indices.map { "\(joined(base))_\($0 + 2)" }
+        let candidates: [String] = (isEnough ? [joined(name)] : []) + [joined(base)] + numbered
         return candidates.first { taken.insert($0).inserted }!
     }
 
@@ -122,7 +125,8 @@ extension Arrangement {
     private mutating func aligningColumns(of placed: [(source: TableSource, split: String)], further: Set<String>)
         -> [(source: TableSource, split: String)]
     {
-        guard Set(placed.map(\.split)).count > 1, !placed[0].source.isParallel, let base = evidence.head(of: placed[0].source)
+        guard Set(placed.map(\.split)).count > 1, !placed[0].source.isParallel,
+            let base = evidence.head(of: placed[0].source)
         else { return placed }
         var checked = [placed[0].split]
         return placed.compactMap { source, split in
@@ -172,10 +176,14 @@ extension Arrangement {
             // A file such as `trainval.csv` is meant to be trained on.
             let mayHoldTest = !source.name.lowercased().contains("train")
             let parts = read.filter { mayHoldTest || $0.split.flatMap(QuorumCore.Split.init(name:)) != .test }
-            let hasColumns = read.prefix(Self.maxCompared).contains { evidence.head(of: $0).map { Set($0.names) } == Set(own.names) }
+            let hasColumns = read.prefix(Self.maxCompared).contains {
+                evidence.head(of: $0).map { Set($0.names) } == Set(own.names)
+            }
             if own.isWordList && !hasColumns || own.rowCount == 1 && !hasColumns {
                 leaveOut(source, as: .auxiliary)
-            } else if read.contains(where: { evidence.head(of: $0)?.resembles(own) == true }), evidence.combines(parts, in: source) {
+            } else if read.contains(where: { evidence.head(of: $0)?.resembles(own) == true }),
+                evidence.combines(parts, in: source)
+            {
                 leaveOut(source, as: .repeated)
             } else if hasColumns {
                 leaveOut(source, as: .sameColumns)
@@ -184,7 +192,9 @@ extension Arrangement {
         }
         // `data.csv` beside `test.csv` is the training data, unless the test rows were drawn from it.
         guard lacksTraining, alike.count == 1, placements.allSatisfy({ $0.block == nil }),
-            read.allSatisfy({ evidence.size(of: $0) < evidence.size(of: alike[0]) && evidence.relation(of: $0, to: alike[0]) != .copy })
+            read.allSatisfy({
+                evidence.size(of: $0) < evidence.size(of: alike[0]) && evidence.relation(of: $0, to: alike[0]) != .copy
+            })
         else { return }
         for file in alike[0].files { leftOut[file] = nil }
         placements.insert(Placement(source: alike[0], split: "train"), at: 0)

@@ -59,7 +59,8 @@ extension Arrangement {
         let tiny = sample.count { family in
             family.reduce(0) { $0 + (evidence.head(of: $1)?.rowCount ?? Self.minRows) * $1.files.count } < Self.minRows
         }
-        return families.count > 2 && 2 * tiny > sample.count && sample.allSatisfy { evidence.canJoin($0[0], sample[0][0]) }
+        return families.count > 2 && 2 * tiny > sample.count
+            && sample.allSatisfy { evidence.canJoin($0[0], sample[0][0]) }
     }
 
     private static func sample<Element>(of all: [Element]) -> [Element] {
@@ -69,18 +70,25 @@ extension Arrangement {
     // MARK: - Tables without splits
 
     private mutating func placeUnsplit(_ all: [TableSource]) {
-        guard all.count > 1 else { return placements += all.map { Placement(source: $0, split: DataLayout.unnamed) } }
+        guard all.count > 1 else {
+            placements += all.map { Placement(source: $0, split: DataLayout.unnamed) }
+            return
+        }
         let sources = withoutRepeats(withoutSideFiles(all))
         guard sources.count > 1, !areTiny(sources.map { [$0] }) else {
             if sources.count > 1 { ask(.parts, about: sources.map(\.name)) }
-            return placements += sources.map { Placement(source: $0, split: DataLayout.unnamed) }
+            placements += sources.map { Placement(source: $0, split: DataLayout.unnamed) }
+            return
         }
         placeSubsets(sources.map { [$0] }, among: sources)
         let read = placements.map(\.source)
         let heads = read.compactMap(evidence.head)
         let areAlike = 2 * heads.count { $0.resembles(heads[heads.count / 2]) } > heads.count
-        let areTexts = read.allSatisfy { DataFile.Format(path: $0.files[0]) == nil } && heads.allSatisfy { $0.names.count == 1 }
-        if read.count > 1, read.count == 2 || !areAlike || areTexts, !questions.contains(where: { $0.topic == .variants }) {
+        let areTexts =
+            read.allSatisfy { DataFile.Format(path: $0.files[0]) == nil } && heads.allSatisfy { $0.names.count == 1 }
+        if read.count > 1, read.count == 2 || !areAlike || areTexts,
+            !questions.contains(where: { $0.topic == .variants })
+        {
             ask(.subsets, about: read.map(\.name))
         }
     }
@@ -149,9 +157,15 @@ extension Arrangement {
         let placed = Set(main.map { $0[0].template })
         var blocks: [Family] = []
         for family in anchors where !placed.contains(family[0].template) {
-            if let source = family.first(where: { source in main.prefix(Self.sampleSize).joined().contains { repeats(source, $0) } }) {
+            if let source = family.first(where: { source in
+                main.prefix(Self.sampleSize).joined().contains { repeats(source, $0) }
+            }) {
                 let owner = Self.owner(of: source, among: datasets)
-                if let owner { datasets[owner]!.sources += family } else { for each in family { leaveOut(each, as: .otherVersion) } }
+                if let owner {
+                    datasets[owner]!.sources += family
+                } else {
+                    for each in family { leaveOut(each, as: .otherVersion) }
+                }
             } else {
                 blocks.append(family)
             }
@@ -184,7 +198,8 @@ extension Arrangement {
     }
 
     private func repeats(_ source: TableSource, _ other: TableSource) -> Bool {
-        source.split == other.split && [.copy, .version, .larger, .overlapping].contains(evidence.relation(of: source, to: other))
+        source.split == other.split
+            && [.copy, .version, .larger, .overlapping].contains(evidence.relation(of: source, to: other))
     }
 
     /// The largest group of families that one pattern covers. Of single families, the one with the plainest name wins.
@@ -218,7 +233,8 @@ extension Arrangement {
                 .max { ($0.count, $1[0]) < ($1.count, $0[0]) }!
             // A place that always changes together with another, such as an index before a name, adds nothing.
             guard neighbours.count > 1 || placeholders.isEmpty else { continue }
-            let sample = Self.sample(of: (neighbours.count > 1 ? neighbours : Array(families.indices)).map { families[$0] })
+            let sample = Self.sample(
+                of: (neighbours.count > 1 ? neighbours : Array(families.indices)).map { families[$0] })
             let areFolds = values.allSatisfy { Folds.name(in: $0) != nil }
             let isVariant = areFolds || areVersions(sample)
             guard let index = free.firstIndex(where: { $0.isVariant == isVariant }) ?? free.indices.first else { break }
@@ -244,7 +260,9 @@ extension Arrangement {
         of source: TableSource, among datasets: [String: (values: PathTemplate.Values, sources: [TableSource])]
     ) -> String? {
         datasets.filter { _, dataset in
-            dataset.values.values.allSatisfy { source.name.contains($0) && PathWords.replacing($0, with: "", in: source.name) != nil }
+            dataset.values.values.allSatisfy {
+                source.name.contains($0) && PathWords.replacing($0, with: "", in: source.name) != nil
+            }
         }.keys.max { ($0.count, $0) < ($1.count, $1) }
     }
 

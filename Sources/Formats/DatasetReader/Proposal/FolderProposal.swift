@@ -37,7 +37,8 @@ struct FolderProposal {
         }
         account.unread = UnreadFiles.list(unread, in: folder)
         guard !selection.needsOneDataset else { return }
-        account.proposal = .init(folder: folder, lines: (isImplied ? DatasetDescription(data: folder) : description!).lines)
+        account.proposal = .init(
+            folder: folder, lines: (isImplied ? DatasetDescription(data: folder) : description!).lines)
     }
 
     /// Folds that each have splits are alternatives, of which one is read unless subsets are asked for.
@@ -78,11 +79,14 @@ struct FolderProposal {
 
     // MARK: - Tables
 
-    private mutating func describeTables(_ files: [String], splits: [String: String], _ selection: DatasetCollection.Selection) {
+    private mutating func describeTables(
+        _ files: [String], splits: [String: String], _ selection: DatasetCollection.Selection
+    ) {
         let candidates = Set(files)
         let others = unread.filter { file, reason in
             !candidates.contains(file) && [.noSplit, .unsupported, .otherFormat, .notData].contains(reason)
-                && DataFile.Format(path: file) == nil && (TableFormat.isPlainText(file) || !FileRole.hasKnownExtension(file))
+                && DataFile.Format(path: file) == nil
+                && (TableFormat.isPlainText(file) || !FileRole.hasKnownExtension(file))
                 && (reason != .notData || SplitName.of(file) != nil)
         }
         let arrangement = Arrangement(
@@ -102,17 +106,22 @@ struct FolderProposal {
         for (file, reason) in arrangement.leftOut where byName[file] ?? .auxiliary != .auxiliary {
             unread[file] = isPooled && reason == .joined ? .otherColumns : reason
         }
-        guard !isPooled else { return pool(pooled, arrangement, isOneDataset: isOneDataset && ownSplits == Set(pooled.keys)) }
+        guard !isPooled else {
+            return pool(pooled, arrangement, isOneDataset: isOneDataset && ownSplits == Set(pooled.keys))
+        }
         account.questions = arrangement.questions
         let skipped = byName.filter { $1.needsDescription && unread[$0] != .joined && unread[$0] != .skipped }.keys
         let relative = arrangement.description(in: folder, skipping: Array(skipped))
         description = relative.mappingPaths { folder + "/" + $0 }
-        let leavesOutData = !ReadingAccount(unread: UnreadFiles.list(unread, in: folder), readBytes: size(of: read)).questionsAboutUnread.isEmpty
+        let leavesOutData = !ReadingAccount(unread: UnreadFiles.list(unread, in: folder), readBytes: size(of: read))
+            .questionsAboutUnread.isEmpty
         isImplied =
             isOneDataset && ownSplits == Set(pooled.keys) && arrangement.questions.isEmpty && !leavesOutData
     }
 
-    private func size(of files: [String]) -> Int { files.compactMap { FilePattern.size(of: folder + "/" + $0) }.reduce(0, +) }
+    private func size(of files: [String]) -> Int {
+        files.compactMap { FilePattern.size(of: folder + "/" + $0) }.reduce(0, +)
+    }
 
     /// Describes the folder as one dataset.
     ///
@@ -120,9 +129,12 @@ struct FolderProposal {
     private mutating func pool(_ files: [String: [String]], _ arrangement: Arrangement, isOneDataset: Bool) {
         description = DatasetDescription(splits: files.map { ($0, $1.map { folder + "/" + $0 }) })
         let joined = files.sorted { $0.key < $1.key }.map(\.value).filter { $0.count > 1 }.flatMap { $0.sorted() }
-        let joinsMore = !isOneDataset || !arrangement.alternatives.isEmpty || arrangement.questions.contains { $0.topic == .parts }
+        let joinsMore =
+            !isOneDataset || !arrangement.alternatives.isEmpty || arrangement.questions.contains { $0.topic == .parts }
         account.questions = arrangement.questions.filter { $0.topic == .synonyms }
-        if joinsMore, !joined.isEmpty { account.questions.insert(ReadingQuestion(topic: .pooled, files: joined), at: 0) }
+        if joinsMore, !joined.isEmpty {
+            account.questions.insert(ReadingQuestion(topic: .pooled, files: joined), at: 0)
+        }
     }
 
     /// Checks that no shard is missing among files named `NAME-00000-of-00002`.
@@ -153,7 +165,9 @@ struct FolderProposal {
         if !bySplit.isEmpty {
             let others = files.filter { splits[$0] == nil }
             unread.merge(FolderContents.reasons(forUnread: others, besides: Array(splits.keys), in: folder)) { $1 }
-        } else if files.allSatisfy(ClassFolders.isMedia), let lists = SplitLists(of: files, among: Array(unread.keys), in: folder) {
+        } else if files.allSatisfy(ClassFolders.isMedia),
+            let lists = SplitLists(of: files, among: Array(unread.keys), in: folder)
+        {
             (bySplit, doubts) = (lists.filesBySplit, lists.doubts)
             unread.merge(lists.unread) { $1 }
         } else {

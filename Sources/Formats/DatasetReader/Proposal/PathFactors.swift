@@ -61,7 +61,9 @@ struct PathFactors {
         }.count
         let values = words.map { $0.dropFirst(head).dropLast(tail).joined() }
         plainIndex = plainIndex ?? values.firstIndex(of: "")
-        parts += [.constant(words[0].prefix(head).joined()), .varying(values), .constant(words[0].suffix(tail).joined())]
+        parts += [
+            .constant(words[0].prefix(head).joined()), .varying(values), .constant(words[0].suffix(tail).joined()),
+        ]
     }
 
     /// The runs of letters and digits, and each other character.

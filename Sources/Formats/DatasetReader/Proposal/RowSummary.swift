@@ -99,7 +99,9 @@ final class RowSummary {
     /// Returns nil if few rows differ in those columns, since such rows are found in any table of the same kind.
     func keyColumns(sharedWith other: RowSummary) -> [String]? {
         let shared = names.filter { other.columns[$0] != nil }.sorted()
-        func tellApart(_ names: [String]) -> Bool { [self, other].allSatisfy { 2 * $0.rows(of: names).count > $0.rowCount } }
+        func tellApart(_ names: [String]) -> Bool {
+            [self, other].allSatisfy { 2 * $0.rows(of: names).count > $0.rowCount }
+        }
         let texts = textColumns.filter(shared.contains).sorted { (columns[$1]!.bytes, $0) < (columns[$0]!.bytes, $1) }
         if let text = texts.first(where: { tellApart([$0]) }) { return [text] }
         let areMost = isMostly(in: other) || other.isMostly(in: self)

@@ -56,7 +56,8 @@ enum PathWords {
         var pieces: [String] = []
         var previous: Character = "/"
         for character in path {
-            let continuesWord = previous.isLetter && character.isLetter && !(previous.isLowercase && character.isUppercase)
+            let continuesWord =
+                previous.isLetter && character.isLetter && !(previous.isLowercase && character.isUppercase)
             if continuesWord || previous.isNumber && character.isNumber {
                 pieces[pieces.count - 1].append(character)
             } else {

@@ -2,6 +2,11 @@ internal import DatasetReader
 internal import QuorumCore
 
 extension FileSet {
+    convenience init(file path: String, named name: String?, _ settings: ImportSettings) {
+        self.init(
+            file: path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
+    }
+
     /// Returns an import's error about a member.
     ///
     /// - Parameter row: zero-based.

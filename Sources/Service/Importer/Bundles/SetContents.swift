@@ -38,9 +38,10 @@ struct SetContents {
         // A table's format makes a zip archive a compressed table.
         if FileSet.isFile(path), format.flatMap({ TableFormat(rawValue: $0.name) }) != nil { return nil }
         do {
-            let whole = try FileSet(path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
+            let whole = try FileSet(
+                path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
             guard whole != nil || format == nil && FileSet.isFile(path) else { return nil }
-            set = whole ?? FileSet(file: path, named: name, scratchFolder: settings.scratchFolder, readsLocalFiles: settings.readsLocalFiles)
+            set = whole ?? FileSet(file: path, named: name, settings)
             if format == nil {
                 let destination = CorpusImport(of: set, into: project, settings)
                 corpus = try Corpus(in: set, options: settings.tables, for: destination, extractsRecordings: !isPreview)

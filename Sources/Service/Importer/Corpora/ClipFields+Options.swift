@@ -1,19 +1,19 @@
 internal import DatasetReader
 
 extension ClipFields.Role {
-/// The role by which the user can choose or ignore its column.
-        var option: ImportRole? {
-            switch self {
-            case .audio: .audio
-            case .id: .id
-            case .transcript: .text
-            case .label: .label
-            case .hypothesis: .prediction
-            case .annotator: .annotator
-            case .group: .group
-            case .speaker, .language, .split, .start, .end: nil
-            }
+    /// The role by which the user can choose or ignore its column.
+    var option: ImportRole? {
+        switch self {
+        case .audio: .audio
+        case .id: .id
+        case .transcript: .text
+        case .label: .label
+        case .hypothesis: .prediction
+        case .annotator: .annotator
+        case .group: .group
+        case .speaker, .language, .split, .start, .end: nil
         }
+    }
 }
 
 extension ClipFields.Choices {

@@ -1,4 +1,4 @@
-package import DatasetReader
+internal import DatasetReader
 package import LabelStore
 internal import QuorumCore
 internal import TableIO
@@ -84,15 +84,16 @@ final class CorpusImport: ClipDestination {
         guard unanswered > 0, project.form.plainQuestion != nil else { return }
         let advice: Message =
             unanswered < clips.count ? "" : "; if one of their columns holds it, choose that (\(known))"
-        reader.account.note("\(unanswered) of the rows have no \(Message(isTranscription ? "transcript" : "label"))\(advice)")
+        reader.account.note(
+            "\(unanswered) of the rows have no \(Message(isTranscription ? "transcript" : "label"))\(advice)")
     }
 }
 
 extension Corpus.Layout {
-        /// What its transcripts and labels are taken as. Those of an export were settled, so they are no mere drafts.
-        func subject(_ stated: ImportSubject) -> ImportSubject {
-            self == .quorum && stated == .items ? .annotations : stated
-        }
+    /// What its transcripts and labels are taken as. Those of an export were settled, so they are no mere drafts.
+    func subject(_ stated: ImportSubject) -> ImportSubject {
+        self == .quorum && stated == .items ? .annotations : stated
+    }
 }
 
 extension NewFieldFile: ClipFile {

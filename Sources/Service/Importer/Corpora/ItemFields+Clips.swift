@@ -3,7 +3,7 @@ internal import QuorumCore
 
 extension ItemFields {
     /// A clip's transcript or label in the form in which the project stores it.
-    func clipAnswer(_ value: String, fields: String? = nil, row: Int) throws(CorpusError) -> String {
+    func clipAnswer(_ value: String, fields: String? = nil, row: Int) throws(ImportError) -> String {
         let field = project.form.plainKind == .transcription ? settings.columns.text : settings.columns.label
         var answer = try self.answer(value, row, field)
         if let question = project.form.plainQuestion, question.kind == .multilabel,

@@ -40,7 +40,10 @@ extension CorpusImport {
     /// Most corpora do not name their transcripts. These go to the first text field or transcription without a column.
     ///
     /// - Parameter rest: What has no other role.
-    private func fill(_ clip: inout Clip, of form: Form, from record: Record, rest: Record, _ roles: ClipFields, in reader: CorpusReader)
+    private func fill(
+        _ clip: inout Clip, of form: Form, from record: Record, rest: Record, _ roles: ClipFields,
+        in reader: CorpusReader
+    )
         throws(ImportError)
     {
         var (record, rest) = (record, rest)

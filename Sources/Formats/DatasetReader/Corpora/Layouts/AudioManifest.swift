@@ -79,7 +79,7 @@ package enum AudioManifest {
         else { return nil }
         if let problem = list.raggedness { throw DatasetError("ragged", path, problem) }
         let header = list.header(clips: 0, transcript: "text")
-        let names = try header ?? columnNames(of: list, at: path)
+        let names = if let header { header } else { try columnNames(of: list, at: path) }
         let rows = list.rows.dropFirst(header == nil ? 0 : 1)
         let folder = MemberPath.folder(of: path)
         let recordings = rows.map { row in

@@ -31,7 +31,8 @@ struct ClipList {
 
     /// Asks which of several columns holds the transcript.
     func question(aboutTranscripts candidates: [Int]) -> Message {
-        let examples = candidates.map { "column_\($0 + 1) (\"\(rows[0].cells[$0].prefix(40))\")" }.joined(separator: ", ")
+        let examples = candidates.map { "column_\($0 + 1) (\"\(rows[0].cells[$0].prefix(40))\")" }.joined(
+            separator: ", ")
         return Message(
             "it is unclear which of the columns \(examples) holds the transcript; name it \"text\", or choose it with "
                 + "\(option: .text)")

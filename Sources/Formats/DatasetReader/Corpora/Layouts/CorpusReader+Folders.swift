@@ -101,11 +101,12 @@ extension CorpusReader {
     private func showsTimes(_ member: String) -> Bool {
         let start = self.start(of: member).lowercased()
         switch MemberPath.fileExtension(of: member) {
-        case "json": return start.contains("[") && ["\"start", "\"from\"", "\"timestamp\""].contains { start.contains($0) }
+        case "json":
+            return start.contains("[") && ["\"start", "\"from\"", "\"timestamp\""].contains { start.contains($0) }
         case "txt", "tsv":
             // Captions, a header with times, or two times before a text.
             return start.contains(" --> ")
- || start.utf8.contains(0x09) && start.starts(with: /([^\n]*\t)?start\w*\t|\d+\.\d+\t\d+\.\d+\t/)
+                || start.utf8.contains(0x09) && start.starts(with: /([^\n]*\t)?start\w*\t|\d+\.\d+\t\d+\.\d+\t/)
         default: return true
         }
     }

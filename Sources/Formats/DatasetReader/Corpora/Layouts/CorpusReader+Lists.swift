@@ -42,7 +42,10 @@ extension CorpusReader {
             guard let clips, first.count <= Self.maxListColumns else { continue }
             let columns = ListColumns(rows.map(\.cells).filter { $0.count == first.count }, clips: clips)
             let isClipRow = isClip(first[clips]) || first[clips].contains(where: \.isNumber)
-            if isClipRow ? columns.transcripts.contains(where: columns.looksSpoken) : ClipList.isHeader(first, transcript: transcriptColumn) {
+            if isClipRow
+                ? columns.transcripts.contains(where: columns.looksSpoken)
+                : ClipList.isHeader(first, transcript: transcriptColumn)
+            {
                 try add(ClipList(rows: rows), of: member, clips: clips, as: .list)
             }
         }
@@ -55,10 +58,14 @@ extension CorpusReader {
             !$0.isNewline
         }
         guard !first.isEmpty else { return [] }
-        if Self.festvoxCells(of: first).count == 2 { return ClipList.rows(in: try lines(of: member), Self.festvoxCells) }
+        if Self.festvoxCells(of: first).count == 2 {
+            return ClipList.rows(in: try lines(of: member), Self.festvoxCells)
+        }
         // These lists do not quote, and a sentence may begin with a quotation mark.
         if first.first != "\"", let separator = first.first(where: "\t|".contains) {
-            return ClipList.rows(in: try lines(of: member)) { ClipList.cells(of: $0, between: separator).map { Self.unquoted($0[...]) } }
+            return ClipList.rows(in: try lines(of: member)) {
+                ClipList.cells(of: $0, between: separator).map { Self.unquoted($0[...]) }
+            }
         }
         if (try? TableFormat(path: member)) != nil {
             let table = try TableReader.read(path, options: options)
@@ -84,7 +91,9 @@ extension CorpusReader {
         guard bare.first == "(", bare.last == ")", let open = bare.firstIndex(of: "\""),
             let close = bare.lastIndex(of: "\""), open < close
         else { return [bare] }
-        return [bare[..<open], bare[open..<close]].map { String($0.dropFirst()).replacing("\\\"", with: "\"").withoutOuterSpace }
+        return [bare[..<open], bare[open..<close]].map {
+            String($0.dropFirst()).replacing("\\\"", with: "\"").withoutOuterSpace
+        }
     }
 
     private func add(_ list: ClipList, of member: String, clips: Int, as layout: Corpus.Layout) throws {

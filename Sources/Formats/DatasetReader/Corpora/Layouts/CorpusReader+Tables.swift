@@ -12,7 +12,8 @@ extension CorpusReader {
                 superseded.append(member)
             } else if AudioManifest.isShardOfManifest(member, exists: names.contains) {
                 usedMembers.insert(member)
-            } else if try !readCommonVoice(member), try destination?.readTasks(of: member, into: self) != true, try !readTable(member),
+            } else if try !readCommonVoice(member), try destination?.readTasks(of: member, into: self) != true,
+                try !readTable(member),
                 set.isSingleFile || !set.recordingStems.isEmpty,
                 !set.recordingStems.contains(MemberPath.stem(of: member))
             {

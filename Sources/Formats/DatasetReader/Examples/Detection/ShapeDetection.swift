@@ -17,7 +17,9 @@ struct ShapeDetection {
         }
 
         /// Whether the cells are sentences, or lists of sentences, that rarely repeat.
-        var isFreeText: Bool { forms.isFreeText || form == .list && forms.hasSentences && !forms.hasObjects && forms.isVaried }
+        var isFreeText: Bool {
+            forms.isFreeText || form == .list && forms.hasSentences && !forms.hasObjects && forms.isVaried
+        }
     }
 
     /// The schema, and the label that goes with it.
