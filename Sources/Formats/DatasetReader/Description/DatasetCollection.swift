@@ -70,11 +70,32 @@ package struct DatasetCollection {
         subsets[0].notes = notes + subsets[0].notes
     }
 
-    /// Subsets whose rows another program supplies.
-    package init(names: [String]) {
-        description = DatasetDescription()
-        subsets = names.map { DataLayout(splits: [], subset: $0) }
-        hasSubsets = true
+    /// Data whose rows another program supplies.
+    ///
+    /// - Parameter names: The names of the subsets; empty if there are none.
+    /// - Throws: If the description has a block for a subset that is not among them.
+    package init(names: [String], description: DatasetDescription) throws(DatasetError) {
+        self.description = description
+        subsets = (names.isEmpty ? [""] : names).map { DataLayout(splits: [], subset: $0) }
+        hasSubsets = !names.isEmpty
+        try checkOverrides()
+    }
+
+    /// Subsets that the tasks of a job have read.
+    package init(_ outline: CollectionOutline) {
+        description = DatasetDescription(splits: [(DataLayout.unnamed, outline.paths)])
+        subsets = outline.names.map { DataLayout(splits: [], subset: $0) }
+        (account, notes, hasSubsets) = (outline.account, outline.notes, true)
+    }
+
+    /// Reads other files in place of some, such as corrected copies in another format.
+    package mutating func replaceFiles(_ replacements: [String: String]) {
+        for index in subsets.indices {
+            subsets[index].splits = subsets[index].splits.map { split in
+                DataLayout.Split(
+                    name: split.name, files: split.files.map { replacements[$0] ?? $0 }, origin: split.origin)
+            }
+        }
     }
 
     /// The layout of the only dataset.

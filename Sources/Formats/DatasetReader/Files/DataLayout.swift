@@ -41,6 +41,12 @@ package struct DataLayout {
 
     package var files: [String] { splits.flatMap(\.files) }
 
+    /// Puts the splits of the corpora, followed by the other splits, into the order in which the user has listed them.
+    func ordered<Element>(_ all: [Element], by name: (Element) -> String) -> [Element] {
+        guard !corpora.isEmpty, all.allSatisfy({ order.contains(name($0)) }) else { return all }
+        return all.sorted { order.firstIndex(of: name($0))! < order.firstIndex(of: name($1))! }
+    }
+
     /// Finds the files of a file, pattern or folder as those of one dataset.
     ///
     /// - Parameters:
@@ -105,9 +111,15 @@ package struct DataLayout {
         }
     }
 
-    /// Whether a path is relative, is not a URL, and cannot escape its base folder.
+    /// Whether a path is relative, is not a URL, and cannot escape its base folder, even once its braces are expanded.
     package static func isSafeRelativePath(_ path: String) -> Bool {
-        !path.hasPrefix("/") && !path.contains("://") && !path.split(separator: "/").contains("..")
+        guard !path.contains("://"), let expanded = try? FilePattern.alternatives(path) else { return false }
+        // Bytes, since a combining mark after a slash would hide it in a `Character`.
+        let slash = UInt8(ascii: "/")
+        return ([path] + expanded).map(\.utf8).allSatisfy { bytes in
+            bytes.first != slash && !bytes.contains(0)
+                && !bytes.split(separator: slash).contains { $0.elementsEqual("..".utf8) }
+        }
     }
 
     /// Infers splits from the names and rows of a folder's files, even if the folder has a card.
