@@ -161,7 +161,7 @@ public enum Measures {
         var report = Report(
             of: data, results, copiedRows: copiedRows, reading: reading, snapshot: snapshot,
             seconds: Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) * 1e-18)
-        report.example = AssembledExample(input, split: data.trainingSplit, settings: settings)
+        report.example = try! AssembledExample(data)
         return report
     }
 

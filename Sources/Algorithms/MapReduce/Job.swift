@@ -92,5 +92,8 @@ package final class Job {
         return value
     }
 
+    /// The summaries and remembered values that the computation has read.
+    var usedNames: Set<String> { Set(values.keys) }
+
     func store<Value>(_ value: Value, as name: String) { values[name] = value as Any }
 }

@@ -34,8 +34,8 @@ struct ExampleColumns: Hashable, Sendable {
 }
 
 /// The first training row as the checks see it, so that a reader can tell whether the columns got the right roles.
-struct AssembledExample: Equatable, Sendable {
-    struct Cell: Equatable, Sendable {
+struct AssembledExample: Codable, Equatable, Sendable {
+    struct Cell: Codable, Equatable, Sendable {
         /// `input` or `target`.
         let role: String
         let column: String
@@ -52,13 +52,20 @@ struct AssembledExample: Equatable, Sendable {
     let unused: [String]
 
     /// Returns nil if the rows come from no files, or the report must quote none.
-    init?(_ dataset: Dataset, split index: Int, settings: MeasureSettings) {
-        guard settings.exampleLimit > 0, !dataset.account.sources.isEmpty, dataset.splits[index].rowCount > 0 else {
-            return nil
+    init?(_ data: PartitionedData) throws {
+        guard data.settings.exampleLimit > 0, !data.outline.account.sources.isEmpty else { return nil }
+        let first = RowAddress(table: data.trainingSplit, ordinal: 0)
+        guard data.splits[first.table].rowCount > 0 else { return nil }
+        let found = try data.lookUp("example", [first]) { [outline = data.outline] part, table, _ in
+            AssembledExample(firstRowOf: part.input[table: table], outline: outline)
         }
-        let split = dataset.splits[index]
-        let columns = ExampleColumns(DatasetOutline(dataset))
-        let schema = dataset.roles.schema
+        guard let example = found[first] else { return nil }
+        self = example
+    }
+
+    private init(firstRowOf split: Dataset.Split, outline: DatasetOutline) {
+        let columns = ExampleColumns(outline)
+        let schema = outline.roles.schema
         func cell(_ role: String, _ name: String, showing column: Column?) -> Cell? {
             guard let column else { return nil }
             if case .binary = column.storage { return Cell(role: role, column: name, text: "(bytes)") }

@@ -36,7 +36,6 @@ public struct Report: Equatable, Sendable {
 
     /// The name of the subset that was measured; empty if the data has no subsets.
     package var subset = ""
-    /// Nil in a distributed job.
     var example: AssembledExample? { didSet { doubtful?.example = example } }
     var exampleColumns: ExampleColumns?
     /// Set if the reading rests on guesses that the user should check first.

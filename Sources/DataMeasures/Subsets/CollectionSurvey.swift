@@ -15,17 +15,25 @@ package struct CollectionSurvey {
 
     package init(_ collection: DatasetCollection) { self.collection = collection }
 
-    /// - Parameter dataset: Nil if the rows are not on this machine. The subset is then compared with no other.
-    package mutating func add(_ report: Report, of dataset: Dataset?, subset index: Int) {
+    package mutating func add(_ report: Report, of dataset: Dataset, subset index: Int) {
         let layout = collection.subsets[index]
-        var report = report
-        report.subset = layout.subset
-        reports.append(report)
-        guard let dataset else { return sharedInputs.skip(layout.subset) }
-        absentInput = absentInput?.intersection(dataset.roles.absentInput) ?? Set(dataset.roles.absentInput)
+        append(report, roles: dataset.roles, subset: index)
         guard !report.checks.isEmpty else { return }
         sharedInputs.add(dataset, layout: layout)
         if collection.description.isTogether { kept.append((layout, dataset)) }
+    }
+
+    /// Adds a subset whose rows are not on this machine. It is compared with no other.
+    mutating func add(_ report: Report, roles: ColumnRoles, subset index: Int) {
+        append(report, roles: roles, subset: index)
+        sharedInputs.skip(collection.subsets[index].subset)
+    }
+
+    private mutating func append(_ report: Report, roles: ColumnRoles, subset index: Int) {
+        var report = report
+        report.subset = collection.subsets[index].subset
+        reports.append(report)
+        absentInput = absentInput?.intersection(roles.absentInput) ?? Set(roles.absentInput)
     }
 
     package mutating func add(_ error: DatasetError, subset index: Int) {
@@ -35,8 +43,11 @@ package struct CollectionSurvey {
     /// - Parameters:
     ///   - settings: The settings that no subset overrides.
     ///   - isWhole: Whether all subsets were chosen.
+    ///   - seconds: The running time, if other processes have done the work.
     /// - Throws: If no subset could be read, or none has a column that the user has named.
-    package func report(settings: MeasureSettings, isWhole: Bool) throws(DatasetError) -> CollectionReport {
+    package func report(settings: MeasureSettings, isWhole: Bool, seconds: Double? = nil) throws(DatasetError)
+        -> CollectionReport
+    {
         guard !reports.isEmpty else { throw unreadable[0].error }
         if isWhole, unreadable.isEmpty, let name = absentInput?.min() {
             throw DatasetError(
@@ -56,6 +67,6 @@ package struct CollectionSurvey {
         let elapsed = (ContinuousClock.now - start).components
         return CollectionReport(
             collection, subsets: reports, unreadable: unreadable, united: united, sharedInputs: sharedInputs,
-            settings: settings, seconds: Double(elapsed.seconds) + Double(elapsed.attoseconds) * 1e-18)
+            settings: settings, seconds: seconds ?? Double(elapsed.seconds) + Double(elapsed.attoseconds) * 1e-18)
     }
 }

@@ -27,11 +27,11 @@ struct MapReduceMergeCommand: ParsableCommand {
         try MapReduceCommand.reportingFailure(json: json) {
             try MapReduceCommand.checkOutput(out, option: "--out")
             let plan = try Plan(readingFrom: plan)
-            let rounds = try MeasureJob(plan).rounds()
+            let job = try MeasureJob(plan)
             if partial {
-                try AtomicFile.write(to: out) { try rounds.mergePartially(records, of: plan, write: $0) }
+                try AtomicFile.write(to: out) { try job.rounds().mergePartially(records, of: plan, write: $0) }
             } else {
-                try AtomicFile.write(try rounds.merge(records, of: plan).encoded(), to: out)
+                try AtomicFile.write(try job.merge(records, of: plan), to: out)
             }
         }
     }

@@ -14,7 +14,7 @@ struct MapReduceReportCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Skip the rounds, and measure these parts in this process. Repeat it for each split, in order.",
+            "Skip the rounds, and measure these parts in this process. Repeat it for each split of each subset, in order.",
             valueName: "file"))
     var input: [String] = []
 
@@ -29,18 +29,27 @@ struct MapReduceReportCommand: ParsableCommand {
             var output = output
             output.fill(failOn: job.failOn, compare: job.compare)
             let gate = try output.gate()
-            var report = try input.isEmpty ? job.report(plan) : measureInputs(of: job)
-            try output.write(&report, gate: gate)
-            if !isSilent { output.printSummary(report) }
-            try output.enforceGate(report, gate)
+            func finish(_ report: some GatedReport) throws {
+                var report = report
+                try output.write(&report, gate: gate)
+                if !isSilent { output.printSummary(report) }
+                try output.enforceGate(report, gate)
+            }
+            let threads = ProcessInfo.processInfo.activeProcessorCount
+            if let whole = try job.collectionJob() {
+                try checkInputs(expected: whole.directInputCount)
+                try finish(try input.isEmpty ? whole.report(plan) : whole.report(on: input, threads: threads))
+            } else {
+                try checkInputs(expected: job.directInputCount)
+                try finish(try input.isEmpty ? job.report(plan) : job.report(on: input, threads: threads))
+            }
         }
     }
 
-    private func measureInputs(of job: MeasureJob) throws -> Report {
-        guard input.count == job.directInputCount else {
+    private func checkInputs(expected: Int?) throws {
+        guard input.isEmpty || input.count == expected else {
             throw CommandFailure(
                 "usage", "--input: start the job without --clean and with one part for each split, and pass every part")
         }
-        return try job.report(on: input, threads: ProcessInfo.processInfo.activeProcessorCount)
     }
 }

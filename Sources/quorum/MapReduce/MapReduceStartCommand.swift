@@ -9,13 +9,19 @@ import QuorumCore
 /// `quorum mapreduce start`: writes the first plan of a job.
 struct MapReduceStartCommand: ParsableCommand {
     struct PartCount: ExpressibleByArgument {
+        /// Empty if the data has no subsets.
+        let subset: String
         let split: String
         let parts: Int
 
         init?(argument: String) {
-            let fields = argument.split(separator: "=", maxSplits: 1)
-            guard fields.count == 2, let parts = Int(fields[1]) else { return nil }
-            split = String(fields[0])
+            guard let sign = argument.lastIndex(of: "="), let parts = Int(argument[sign...].dropFirst()) else {
+                return nil
+            }
+            let names = argument[..<sign].split(separator: "/", omittingEmptySubsequences: false)
+            guard !names.contains("") else { return nil }
+            subset = names.dropLast().joined(separator: "/")
+            split = String(names.last!)
             self.parts = parts
         }
     }
@@ -31,7 +37,8 @@ struct MapReduceStartCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Instead of files: a split and its number of parts, which the tasks get with --input. May be repeated.",
+            "Instead of files: a split and its number of parts, which the tasks get with --input. May be repeated. "
+                + "Write subset/split=n if the data has subsets.",
             valueName: "split=n"))
     var parts: [PartCount] = []
 
@@ -78,36 +85,21 @@ struct MapReduceStartCommand: ParsableCommand {
                     "\(cleaning.joinSimilar ? "--join-similar" : "--drop") needs all rows on one machine; clean them there, "
                         + "or leave it out")
             }
-            let whole = try described.read()
-            let layout = try layout(settings: whole)
-            let file = try whole?.settings(ofSubset: layout.subset)
-            var command = self
-            if let file { command.fill(from: file, hasSplits: !layout.mayDivide || parts.count > 1) }
-            var settings = try checks.settings(memory: nil, file: file)
-            settings.takesSnapshot = settings.checks != []
-            var job = MeasureJob(
-                layout, roles: layout.adapting(command.columns.roles),
-                options: ReadingOptions(tables: command.files.tables, exactLabels: command.exactLabels),
-                settings: settings,
-                cleaning: clean ? cleanOptions : nil)
-            if !clean {
-                job.failOn = file?.failOn
-                job.compare = file?.compare.map { URL(filePath: $0).absoluteURL.path }
-            }
-            try AtomicFile.write(try job.start(buckets: buckets).encoded(), to: plan)
+            let file = try described.read()
+            try checkInputs(settings: file)
+            let (collection, chosen) =
+                try parts.isEmpty ? listedSubsets(settings: file) : suppliedSubsets(settings: file)
+            let content =
+                collection.hasSubsets
+                ? try job(for: collection, chosen: chosen, settings: file).start(buckets: buckets)
+                : try job(for: collection.subsets[0], settings: file, cleaning: clean ? cleanOptions : nil)
+                    .start(buckets: buckets)
+            try AtomicFile.write(content, to: plan)
         }
     }
 
-    private mutating func fill(from file: SettingsFile, hasSplits: Bool) {
-        columns.fill(from: file, hasSplits: hasSplits)
-        files.fill(from: file)
-        exactLabels = exactLabels || file.reading.exactLabels
-    }
-
-    private func layout(settings: SettingsFile?) throws -> PartLayout {
+    private func checkInputs(settings: SettingsFile?) throws {
         let inputCount = [data != nil, !splits.files.isEmpty, !parts.isEmpty].count { $0 }
-        let references =
-            columns.reference.isEmpty && referenceParts == nil ? settings?.references ?? [] : columns.reference
         guard inputCount == 1 || inputCount == 0 && settings?.description.isEmpty == false else {
             throw CommandFailure(
                 "usage",
@@ -115,13 +107,104 @@ struct MapReduceStartCommand: ParsableCommand {
                     + "--parts"
             )
         }
+    }
+
+    /// The files, and the names or globs that chose among their subsets.
+    private func listedSubsets(settings: SettingsFile?) throws -> (DatasetCollection, chosen: [String]) {
+        var (description, selection) = try splits.resolving(data: data, settings: settings, readsSubsets: true)
+        if let baseline = settings?.compare, !clean, description.folder != nil, selection.subsets.isEmpty {
+            selection.earlierSplits = (try? EarlierFile(contentsOf: baseline))?.splitNames
+        }
+        var filled = self
+        if let settings { filled.fill(from: settings, hasSplits: true) }
+        let collection = try DatasetFiles.collection(
+            description, selection: selection, roles: filled.columns.roles,
+            options: ReadingOptions(tables: filled.files.tables))
+        return (collection, selection.subsets)
+    }
+
+    /// The subsets that `--parts` names, or the one that `--subset` says the parts are.
+    private func suppliedSubsets(settings: SettingsFile?) throws -> (DatasetCollection, chosen: [String]) {
+        let description = settings?.description.replacingData(with: DatasetDescription()) ?? DatasetDescription()
+        if let joined = description.joinedPaths.first {
+            throw CommandFailure(
+                "not_supported",
+                "the settings join \(joined) to files, but these rows come from no file; join the tables first, and "
+                    + "remove 'join' from the settings")
+        }
+        let names = parts.map(\.subset).distinct
+        guard names == [""] || !names.contains("") else {
+            throw CommandFailure("usage", "--parts: name a subset for every split, or for none")
+        }
+        guard splits.subsets.count <= (names == [""] ? 1 : 0) else {
+            throw CommandFailure(
+                "usage", "\(option: .subset) only names the one subset that all rows belong to; supply just those rows")
+        }
+        // Blocks for other subsets are no mistake then.
+        let checked = splits.subsets.isEmpty ? description : DatasetDescription()
+        return (try DatasetCollection(names: names.filter { !$0.isEmpty }, description: checked), [])
+    }
+
+    private func job(for collection: DatasetCollection, chosen: [String], settings: SettingsFile?) throws
+        -> CollectionJob
+    {
+        guard !clean else {
+            let names = collection.subsets.map(\.subset)
+            throw CommandFailure(
+                "several_subsets",
+                "a job cleans one subset at a time; choose one with \(option: .subset), such as '\(names[0])'")
+        }
+        guard !collection.description.isTogether else {
+            throw CommandFailure(
+                "not_supported",
+                "'together: true' needs all subsets on one machine; measure them there, or remove it and run a second "
+                    + "job with the rows of all subsets as one training and one test split")
+        }
+        let jobs = try collection.subsets.map { try job(for: $0, settings: settings, cleaning: nil) }
+        let file = try settings?.settings(ofSubset: "")
+        var collection = collection
+        collection.account.markAsUsed(otherInputs(file) + columns.reference + (file?.references ?? []))
+        return CollectionJob(
+            collection, jobs: jobs, selection: chosen, settings: try checks.settings(memory: nil, file: file))
+    }
+
+    private func job(for dataset: DataLayout, settings whole: SettingsFile?, cleaning: CleanOptions?) throws
+        -> MeasureJob
+    {
+        let subset = parts.isEmpty ? dataset.subset : splits.subsets.first ?? dataset.subset
+        let file = try whole?.settings(ofSubset: subset)
+        let references = columns.reference.isEmpty && referenceParts == nil ? file?.references ?? [] : columns.reference
         guard parts.isEmpty ? referenceParts == nil : references.isEmpty else {
             throw CommandFailure("usage", "use \(option: .reference) with files, and --reference-parts with --parts")
         }
-        guard parts.isEmpty else {
-            return try PartLayout(counts: parts.map { ($0.split, $0.parts) }, referenceParts: referenceParts)
+        let counts = parts.filter { $0.subset == dataset.subset }.map { ($0.split, $0.parts) }
+        let layout =
+            parts.isEmpty
+            ? try PartLayout(dataset, references: references, otherInputs: otherInputs(file))
+            : try PartLayout(counts: counts, referenceParts: referenceParts, subset: subset)
+        var command = self
+        if let file { command.fill(from: file, hasSplits: !layout.mayDivide || counts.count > 1) }
+        var settings = try checks.settings(memory: nil, file: file)
+        settings.takesSnapshot = settings.checks != []
+        var job = MeasureJob(
+            layout, roles: layout.adapting(command.columns.roles),
+            options: ReadingOptions(tables: command.files.tables, exactLabels: command.exactLabels), settings: settings,
+            cleaning: cleaning)
+        if cleaning == nil {
+            job.failOn = file?.failOn
+            job.compare = file?.compare.map { URL(filePath: $0).absoluteURL.path }
         }
-        let (description, selection) = try splits.resolving(data: data, settings: settings, readsSubsets: false)
-        return try PartLayout(description, selection: selection, references: references)
+        return job
+    }
+
+    /// The word lists and thresholds, which may lie among the data.
+    private func otherInputs(_ file: SettingsFile?) -> [String] {
+        [checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon].compactMap(\.self)
+    }
+
+    private mutating func fill(from file: SettingsFile, hasSplits: Bool) {
+        columns.fill(from: file, hasSplits: hasSplits)
+        files.fill(from: file)
+        exactLabels = exactLabels || file.reading.exactLabels
     }
 }

@@ -118,13 +118,18 @@ def without_paths(report):
         split | {"path": None, "sha256": None, "files": [file | {"sha256": None} for file in split["files"]]}
         for split in report["inputs"]
     ]
-    return report | {"inputs": inputs}
+    subsets = {name: without_paths(own) for name, own in report.get("subsets", {}).items()}
+    return report | {"inputs": inputs} | ({"subsets": subsets} if subsets else {})
 
 
 def comparable(report):
     """A job lists no rows and tries no repair, so its problems can have smaller sizes and fewer quotes."""
     problems = sorted([each["severity"], sorted(each["checks"]), sorted(each["splits"])] for each in report["problems"])
-    return report | {"seconds": 0, "problems": problems}
+    report = report | {"seconds": 0, "problems": problems}
+    if "subsets" not in report:
+        return report
+    # Nor does it compare subsets with each other.
+    return report | {"subsets": {name: comparable(own) for name, own in report["subsets"].items()}, "across": None}
 
 
 def assert_same_report(actual, expected):

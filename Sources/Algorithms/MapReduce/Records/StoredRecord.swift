@@ -8,19 +8,21 @@ struct StoredRecord {
 
     /// Finds records in files, and in the files of folders, and sorts them by task.
     ///
-    /// - Throws: If a file holds anything but records of the plan's job.
+    /// - Throws: If a file holds anything but records of the plan's job, or of the jobs that it follows.
     static func all(in paths: [String], of plan: Plan, where isWanted: (Record) -> Bool) throws -> [StoredRecord] {
         var found: [StoredRecord] = []
         for path in paths.flatMap(files) {
             let file = try FramedFile(path)
             var offset = 0
             while let frame = try file.frame(at: offset) {
-                guard let record = Record(header: frame.header), record.job == plan.job else {
+                guard let record = Record(header: frame.header), plan.isInSeries(with: record.job) else {
                     throw MapReduceError(
                         .badRecords, path: path,
                         "these are not records of this job; keep each job's records in a folder of their own")
                 }
-                if isWanted(record) { found.append(StoredRecord(record: record, path: path, frame: frame)) }
+                if record.job == plan.job, isWanted(record) {
+                    found.append(StoredRecord(record: record, path: path, frame: frame))
+                }
                 offset = frame.content.upperBound
             }
         }

@@ -8,10 +8,11 @@ package struct Plan: Codable {
     /// The limit for parts and for buckets.
     package static let maxTasks = 1_000_000
 
-    /// Random, so that the records of an earlier job on other data are never taken for this one's.
+    /// Random, so that the records of an earlier job on other data are never taken for this one's. A job that follows
+    /// another has the name of the first, a dash and its own first round.
     let job: String
     /// The computation's options, encoded.
-    private let options: [UInt8]
+    private var options: [UInt8]
     let partCount: Int
     let requestedBuckets: Int?
     private let startedAt: Double
@@ -29,8 +30,12 @@ package struct Plan: Codable {
     /// The time from the start of the job to the last merge.
     package private(set) var seconds = 0.0
 
-    init(options: some Encodable, partCount: Int, buckets: Int?) throws {
-        job = withUnsafeBytes(of: UInt64.random(in: 0 ... .max)) { $0.hexadecimal }
+    /// - Parameter earlier: The last plan of the job whose rounds this one continues.
+    init(options: some Encodable, partCount: Int, buckets: Int?, following earlier: Plan? = nil) throws {
+        job =
+            earlier.map { "\(Self.series(of: $0.job))-\($0.round)" }
+            ?? withUnsafeBytes(of: UInt64.random(in: 0 ... .max)) { $0.hexadecimal }
+        round = earlier?.round ?? 0
         self.options = try CBOR.encode(options)
         self.partCount = partCount
         requestedBuckets = buckets
@@ -55,15 +60,31 @@ package struct Plan: Codable {
     }
 
     /// The content of the plan's file.
-    package func encoded() throws -> [UInt8] {
+    ///
+    /// - Parameter labels: Further members of its first line.
+    package func encoded(labels: [String: String] = [:]) throws -> [UInt8] {
         let content = try CBOR.encode(self)
         let header: [String: JSONTree] = [
             "schema": .string(Self.schema), "quorum_version": .string(QuorumVersion.current), "job": .string(job),
             "round": JSONTree(integer: round), "step": .string(step?.rawValue ?? "done"),
             "tasks": JSONTree(integer: taskCount), "channels": .array(channels.map { .string($0) }),
         ]
-        return Frame.line(header, content: content) + content
+        return Frame.line(header.merging(labels.mapValues { .string($0) }) { own, _ in own }, content: content)
+            + content
     }
+
+    /// Whether a job is this one, or one of those that it follows or that follow it.
+    func isInSeries(with other: String) -> Bool { Self.series(of: job) == Self.series(of: other) }
+
+    /// Returns the plan without its options and with only some of its summaries.
+    func keeping(results names: Set<String>) -> Plan {
+        var plan = self
+        plan.options = []
+        plan.results = results.filter { names.contains($0.key) }
+        return plan
+    }
+
+    private static func series(of job: String) -> Substring { job.prefix { $0 != "-" } }
 
     mutating func updateSeconds() { seconds = Self.now - startedAt }
 

@@ -14,6 +14,12 @@ package struct Rounds<Output> {
         return try scheduled(Plan(options: options, partCount: parts, buckets: buckets))
     }
 
+    /// Returns the first plan of a job that follows one that is done. To an engine, the two are one job: the rounds are
+    /// numbered through, and the records can share a folder.
+    package func start(options: some Encodable, parts: Int, following earlier: Plan) throws -> Plan {
+        try scheduled(Plan(options: options, partCount: parts, buckets: earlier.requestedBuckets, following: earlier))
+    }
+
     /// Runs one task of the plan's round.
     ///
     /// - Parameters:
@@ -75,6 +81,15 @@ package struct Rounds<Output> {
             throw MapReduceError(.usage, "the job is not done; run the tasks of round \(plan.round) and merge them")
         }
         return try computation(Job(plan: plan, task: nil))
+    }
+
+    /// Returns a small plan from which `output(of:)` gives the same result as from the last plan of a job.
+    ///
+    /// - Parameter use: Does with the output whatever will be done with it later.
+    package func condensed(_ plan: Plan, use: (Output) -> Void) throws -> Plan {
+        let job = Job(plan: plan, task: nil)
+        use(try computation(job))
+        return plan.keeping(results: job.usedNames)
     }
 
     private func merged(_ records: [String], of plan: Plan) throws -> RoundSummary {

@@ -27,6 +27,11 @@ struct Census: Mergeable {
         let doubt: TableNote.Doubt?
     }
 
+    struct Failure: Codable {
+        let part: Int
+        let cause: StoredError
+    }
+
     /// One split, or the reference.
     struct Tally: Mergeable {
         var parts: [Part]
@@ -54,6 +59,13 @@ struct Census: Mergeable {
     /// The size of the cells in memory.
     private(set) var bytes: Int
     private(set) var hasEmptyRows: Bool
+    /// The first part that cannot be read.
+    private(set) var failure: Failure?
+
+    init(_ error: DatasetError, number: Int) {
+        (tables, bytes, hasEmptyRows) = ([:], 0, false)
+        failure = Failure(part: number, cause: StoredError(error))
+    }
 
     init(_ part: PartFile, number: Int, of layout: PartLayout) {
         let table = part.table
@@ -94,5 +106,6 @@ struct Census: Mergeable {
         tables.merge(other.tables)
         bytes += other.bytes
         hasEmptyRows = hasEmptyRows || other.hasEmptyRows
+        failure = [failure, other.failure].compactMap(\.self).min { $0.part < $1.part }
     }
 }

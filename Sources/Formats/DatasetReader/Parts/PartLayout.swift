@@ -13,6 +13,8 @@ package struct PartLayout: Codable, Sendable {
         var origin: String?
         /// The files of the reference may have different columns.
         var isReference = false
+        /// The only part, if no table holds its rows.
+        var listedRows: ListedRows?
 
         init(name: String, partCount: Int) {
             self.name = name
@@ -36,15 +38,24 @@ package struct PartLayout: Codable, Sendable {
     /// What the description does to the table of each file.
     private(set) var edits: [String: FileEdit] = [:]
     /// The name of the subset that the parts are; empty if the data has no subsets.
-    package var subset = ""
+    package let subset: String
+    /// Whether the job measures other subsets too, so that it goes on if this one cannot be read.
+    package var isOneOfSeveral = false
+    /// Why the files cannot be listed.
+    private var failure: StoredError?
+    private var isGroupedBySpeaker = false
 
     /// Returns the roles as they apply to a subset or to edited files.
     package func adapting(_ roles: ColumnRoles) -> ColumnRoles {
-        roles.adapted(toSubset: subset, hasEdits: !edits.isEmpty)
+        let roles = roles.adapted(toSubset: subset, hasEdits: !edits.isEmpty)
+        return isGroupedBySpeaker ? roles.groupedBySpeaker : roles
     }
 
     /// Parts that the engine supplies.
-    package init(counts: [(split: String, parts: Int)], referenceParts: Int?) throws(DatasetError) {
+    package init(counts: [(split: String, parts: Int)], referenceParts: Int?, subset: String)
+        throws(DatasetError)
+    {
+        self.subset = subset
         var names: Set<String> = []
         for (name, parts) in counts {
             try DataLayout.checkName(name, "--parts")
@@ -60,20 +71,21 @@ package struct PartLayout: Codable, Sendable {
         reference = referenceParts.map { Split(name: "reference", partCount: $0) }
     }
 
-    /// One part for each file of a description that gives one dataset.
-    package init(_ description: DatasetDescription, selection: DatasetCollection.Selection, references: [String])
-        throws(DatasetError)
-    {
-        let layout = try DatasetCollection(description, selection: selection).onlyLayout()
-        if let failure = layout.failure { throw failure }
-        splits = layout.splits.map { Split(name: $0.name, files: $0.files, origin: $0.origin) }
+    /// One part for each file.
+    ///
+    /// - Parameter otherInputs: The files that the job reads for another purpose than to measure them.
+    package init(_ layout: DataLayout, references: [String], otherInputs: [String]) throws(DatasetError) {
+        failure = layout.failure.map(StoredError.init)
+        let (all, listed) = Self.splits(of: layout)
+        splits = all
+        isGroupedBySpeaker = listed.isGroupedBySpeaker
         reference = try Self.reference(references)
-        notes = layout.notes
-        account = layout.account
+        notes = listed.notes + layout.notes
+        account = listed.account.adding(layout.account)
         mayDivide = layout.mayDivide
         edits = layout.edits
         subset = layout.subset
-        account.markAsUsed(tables.flatMap(\.files))
+        account.markAsUsed(tables.flatMap(\.files) + otherInputs)
     }
 
     private static func reference(_ paths: [String]) throws(DatasetError) -> Split? {
@@ -117,18 +129,17 @@ package struct PartLayout: Codable, Sendable {
         if !mayDivide || splits.count > 1 { try DatasetFiles.requireNoSplitColumn(roles, origin) }
     }
 
-    /// Rejects splits whose files are not tables.
-    func checkFiles() throws(DatasetError) {
-        let haveLabels = ClassFolders.haveLabels(splits.flatMap(\.files))
-        for split in tables {
+    /// Rejects splits whose files cannot be listed or are not tables.
+    package func checkFiles() throws(DatasetError) {
+        if let failure { throw failure.error }
+        for split in tables where split.listedRows == nil {
             guard let origin = split.origin else { continue }
             guard !split.files.isEmpty else { throw DatasetError.noFiles(in: origin, split: split.name) }
-            let areExamples = split.files.allSatisfy(ClassFolders.isMedia) || haveLabels && !split.isReference
+            let areExamples = split.files.allSatisfy(ClassFolders.isMedia)
             guard areExamples || ParallelFiles.areParallel(split.files) else { continue }
             throw DatasetError(
                 "not_supported", origin,
-                "parallel files, and texts, images or recordings without a manifest are not measured in parts; use "
-                    + "quorum measure")
+                "parallel files, and images or recordings as a reference are not measured in parts; use quorum measure")
         }
     }
 }

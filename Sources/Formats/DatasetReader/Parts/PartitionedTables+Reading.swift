@@ -12,6 +12,7 @@ extension PartitionedTables {
         let hasEmptyRows: Bool
 
         init(_ census: Census, of layout: PartLayout) throws(DatasetError) {
+            if let failure = census.failure { throw failure.cause.error }
             checksums = census.tables.values.flatMap(\.parts).sorted { $0.number < $1.number }.map(\.checksum)
             (bytes, hasEmptyRows) = (census.bytes, census.hasEmptyRows)
             for (index, split) in layout.tables.enumerated() {
@@ -29,7 +30,13 @@ extension PartitionedTables {
         }
         let directory = try job.remember("reading.directory") {
             try layout.checkFiles()
-            let census = job.parts { Census(try read($0, hashesFile: true), number: $0, of: layout) }
+            let census = job.parts { number in
+                do {
+                    return Census(try read(number, hashesFile: true), number: number, of: layout)
+                } catch let error as DatasetError where layout.isOneOfSeveral && error.isAboutContent {
+                    return Census(error, number: number)
+                }
+            }
             return try Directory(census.reduce("reading.census") { $0 }.get(), of: layout)
         }
         job.sizeBuckets(forBytes: directory.bytes, rows: directory.tables.reduce(0) { $0 + $1.rowCount })
@@ -50,5 +57,13 @@ extension PartitionedTables {
         self.init(
             shapes: shapes, rowCounts: directory.tables.map(\.rowCount), hasReference: layout.reference != nil,
             mayHaveEmptyRows: directory.hasEmptyRows, parts: parts)
+    }
+}
+
+extension DatasetError {
+    /// Whether the error would recur if the task ran again, even on another machine.
+    fileprivate var isAboutContent: Bool {
+        let passing: [TableError.Code] = [.missingFile, .unreadable, .unwritable]
+        return code != "usage" && !isDiskFull && !passing.map(\.rawValue).contains(code)
     }
 }
