@@ -2,12 +2,12 @@ package import DatasetReader
 
 extension CleanPlan {
     /// Lists every input row with its output split, which is empty if the row is dropped.
-    package func csv(_ input: Dataset) -> [UInt8] {
+    package func csv(_ input: Dataset, subset: String? = nil) -> [UInt8] {
         var destinations = input.splits.map { [Int?](repeating: nil, count: $0.rowCount) }
         for (output, sources) in rows.enumerated() {
             for source in sources { destinations[source.split][source.row] = output }
         }
-        var csv = RowListCSV(input.splits, columns: ["to", "reason", "kept_split", "kept_position"])
+        var csv = RowListCSV(input.splits, columns: ["to", "reason", "kept_split", "kept_position"], subset: subset)
         // The changes are in input order.
         var remaining = changes[...]
         for split in destinations.indices {

@@ -6,13 +6,17 @@ internal import TableIO
 struct RowListCSV {
     private(set) var bytes: [UInt8]
     private let splits: [Dataset.Split]
+    private let subset: String?
     /// The file of the previous line and the position of its first row. Rows in ascending order need no search.
     private var cursor = (split: 0, file: 0, start: 0)
 
-    /// - Parameter columns: The names of the columns after the location.
-    init(_ splits: [Dataset.Split], columns: [String]) {
-        self.splits = splits
-        bytes = Array(((["split", "position", "file", "row"] + columns).joined(separator: ",") + "\n").utf8)
+    /// - Parameters:
+    ///   - columns: The names of the columns after the location.
+    ///   - subset: If not nil, the location starts with it.
+    init(_ splits: [Dataset.Split], columns: [String], subset: String? = nil) {
+        (self.splits, self.subset) = (splits, subset)
+        let location = (subset == nil ? [] : ["subset"]) + ["split", "position", "file", "row"]
+        bytes = Array(((location + columns).joined(separator: ",") + "\n").utf8)
     }
 
     /// Appends a line with the row's location and the fields that `fields` appends.
@@ -21,6 +25,10 @@ struct RowListCSV {
         if split != cursor.split || position < cursor.start { cursor = (split, 0, 0) }
         while cursor.file + 1 < files.count, position >= cursor.start + files[cursor.file].rows {
             cursor = (split, cursor.file + 1, cursor.start + files[cursor.file].rows)
+        }
+        if let subset {
+            appendEscaped(subset)
+            bytes.append(UInt8(ascii: ","))
         }
         appendEscaped(splits[split].name)
         append(position)

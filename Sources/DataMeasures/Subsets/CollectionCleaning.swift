@@ -21,6 +21,8 @@ package final class CollectionCleaning {
     package private(set) var warnings: [String] = []
     package private(set) var droppedCount = 0
     package private(set) var keptCount = 0
+    /// Set this to an empty list to get what happens to each row of each subset, as CSV.
+    package var planCSV: [UInt8]?
 
     /// - Throws: If the reading is not sound enough to clean by, or the folder exists.
     package init(
@@ -62,9 +64,13 @@ package final class CollectionCleaning {
         configurations.append(
             (
                 names.insert(plain).inserted ? plain : "\(plain)_\(index)",
-                ["data_dir: " + YAMLNode.quoted(name)] + (try card.configuration(describing: folder))
+                try card.configuration(describing: folder, prefix: name + "/")
             ))
         warnings += (plan.warnings + notes).map { "\(name): \($0)" }
+        if let isFirst = planCSV?.isEmpty {
+            let csv = plan.csv(dataset, subset: name)
+            planCSV! += isFirst ? csv[...] : csv.drop { $0 != UInt8(ascii: "\n") }.dropFirst()
+        }
         droppedCount += plan.changes.count { $0.to == nil }
         keptCount += plan.rows.reduce(0) { $0 + $1.count }
     }

@@ -1,5 +1,6 @@
 import DataMeasures
 import DatasetReader
+import DurableFiles
 import QuorumCore
 
 extension MeasureCommand {
@@ -58,6 +59,7 @@ extension MeasureCommand {
         let writer = try CollectionCleaning(
             source.collection, into: folder, settings: settings, options: run.cleanOptions,
             joiningSimilar: cleaning.joinSimilar, inInputFormat: cleanFormat == .input)
+        if cleanPlan != nil { writer.planCSV = [] }
         var datasets: [Dataset] = []
         if source.collection.description.isTogether {
             datasets = try subsets.indices.map { try source.load(subset: $0, threads: settings.threads) }
@@ -70,6 +72,7 @@ extension MeasureCommand {
             try writer.add(input, subset: index, settings: own)
         }
         try writer.publish()
+        if let cleanPlan, let csv = writer.planCSV { try AtomicFile.write(csv, to: cleanPlan) }
         status.clear()
         Self.warn(writer.warnings)
         return
@@ -80,7 +83,8 @@ extension MeasureCommand {
     /// Refuses the options that name one file for the rows of one dataset.
     private func requireOptionsForSubsets() throws {
         let given = [
-            ("--clean-plan", cleanPlan != nil), ("--vectors", !embedding.vectors.isEmpty && embedding.column == nil),
+            ("--clean-plan", cleanPlan != nil && writeClean == nil),
+            ("--vectors", !embedding.vectors.isEmpty && embedding.column == nil),
             ("--recogniser", recognition.recogniser != nil),
         ]
         guard let option = given.first(where: \.1)?.0 else { return }
