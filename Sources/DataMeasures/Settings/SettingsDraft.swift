@@ -171,8 +171,8 @@ package struct SettingsDraft {
         settings.takesSnapshot = false
         let report = Measures.run(input, settings: settings)
         try report.requireComplete()
-        let broken = report.checks.flatMap { result in
-            Set(result.findings.compactMap(\.column)).map { ($0, [RuleCheck.allCases.first { $0.id == result.id }!]) }
+        let broken = RuleCheck.allCases.flatMap { rule in
+            Set(report[check: rule.id]?.findings.compactMap(\.column) ?? []).map { ($0, [rule]) }
         }
         return Dictionary(broken, uniquingKeysWith: +)
     }

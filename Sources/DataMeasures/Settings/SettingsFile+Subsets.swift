@@ -45,7 +45,10 @@ extension SettingsFile {
             }
             node[key] = Self.cumulativeKeys.contains(key) ? Self.adding(value, to: node[key]) : value
         }
-        return try SettingsFile(YAMLField(node: node, path: "", file: root.file, code: root.code), locate: locate)
+        var settings = try SettingsFile(
+            YAMLField(node: node, path: "", file: root.file, code: root.code), locate: locate)
+        settings.description = description
+        return settings
     }
 
     private static func adding(_ value: YAMLNode, to earlier: YAMLNode?) -> YAMLNode {

@@ -22,7 +22,7 @@ package struct SettingsFile {
         "heard", "recogniser", "recogniser_endpoint", "temporary", "memory", "threads", "project", "settings",
     ]
 
-    package private(set) var description = DatasetDescription()
+    package internal(set) var description = DatasetDescription()
     package private(set) var configuration: String?
     /// The names or globs of the subsets to read; empty for all.
     package private(set) var chosenSubsets: [String] = []

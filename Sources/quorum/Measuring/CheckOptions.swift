@@ -63,8 +63,9 @@ struct CheckOptions: ParsableArguments {
         settings.isThorough = thorough || file?.isThorough == true
         settings.declared = file?.declarations
         settings.pictures = FFmpegPictureReader()
+        // Rules may also stand under `subsets`.
         if let ids = settings.checks, !ids.isEmpty, ids.allSatisfy({ $0.hasPrefix("rules.") }),
-            Measures.checkIDs(chosenBy: settings).isEmpty
+            file?.description.hasOverrides != true, Measures.checkIDs(chosenBy: settings).isEmpty
         {
             throw CommandFailure(
                 "usage",

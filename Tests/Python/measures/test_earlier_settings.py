@@ -78,6 +78,6 @@ def test_init_writes_a_version_and_a_later_one_is_refused(tmp_path):
     text = init(FIXTURES / "orders/data", "--out", "-", cwd=tmp_path).stdout
     assert re.search(r"(?m)^version: 1\b", text)
     run("--settings", settings_file(tmp_path, text), expect=(0,))
-    later = text.replace("version: 1", "version: 2") + "new_key: true\n"
+    later = text.replace("version: 1", "version: 3") + "new_key: true\n"
     assert "line 3: version" in (error := run("--settings", settings_file(tmp_path, later), expect=(2,)).stderr)
     assert "upgrade Quorum" in error

@@ -31,12 +31,12 @@ def test_splits_are_found_at_the_end_of_a_name(names, tmp_path):
     assert len(measure(tmp_path, "--checks", "none")["inputs"]) == 2
 
 
-def test_joining_files_that_name_no_split_is_noted(tmp_path):
+def test_two_files_that_name_no_split_are_not_joined(tmp_path):
     for seed, name in enumerate(["earliest", "latest"]):
         save(examples("text", 20, seed), tmp_path / f"{name}.csv")
     report = measure(tmp_path, "--checks", "none")
-    assert len(report["inputs"]) == 1
-    assert any("earliest.csv, latest.csv were joined" in note for note in report["notes"])
+    assert list(report["subsets"]) == ["earliest", "latest"]
+    assert "Are earliest.csv and latest.csv datasets of their own?" in report["doubts"][0]["question"]
 
 
 @pytest.mark.parametrize("column", ["patientid", "spk_id", "speaker_name", "PatientNo"])

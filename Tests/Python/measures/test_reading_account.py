@@ -44,7 +44,7 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
     ("dev.xml", 30, "unsupported", "fail"), ("dev.pkl", 1, "unsupported", "warn"),
     ("train.tsv", 30, "other_format", "pass"), ("train.tsv", 60, "larger", "fail"),
     ("train_unlabeled.csv", 60, "larger", "fail"), ("submissions.csv", 30, "same_columns", "fail"),
-    ("train.txt", 30, "other_format", "pass"), ("train.tok.csv", 15, "other_version", "warn"),
+    ("train.txt", 30, "other_format", "pass"), ("train.tok.csv", 15, "repeated", "pass"),
     ("sample_submission.csv", 30, "auxiliary", "pass"), ("evaluate.pl", 90, "not_data", "pass"),
 ])
 def test_why_a_file_is_left_out_decides_the_verdict(data, name, count, reason, verdict):
@@ -96,13 +96,21 @@ def test_a_report_beside_the_data_is_not_unread_data(data):
 
 @pytest.mark.parametrize("names, verdict", [
     (["train-1", "train-2"], "pass"), (["train/art", "train/law"], "pass"),
-    (["train/art", "train/art_subset", "train/law"], "warn"),
-    (["train_full", "train_small"], "warn"), (["en/train", "de/train"], "warn"), (["train", "training_hours"], "warn"),
+    (["train-1", "train-3"], "warn"),
+    (["train", "train_more"], "warn"), (["train", "training_hours"], "warn"),
 ])
 def test_files_of_one_split_that_are_not_shards_warn(tmp_path, names, verdict):
+    for number, name in enumerate(names):
+        put(rows(100 * number, 30), tmp_path / f"{name}.csv")
+    assert measure(tmp_path, *QUICK)["verdict"] == verdict
+
+
+@pytest.mark.parametrize("names", [["train-1", "train-2"], ["train_full", "train_small"], ["en/train", "de/train"]])
+def test_files_with_the_same_rows_are_never_joined(tmp_path, names):
     for name in names:
         put(TRAIN, tmp_path / f"{name}.csv")
-    assert measure(tmp_path, *QUICK)["verdict"] == verdict
+    report = measure(tmp_path, *QUICK)
+    assert (report["verdict"], len(report["subsets"])) == ("warn", 2)
 
 
 OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"})
@@ -110,8 +118,9 @@ OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"
 
 @pytest.mark.parametrize("name, table, reason, verdict", [
     ("test_hard.csv", rows(105, 9), "repeated", "pass"),
-    ("test_new.csv", rows(125, 9), None, "warn"),
-    ("test_scored.csv", rows(100, 30).assign(score=1), "other_version", "warn"),
+    ("test_new.csv", rows(125, 9), "other_rows", "fail"),
+    ("test_new.csv", rows(200, 9), None, "pass"),
+    ("test_scored.csv", rows(100, 30).assign(score=range(30)), "other_version", "warn"),
     ("train_more.csv", rows(0, 60), "larger", "fail"),
     ("train_codes.csv", OTHER_TABLE, "other_columns", "fail"),
     ("all.csv", pd.concat([TRAIN, rows(100, 30)]), "repeated", "pass"),
@@ -121,9 +130,9 @@ OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"
     ("benchmark.csv", pd.concat([rows(0, 20), rows(100, 1)]), "same_columns", "fail"),
     ("train_full.csv", pd.concat([TRAIN, rows(100, 30)]), "larger", "fail"),
     ("train.tsv", pd.concat([rows(0, 29), rows(100, 1)]), "other_rows", "fail"),
-    ("train.synthetic.csv", rows(120, 30), "other_rows", "fail"),
-    ("train.tok.csv", rows(300, 30), "other_version", "warn"),
-    ("train_v2.csv", rows(10, 30), None, "warn"),
+    ("train.synthetic.csv", rows(120, 30), None, "warn"),
+    ("train.tok.csv", rows(300, 30), None, "warn"),
+    ("train_v2.csv", rows(10, 30), "other_rows", "fail"),
 ])
 def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, verdict):
     put(rows(100, 30), data / "test.csv")
@@ -155,7 +164,7 @@ def test_a_second_separator_warns_until_one_is_named(tmp_path):
 
 def test_every_form_of_the_report_and_a_distributed_job_have_the_same_account(tmp_path):
     table = "price,label\n" + "".join(f"{n}.5,{'ab'[n % 2]}\n" for n in range(30))
-    files = {"train.csv": table + "?,a\n,\n" + table, "test.csv": table + "* estimated\n", "<b>.csv": "a\n1\n"}
+    files = {"train.csv": table + "?,a\n,\n" + table, "test.csv": table + "* estimated\n", "<b>.csv": "a,b\n1,2\n3,4\n"}
     data = write_folder(tmp_path / "data", files)
     text = run(data, *QUICK, "--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md").stdout
     for shown in (text, (tmp_path / "r.html").read_text(), (tmp_path / "r.md").read_text()):

@@ -35,11 +35,18 @@ struct CleanCard {
         return (["---", "configs:"] + entries + ["---", "", body, ""]).joined(separator: "\n")
     }
 
+    /// The paths of a card are glob patterns.
+    private static func escaped(_ path: String) -> String {
+        path.map { "*?[".contains($0) ? "[\($0)]" : String($0) }.joined()
+    }
+
     /// `datasets` refuses a split without rows.
     private var splits: [String] { zip(plan.splits, plan.rows).filter { !$1.isEmpty }.map(\.0) }
 
     /// The lines of the configuration that reads a folder with the finished splits.
-    func configuration(describing folder: String) throws(DatasetError) -> [String] {
+    ///
+    /// - Parameter prefix: The path from the card to that folder, with a final slash.
+    func configuration(describing folder: String, prefix: String = "") throws(DatasetError) -> [String] {
         var files: [String] = []
         // `datasets` caches a folder under its name and this configuration, without looking at the files.
         var hash = SHA256()
@@ -47,7 +54,8 @@ struct CleanCard {
             let name = "\(split).\(format.rawValue)"
             // `datasets` allows no hyphen in the name of a split.
             files += [
-                "- split: " + YAMLNode.quoted(split.replacing("-", with: "_")), "  path: " + YAMLNode.inline(name),
+                "- split: " + YAMLNode.quoted(split.replacing("-", with: "_")),
+                "  path: " + YAMLNode.inline(Self.escaped(prefix) + name),
             ]
             hash.update(data: Array("\(try DataFile.sha256(of: folder + "/" + name))  \(name)\n".utf8))
         }

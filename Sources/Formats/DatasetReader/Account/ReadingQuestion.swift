@@ -55,7 +55,7 @@ package struct ReadingQuestion: Codable, Hashable, Sendable {
         case .renamed:
             "Is '\(columns[0])' in \(names) what the training data calls '\(columns[1])'? "
                 + (detail.isEmpty ? "It was read as that." : detail)
-        case .leftOut, .versions: "Can \(names) be left out? \(isOne ? "It is" : "They are") \(detail)."
+        case .leftOut, .versions: "Can \(names) be left out? \(isOne ? "It" : "Each") \(detail)."
         case .examples: "Is every file an example? " + detail.prefix(1).uppercased() + detail.dropFirst() + "."
         case .media:
             "Do the \(detail) images or recordings belong to the data? They were not opened, because no column has "
@@ -102,7 +102,7 @@ extension ReadingAccount {
         return doubted.map(\.reason).distinct.map { reason in
             ReadingQuestion(
                 topic: reason == .otherVersion ? .versions : .leftOut,
-                files: doubted.filter { $0.reason == reason }.map(\.path), detail: reason.phrase)
+                files: doubted.filter { $0.reason == reason }.map(\.path), detail: reason.predicate)
         }
     }
 }

@@ -27,6 +27,9 @@ package struct UnreadFiles: Codable, Equatable, Sendable {
         /// Whether a description must name a file that is left out only for this reason, or else skip it.
         var needsDescription: Bool { [.noSplit, .unsupported, .otherFormat].contains(self) }
 
+        /// Completes a sentence about one such file.
+        var predicate: String { self == .otherColumns ? "has other columns than what was read" : "is " + phrase }
+
         package var phrase: String {
             switch self {
             case .noSplit: "not named for a split"

@@ -14,7 +14,8 @@ enum LabelColumn {
         let samples = tables.summaries("spaced_values", of: name) { SampledValues([$0], .evenlySpaced(1000)) }
         let areNumbers = mayBeContinuous ? tables.areNumbers(name) : nil
         if mayBeContinuous, case let forms = try tables.forms(name).get(), forms.isTagList, !forms.hasObjects {
-            return true
+            // Lists of sentences that rarely repeat are references for a generated text.
+            return !(forms.hasSentences && forms.isMostlyDistinct && forms.distinct > 20)
         }
         // The sample usually spares counting the values of the whole column.
         let varied = try samples.get().enumerated().filter { _, sample in

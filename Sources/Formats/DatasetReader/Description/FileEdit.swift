@@ -111,7 +111,10 @@ package final class JoinPartners {
             lines = try FileEdit.lines(of: join.path, encoding: options.tables.encoding)
         }
         let table: Table
-        if let lines, lines.rowCount == rowCount || FileEdit.isLines(join.path) {
+        if let lines,
+            lines.rowCount == rowCount || FileEdit.isLines(join.path)
+                || join.rename[FileEdit.lineColumn] != nil && lines.columns[0].text(0) != FileEdit.lineColumn
+        {
             table = lines
         } else {
             table = try DataFile(join.path, options: options, threads: 1).table

@@ -34,7 +34,9 @@ enum FileRole {
     private static let minBytes = 1024
 
     /// - Parameter file: Relative to `folder`.
-    init(_ file: String, in folder: String) {
+    init(_ file: String, in folder: String) { self.init(file, in: folder, minBytes: Self.minBytes) }
+
+    private init(_ file: String, in folder: String, minBytes: Int) {
         let components = file.lowercased().split(separator: "/")
         let name = String(components.last ?? "")
         let path = folder + "/" + file
@@ -50,16 +52,16 @@ enum FileRole {
         } else if Self.otherExtensions.contains(TableFormat.extension(of: name)) || Self.isDocument(name) {
             self = .other
         } else {
-            self = FilePattern.size(of: path) ?? 0 >= Self.minBytes || SplitName.of(name) != nil ? .data : .other
+            self = FilePattern.size(of: path) ?? 0 >= minBytes || SplitName.of(name) != nil ? .data : .other
         }
     }
 
-    /// The role of a file by its own name, whatever its folders are called.
+    /// The role of a file that a pattern matches. Neither its size nor the names of its folders count.
     init(path: String) {
         let start = path.lastIndex(of: "/")
         self.init(
             String(path[(start.map(path.index(after:)) ?? path.startIndex)...]),
-            in: start.map { String(path[..<$0]) } ?? ".")
+            in: start.map { String(path[..<$0]) } ?? ".", minBytes: 0)
     }
 
     /// Whether the extension names a format, and therefore no language.

@@ -10,6 +10,13 @@ package struct HubCard {
         let folder: String?
         /// `data_files`; nil if splits are inferred from file names.
         let files: YAMLNode?
+
+        /// The folder of the first file that is listed, without the escapes of a glob pattern.
+        var folderOfFiles: String? {
+            files?.elements?.first?["path"]?.text.map { path in
+                ClassFolders.folder(of: path).replacing(#/\[(.)\]/#) { $0.1 }
+            }
+        }
     }
 
     /// A card also describes the columns, which takes two levels for each of theirs.
@@ -52,7 +59,9 @@ package struct HubCard {
     ///
     /// The configurations of a folder that cleaning has written are always subsets.
     func layouts(for selection: DatasetCollection.Selection) throws(DatasetError) -> [DataLayout] {
-        let folders = configurations.compactMap(\.folder).filter { FolderContents.isCleaned(folder + "/" + $0) }
+        let folders = configurations.compactMap(\.folderOfFiles).filter {
+            !$0.isEmpty && FolderContents.isCleaned(folder + "/" + $0)
+        }
         let isCleaned = folders.count == configurations.count && !selection.needsOneDataset
         guard selection.configuration == nil, isCleaned || !selection.subsets.isEmpty else {
             return [try layout(configuration: selection.configuration)]
@@ -64,7 +73,7 @@ package struct HubCard {
             } catch {
                 layout.failure = error as? DatasetError
             }
-            layout.subset = isCleaned ? configuration.folder! : configuration.name
+            layout.subset = isCleaned ? configuration.folderOfFiles! : configuration.name
             if !DataLayout.isSafeRelativePath(layout.subset) {
                 layout.failure = DatasetError(
                     "bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")

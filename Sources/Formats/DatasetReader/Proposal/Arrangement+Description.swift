@@ -125,7 +125,8 @@ extension Arrangement {
         let counts = Dictionary(files.flatMap(candidates).map { ($0, 1) }, uniquingKeysWith: +)
         return files.sorted().map { file in
             candidates(file).first {
-                counts[$0]! > 2 && !forbidden.contains($0) && !FilePattern.isPattern(String($0.prefix { $0 != "*" }))
+                counts[$0]! > ($0.hasSuffix("**") ? 1 : 2) && !forbidden.contains($0)
+                    && !FilePattern.isPattern(String($0.prefix { $0 != "*" }))
             }
                 ?? file
         }.distinct

@@ -13,7 +13,9 @@ extension Arrangement {
             sources[$0].split
         }
         var joined: Set<String> = []
+        var completed: Set<String> = []
         for partner in candidates.sorted(by: { evidence.size(of: $0) < evidence.size(of: $1) }) {
+            guard !completed.contains(partner.files[0]) else { continue }
             let own = words[partner.files[0]]!
             // The paths differ in a word or two, as `train.jsonl` and `train-labels.lst` do.
             let near = (indices[partner.split] ?? []).compactMap { index -> (index: Int, distance: Int)? in
@@ -27,6 +29,7 @@ extension Arrangement {
                 guard let join = join(partner, to: sources[index]) else { continue }
                 sources[index].joins.append(join)
                 joined.insert(join.path)
+                completed.insert(sources[index].files[0])
                 ask(.join, about: [sources[index].name, join.path], columns: join.keys)
                 break
             }
@@ -49,19 +52,22 @@ extension Arrangement {
             let name = evidence.head(of: partner)?.textColumns.isEmpty == false ? "target" : label
             return DatasetDescription.Join(path: path, rename: [FileEdit.lineColumn: name])
         }
-        guard let columns = evidence.head(of: partner)?.names, !Set(columns).isSuperset(of: head.names) else {
+        guard let columns = evidence.head(of: partner)?.names, !columns.isEmpty,
+            !Set(columns).isSuperset(of: head.names)
+        else {
             return nil
         }
-        // A table without a header numbers its columns.
-        let rename =
-            columns == ["column_1"]
-            ? ["column_1": label] : columns == ["column_1", "column_2"] ? ["column_2": label] : [:]
-        let shared = columns.filter { rename[$0] == nil && head.names.contains($0) }
+        // A table without a header numbers its columns. The first of several is then its key.
+        var rename: [String: String] = [:]
+        if columns[0] == "column_1", columns.count <= 2 { rename[columns.last!] = label }
+        let isNumbered = columns.count > 1 && columns[0] == "column_1" && !head.names.contains("column_1")
+        if isNumbered { rename[columns[0]] = head.names[0] }
+        let shared = isNumbered ? [columns[0]] : columns.filter { rename[$0] == nil && head.names.contains($0) }
         guard shared.count < columns.count, shared.count == (columns.count == 1 ? 0 : 1),
             let own = evidence.summary(of: source), let other = evidence.summary(of: partner),
             own.rowCount == other.rowCount, own.rowCount > 1,
-            shared.allSatisfy({ own.sharedCount(of: $0, with: other, $0) == own.rowCount })
+            shared.allSatisfy({ own.sharedCount(of: rename[$0] ?? $0, with: other, $0) == own.rowCount })
         else { return nil }
-        return DatasetDescription.Join(path: path, keys: shared, rename: rename)
+        return DatasetDescription.Join(path: path, keys: shared.map { rename[$0] ?? $0 }, rename: rename)
     }
 }

@@ -54,8 +54,9 @@ extension Arrangement {
                 leftOut[copy] = .otherFormat
                 continue
             }
-            // Another format may spell numbers and labels differently, so only texts and row counts are compared.
-            let newRows = own.textColumns.isEmpty ? 0 : 1 - (own.overlap(with: kept)?.ofOwn ?? 1)
+            // Another format may spell all numbers and labels differently, but not only those of a few rows.
+            let shared = own.overlap(with: kept)?.ofOwn ?? 1
+            let newRows = own.textColumns.isEmpty && shared < 0.5 ? 0 : 1 - shared
             let isLarger = own.rowCount > kept.rowCount + 1 + kept.rowCount / 10
             leftOut[copy] = isLarger ? .larger : newRows > 0.02 ? .otherRows : .otherFormat
         }

@@ -7,24 +7,30 @@ extension Arrangement {
 
     mutating func placeSplits(_ sources: [TableSource], values: PathTemplate.Values = [:], block: String? = nil) {
         let families = Dictionary(grouping: sources, by: \.template)
-        func rank(_ source: TableSource) -> (Int, Int, Int, String) {
-            let isWhole = SplitName.isWholeName(of: source.name)
-            return (families[source.template]!.count, isWhole ? 1 : 0, -source.name.count, source.name)
-        }
         var placed: [(source: TableSource, split: String)] = []
+        func rank(_ source: TableSource) -> (Int, Int, Int, Int, String) {
+            let isWhole = SplitName.isWholeName(of: source.name)
+            let fitsFirst = placed.first.map { evidence.resemble(source, $0.source) } ?? true
+            return (
+                fitsFirst ? 1 : 0, families[source.template]!.count, isWhole ? 1 : 0, -source.name.count, source.name
+            )
+        }
         var further: [TableSource] = []
         let bySplit = Dictionary(grouping: sources) { $0.split ?? DataLayout.unnamed }
         for split in bySplit.keys.sorted(by: SplitName.precedes) {
-            let own = bySplit[split]!.sorted { rank($0) > rank($1) }
+            let own = bySplit[split]!
             if own.count == 1 || areFilesOfSplitFolder(own) {
                 placed += own.map { ($0, split) }
                 continue
             }
-            let (main, others) = separateMain(of: own)
+            let ranked = own.sorted { rank($0) > rank($1) }
+            let (main, others) = separateMain(of: ranked)
             if main.isTraining {
                 placed += ([main] + others).map { ($0, split) }
                 if !others.isEmpty { ask(.parts, about: ([main] + others).map(\.name)) }
-            } else if families[main.template]!.count > 1 || SplitName.isWholeName(of: main.name) || others.isEmpty {
+            } else if families[ranked[0].template]!.count > 1 || SplitName.isWholeName(of: ranked[0].name)
+                || others.isEmpty
+            {
                 placed.append((main, split))
                 further += others
             } else {
@@ -77,9 +83,9 @@ extension Arrangement {
         for (index, source) in sources.filter({ $0.files != main.files }).enumerated() {
             switch index < Self.maxCompared ? evidence.relation(of: source, to: main) : .unknown {
             case .copy:
-                let counts = [source, main].map { evidence.summary(of: $0)!.rowCount }
-                leaveOut(
-                    source, as: counts[0] == counts[1] && !evidence.canJoin(source, main) ? .unlabeledCopy : .repeated)
+                let (own, full) = (evidence.summary(of: source)!, evidence.summary(of: main)!)
+                let lacksLabels = own.rowCount == full.rowCount && !full.addsNothing(to: own)
+                leaveOut(source, as: lacksLabels ? .unlabeledCopy : .repeated)
             case .version: leaveOut(source, as: .otherVersion)
             case .larger: leaveOut(source, as: .larger)
             case .overlapping:
@@ -132,7 +138,13 @@ extension Arrangement {
         return placed.compactMap { source, split in
             guard !checked.contains(split) else { return (source, split) }
             checked.append(split)
-            guard !source.isParallel, let own = evidence.head(of: source) else { return (source, split) }
+            guard !source.isParallel else { return (source, split) }
+            guard let own = evidence.head(of: source) else {
+                // A damaged main split must be reported as damaged.
+                guard further.contains(source.name) else { return (source, split) }
+                leaveOut(source, as: .unsupported)
+                return nil
+            }
             var source = source
             source.rename = renames(of: source, like: placed[0].source)
             for (old, new) in source.rename.sorted(by: <) { ask(.renamed, about: [source.name], columns: [old, new]) }

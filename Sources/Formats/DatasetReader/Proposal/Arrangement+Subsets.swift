@@ -204,15 +204,21 @@ extension Arrangement {
 
     /// The largest group of families that one pattern covers. Of single families, the one with the plainest name wins.
     private func mainGroup(of families: [Family]) -> [Family] {
-        let groups = Dictionary(grouping: families) { PathFactors.skeleton(of: $0[0].template) }.values.flatMap {
-            group -> [[Family]] in
+        let alike = Dictionary(grouping: families) { PathFactors.skeleton(of: $0[0].template) }.values
+        let groups = alike.flatMap { group -> [[Family]] in
             var rest = group
             var plain: [[Family]] = []
             while rest.count > 1, let index = PathFactors(rest.map { $0[0].template }).plainIndex {
                 plain.append([rest.remove(at: index)])
             }
             // `{split}.csv` is the dataset, whatever number of longer names there is beside it.
-            return plain.contains { $0[0].count > 1 } ? plain : plain + [rest]
+            guard !plain.contains(where: { $0[0].count > 1 }) else { return plain }
+            // The glob of a table's shards is no name for a subset.
+            guard PathFactors(rest.map { $0[0].template }).variations.joined().contains(where: FilePattern.isPattern)
+            else { return plain + [rest] }
+            let sharded = rest.filter { FilePattern.isPattern($0[0].template) }
+            let single = rest.filter { !FilePattern.isPattern($0[0].template) }
+            return plain + sharded.map { [$0] } + (single.isEmpty ? [] : [single])
         }
         func rank(_ group: [Family]) -> (Int, Int, String) {
             (group.count, -group[0][0].template.count, group[0][0].template)
@@ -266,8 +272,11 @@ extension Arrangement {
         }.keys.max { ($0.count, $0) < ($1.count, $1) }
     }
 
+    /// Names a subset after its path. Parallel files are named after their columns, so their folder is enough.
     private static func blockName(of family: Family) -> String {
-        let path = FileVariants.base(of: family[0].template).replacing(PathTemplate.Placeholder.split.text, with: "")
+        let folder = family[0].isParallel ? ClassFolders.folder(of: family[0].template) : ""
+        let path = (folder.isEmpty ? FileVariants.base(of: family[0].template) : folder)
+            .replacing(PathTemplate.Placeholder.split.text, with: "")
         let name = path.split { !$0.isLetter && !$0.isNumber }.joined(separator: "_")
         return name.isEmpty ? "default" : name
     }

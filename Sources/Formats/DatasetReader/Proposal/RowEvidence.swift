@@ -91,6 +91,12 @@ final class RowEvidence {
         return first.canJoin(second)
     }
 
+    /// Whether two tables can be read, and have most columns in common.
+    func resemble(_ a: TableSource, _ b: TableSource) -> Bool {
+        guard let first = head(of: a), let second = head(of: b) else { return false }
+        return first.resembles(second)
+    }
+
     func relation(of source: TableSource, to other: TableSource) -> Relation {
         guard let own = summary(of: source), let others = summary(of: other) else {
             guard canJoin(source, other) else { return .otherColumns }

@@ -16,6 +16,8 @@ final class RowSummary {
         let bytes: Int
         let spaces: Int
         let isASCII: Bool
+        /// Whether the cells count up by one, as they do in any two tables of the same length.
+        let isCounter: Bool
     }
 
     /// The mean length from which cells are texts, as opposed to numbers and classes.
@@ -53,7 +55,9 @@ final class RowSummary {
                 return buffer.withUnsafeBytes { ByteHash.hash($0, seed: 0) }
             }
         }
-        return Cells(hashes: hashes, bytes: text.bytes.count, spaces: spaces, isASCII: isASCII)
+        let numbers = (0..<min(text.count, 20)).compactMap { column.text($0).flatMap { Int($0) } }
+        let isCounter = numbers.count > 1 && zip(numbers, numbers.dropFirst()).allSatisfy { $0 &+ 1 == $1 }
+        return Cells(hashes: hashes, bytes: text.bytes.count, spaces: spaces, isASCII: isASCII, isCounter: isCounter)
     }
 
     // MARK: - Columns
@@ -134,7 +138,13 @@ final class RowSummary {
 
     /// Whether the tables have as many rows, and a column whose cells vary but are equal row by row.
     func isAligned(with other: RowSummary) -> Bool {
-        names.contains { name in columns[name]!.hashes == other.columns[name]?.hashes && distinctCount(of: name) > 1 }
+        names.contains { name in
+            let cells = columns[name]!
+            // Sorted labels are equal in any two balanced tables of the same length.
+            lazy var runs = zip(cells.hashes, cells.hashes.dropFirst()).count(where: !=) + 1
+            lazy var areSortedLabels = runs == distinctCount(of: name) && 2 * runs <= rowCount
+            return !cells.isCounter && cells.hashes == other.columns[name]?.hashes && !areSortedLabels
+        }
     }
 
     /// The distinct hashes of the rows of some columns.

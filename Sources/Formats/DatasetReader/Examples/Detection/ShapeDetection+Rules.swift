@@ -51,7 +51,8 @@ extension ShapeDetection {
         if asked.isEmpty {
             // A review with a summary and a rating is a text with a label.
             guard label == nil || responses.contains(where: { $0.name == label?.column }) else { return nil }
-            asked = Array(named(PartNames.documents) { $0.isInAllSplits && $0.form == .prose }.prefix(1))
+            asked = Array(
+                named(PartNames.documents) { $0.isInAllSplits && ($0.form == .prose || $0.isFreeText) }.prefix(1))
             guard !asked.isEmpty else { return nil }
         }
         var schema = ExampleSchema(
