@@ -111,5 +111,6 @@ def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
     for column in baseline["snapshot"]["splits"][0]["columns"]:
         column["type"] = "text"
     path.write_text(json.dumps(baseline))
-    findings = outcomes(measure(data, *CHECKS, "--baseline", path))["changes.columns"][2]
+    changes = measure(data, *CHECKS, "--compare", path)["comparison"]["changes"]
+    findings = outcomes({"checks": changes})["changes.columns"][2]
     assert [finding["verdict"] for finding in findings] == [verdict] * len(NEED_COLUMN)

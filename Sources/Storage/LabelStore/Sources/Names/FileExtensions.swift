@@ -10,8 +10,8 @@ enum FileExtensions {
         "zip", "tar", "tgz", "tbz2", "txz", "tar.gz", "tar.gzip", "tar.zst", "tar.zstd", "tar.bz2", "tar.xz",
     ]
     static let withSound = [
-        "aac", "ac3", "aif", "aiff", "amr", "au", "caf", "flac", "m4a", "m4b", "mka", "mp2", "mp3", "mp4", "oga", "ogg",
-        "opus", "sph", "w64", "wav", "weba", "webm", "wma", "3gp", "avi", "flv", "m4v", "mkv", "mov", "mpeg", "mpg",
-        "ogv", "wmv", "ape", "ts", "wv",
+        "aac", "aif", "aiff", "amr", "au", "caf", "flac", "m4a", "mka", "mp3", "mp4", "oga", "ogg", "opus", "sph",
+        "wav", "webm", "wma", "3gp", "avi", "flv", "m4v", "mkv", "mov", "mpeg", "mpg", "ogv", "wmv", "ac3", "ape",
+        "m4b", "mp2", "ts", "w64", "weba", "wv",
     ]
 }
