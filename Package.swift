@@ -60,7 +60,7 @@ let package = Package(
             "Adapters/DataChecks",
             uses: [
                 "DataMeasures", "DatasetReader", "DurableFiles", "LabelStore", "LabelWorker", "QuorumCore", "TableIO",
-                "VersionMeasures",
+                "YAMLFiles",
             ]),
         .module(
             "Adapters/VersionMeasures",
@@ -312,7 +312,7 @@ let package = Package(
                 "CoreAlgorithms", "DataMeasures", "DatasetReader", "QuorumCore", "SemanticSimilarity", "TableIO",
                 "TextSimilarity",
             ]),
-        .tests("DatasetReaderTests", uses: ["DatasetReader", "TableIO"]),
+        .tests("DatasetReaderTests", uses: ["DatasetReader", "TableIO", "Tar"]),
         .tests("DurableFilesTests", uses: ["DurableFiles"]),
         .tests(
             "ExporterTests", uses: ["Exporter", "LabelStore", "QuorumCore", "TableIO", "Tar", "Transcripts", .crypto]),

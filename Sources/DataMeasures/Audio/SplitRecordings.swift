@@ -140,19 +140,12 @@ extension Recording {
 }
 
 extension Dataset.Split {
-    /// The span of each row, from the `offset` and `duration` columns of a NeMo manifest.
+    /// The span of each row, from columns such as NeMo's `offset` and `duration`.
     ///
     /// Returns nil if rows are whole recordings. Embedded recordings always are, because they have already been cut.
     func spans(audio: String?) -> [RecordingSpan]? {
-        guard recordings == nil, audio.flatMap({ table[$0] })?.isUTF8 == true,
-            let offsets = table["offset"]?.asNumbers()
-        else { return nil }
-        let durations = table["duration"]?.asNumbers()
-        return offsets.indices.map { row in
-            let start = offsets[row].isFinite ? max(0, offsets[row]) : 0
-            let duration = durations?[row] ?? .infinity
-            return RecordingSpan(start: start, end: duration.isNaN ? .infinity : start + duration)
-        }
+        guard recordings == nil, audio.flatMap({ table[$0] })?.isUTF8 == true else { return nil }
+        return table.recordingParts?.map { RecordingSpan(start: $0.start, end: $0.end ?? .infinity) }
     }
 
     /// The location of a row's recording, or nil if it has none.

@@ -67,9 +67,7 @@ public enum DatasetFiles {
                 error.code, error.path,
                 "\(error.reason); to read other files, name them with \(option: .train) and \(option: .test)")
         }
-        if !layout.corpora.isEmpty, raw.splits.allSatisfy({ layout.order.contains($0.name) }) {
-            raw.splits.sort { layout.order.firstIndex(of: $0.name)! < layout.order.firstIndex(of: $1.name)! }
-        }
+        raw.splits = layout.ordered(raw.splits, by: \.name)
         if !layout.mayDivide { raw.account.markAsUsed(layout.files) }
         if raw.splits.count > 1 || !layout.mayDivide {
             try requireNoSplitColumn(roles, description.paths.joined(separator: ", "))

@@ -18,6 +18,8 @@ struct FileFormatsCommand: ParsableCommand {
         let tables: [TableEntry]
         /// The extensions of each group of files, in lower case and without the dot.
         let groups: [String: [String]]
+        /// The names of the layouts of corpora.
+        let corpora: [String]
     }
 
     func run() throws {
@@ -40,6 +42,7 @@ struct FileFormatsCommand: ParsableCommand {
         let entries = tables.map { TableEntry(name: $0.rawValue, title: $0.title, extensions: $0.extensions) }
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
-        print(String(decoding: try encoder.encode(Listing(tables: entries, groups: groups)), as: UTF8.self))
+        let listing = Listing(tables: entries, groups: groups, corpora: Corpus.Layout.allCases.map(\.rawValue))
+        print(String(decoding: try encoder.encode(listing), as: UTF8.self))
     }
 }

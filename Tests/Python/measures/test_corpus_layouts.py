@@ -2,8 +2,9 @@
 
 import pytest
 
-from support.corpora import clip, write_folder
+from support.corpora import clip, json_lines, write_folder
 from support.corpus_layouts import LAYOUTS
+from support.mapreduce import Job, assert_same_report
 from support.measure import measure, values
 from support.shapes import by_id
 
@@ -41,3 +42,34 @@ def test_file_names_leak_in_a_table_but_not_in_class_folders(tmp_path):
     assert measure(tmp_path, *checks)["verdict"] in ("pass", "skipped")
     (tmp_path / "list.csv").write_text("file_name,label\n" + "".join(f"{n},{label}\n" for n, label in names.items()))
     assert [each["verdict"] for each in measure(tmp_path / "list.csv", *checks)["checks"]] == ["fail", "warn"]
+
+
+def test_a_duration_of_zero_reaches_to_the_end_as_in_an_import(tmp_path):
+    row = {"audio_filepath": "a.wav", "offset": 0.5, "duration": 0, "text": "hello"}
+    write_folder(tmp_path, {"a.wav": clip(2), "manifest.json": json_lines(row)})
+    assert values(measure(tmp_path, "--checks", "stats.audio"), "stats.audio")["splits"][0]["seconds"] == 1.5
+
+
+def test_bare_names_lead_to_recordings_in_deeper_folders_as_in_an_import(tmp_path):
+    files = {"audio/fold1/a.wav": clip(0.5), "audio/fold2/b.wav": clip(1)}
+    data = write_folder(tmp_path / "data", files | {"metadata.csv": "file_name,label\na.wav,owl\nb.wav,wren\n"})
+    assert values(measure(data, "--checks", "stats.audio"), "stats.audio")["splits"][0]["seconds"] == 1.5
+
+
+def test_a_distributed_job_reads_the_folders_of_splits_and_texts_in_class_folders(tmp_path):
+    kaldi = write_folder(tmp_path / "kaldi", LAYOUTS["kaldi"]) / "data"
+    texts = {f"{split}/{label}/{number}.txt": f"A {label} review, number {number}"
+             for split in ("train", "test") for label in ("good", "bad") for number in range(3)}
+    sources = [["--test", kaldi / "test", "--train", kaldi / "train"], [write_folder(tmp_path / "texts", texts)]]
+    for number, data in enumerate(sources):
+        arguments = [*data, "--checks", "leakage.exact_overlap"]
+        job = Job(tmp_path / f"job{number}").start(*arguments, "--buckets", 1).finish()
+        assert_same_report(job.report(), measure(*arguments))
+    assert job.report()["verdict"] == "fail"
+
+
+def test_the_sharded_manifests_of_a_tarred_corpus_are_neither_read_nor_missed(tmp_path):
+    rows = json_lines(*({"audio_filepath": f"{n}.wav", "duration": 1, "text": f"take {n}"} for n in range(50)))
+    write_folder(tmp_path, {"tarred_audio_manifest.json": rows, "sharded_manifests/manifest_0.json": rows})
+    report = measure(tmp_path, "--checks", "duplicates.exact")
+    assert ([each["rows"] for each in report["inputs"]], report["verdict"]) == ([50], "pass")

@@ -13,10 +13,12 @@ import pytest
 from PIL import ExifTags, Image, ImageDraw, ImageOps
 from sklearn.datasets import load_digits
 
+from support.corpora import write_folder
 from support.mapreduce import Job, write_parts
 from support.measure import measure
 from support.pictures import encoded, scene
 from support.python_package import quorum_data
+from support.shapes import by_id
 
 CHECKS = "stats.pictures,duplicates.pictures,leakage.pictures"
 EDITS = {
@@ -180,3 +182,20 @@ def test_search_takes_a_picture(tmp_path):
     query.write_bytes(b"no picture")
     with pytest.raises(quorum_data.CommandError, match=r"query\.jpg: the image is unreadable"):
         quorum_data.search(data, picture=query)
+
+
+def test_listed_names_lead_to_pictures_in_class_folders_unless_they_are_ambiguous(tmp_path):
+    labels = {name: "ab"[number % 2] for number, name in enumerate(SCENES)}
+    write_folder(tmp_path, {f"{labels[name]}/{name}": picture for name, picture in SCENES.items()} | {
+        "b/0.png": encoded(scene(99)),
+        "metadata.csv": "filename,label\n" + "".join(f"{name},{label}\n" for name, label in labels.items())})
+    found = by_id(measure(tmp_path, "--checks", "stats.pictures,leakage.target"))
+    assert [Path(each["text"]).name for each in found["stats.pictures"]["examples"]] == ["0.png"]
+    assert found["leakage.target"]["verdict"] in ("pass", "skipped")
+
+
+def test_a_missing_picture_is_not_taken_from_another_split(tmp_path):
+    listing = "filename,label\n" + "".join(f"{name},a\n" for name in SCENES)
+    write_folder(tmp_path, {f"train/{name}": picture for name, picture in SCENES.items()} | {
+        "train.csv": listing, "test.csv": listing})
+    assert checks(tmp_path)[0]["summary"].startswith("no image of test exists")

@@ -15,11 +15,13 @@ enum TableEdit: Codable {
     case withholdLabels(column: String, splits: Set<String>)
     case sortTags(column: String)
     case resolveRecordingPaths(column: String)
+    case resolvePicturePaths(column: String)
     case mergeSpellings(LabelSpellings, column: String)
 
     var mayRewriteCells: Bool {
         switch self {
-        case .convertValues, .withholdLabels, .sortTags, .resolveRecordingPaths, .mergeSpellings: true
+        case .convertValues, .withholdLabels, .sortTags, .resolveRecordingPaths, .resolvePicturePaths, .mergeSpellings:
+            true
         case .removeEmptyRows, .alignNames, .addExportColumns, .addNestedFields, .divide, .addParts, .joinParts: false
         }
     }
@@ -56,6 +58,8 @@ enum TableEdit: Codable {
             return replacing(name) { splits.contains($1.name) ? StorageType($0).nulls($0.count, name: name) : nil }
         case .sortTags(let name): return replacing(name) { column, _ in TagSets.canonical(column) }
         case .resolveRecordingPaths(let name): return replacing(name) { RecordingPaths.resolved($0, in: $1) }
+        case .resolvePicturePaths(let name):
+            return replacing(name) { $1.locatingInSubfolders($0, among: MediaPath.isPicture) }
         case .mergeSpellings(let spellings, let name):
             return replacing(name) { column, _ in spellings.applied(to: [column])[0] }
         }

@@ -21,6 +21,11 @@ package struct Clip: Sendable {
         package init(start: Double = 0, end: Double? = nil, channel: Int? = nil) {
             (self.start, self.end, self.channel) = (start, end, channel)
         }
+
+        /// Reads NeMo's `offset` and `duration`. NeMo reads to the end for a duration of 0.
+        init(offset: Double, duration: Double?) {
+            self.init(start: offset, end: duration.flatMap { $0 == 0 ? nil : offset + $0 })
+        }
     }
 
     /// The member that lists it, and its zero-based row there.

@@ -15,11 +15,11 @@ struct CorpusListing {
     let omissions: [String]
 
     /// Lists the clips of a folder, given its files as relative paths. Returns nil if the folder is no such corpus.
-    init?(_ folder: String, files: [String], options: TableOptions) throws(DatasetError) {
+    init?(_ folder: String, files: [String], options: ReadingOptions) throws(DatasetError) {
         let corpus: Corpus?
         do {
-            corpus = try Corpus(
-                in: FileSet(folder: folder, files: files), options: options, for: nil, extractsRecordings: false)
+            let set = FileSet(folder: folder, files: files, readsLocalFiles: options.opensPictureFiles)
+            corpus = try Corpus(in: set, options: options.tables, for: nil, extractsRecordings: false)
         } catch let error as CorpusError {
             throw DatasetError(error.code, error.path + (error.row.map { ":\($0)" } ?? ""), error.message)
         } catch {

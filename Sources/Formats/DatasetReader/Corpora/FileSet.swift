@@ -69,13 +69,13 @@ package final class FileSet {
         paths = [members[0]: path]
     }
 
-    /// The listed files of the operator's own folder. Archives among them stay packed.
-    init(folder: String, files: [String]) {
+    /// The listed files of a folder. Archives among them stay packed.
+    init(folder: String, files: [String], readsLocalFiles: Bool) {
         name = URL(filePath: folder).absoluteURL.standardizedFileURL.lastPathComponent
         origin = folder
         scratchParent = NSTemporaryDirectory()
         isSingleFile = false
-        reachesOutside = true
+        reachesOutside = readsLocalFiles
         members = files.filter { !Archive.isClutter($0) && Self.isFile(folder + "/" + $0) }
         paths = Dictionary(uniqueKeysWithValues: members.map { ($0, folder + "/" + $0) })
     }
@@ -106,18 +106,16 @@ package final class FileSet {
         do {
             return try TextFile.intact(path(of: member), encoding: encoding)
         } catch {
-            throw self.error(error.code, in: member, error.reason, isDiskFull: error.isDiskFull)
+            throw corpusError(error.code, in: member, error.reason, isDiskFull: error.isDiskFull)
         }
     }
 
     func lines(of member: String, encoding: String?) throws(CorpusError) -> [Substring] {
-        let text = try text(of: member, encoding: encoding)
-        return text.utf8.contains(0x0A)
-            ? TextFile.lines(of: text) : text.split(separator: "\r", omittingEmptySubsequences: false)
+        TextFile.lines(ofAnyPlatform: try text(of: member, encoding: encoding))
     }
 
     /// - Parameter row: zero-based.
-    package func error(
+    package func corpusError(
         _ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message,
         isDiskFull: Bool = false
     ) -> CorpusError {

@@ -12,7 +12,7 @@ extension RawDataset {
         guard try !DataLayout.isDeclared(in: folder) else { return nil }
         let files = try FolderListing(folder).files
         guard Self.mayBeCorpus(files, in: folder),
-            let corpus = try CorpusListing(folder, files: files, options: options.tables)
+            let corpus = try CorpusListing(folder, files: files, options: options)
         else {
             return nil
         }
@@ -39,6 +39,7 @@ extension RawDataset {
             unread: UnreadFiles.list(Dictionary(uniqueKeysWithValues: reasons), in: folder),
             readBytes: read.compactMap { FilePattern.size(of: folder + "/" + $0) }.reduce(0, +),
             doubts: corpus.omissions, rowsAreFiles: true)
+        listedRows = names.map { .corpus(folder: folder, split: name == nil ? $0 : nil) }
         notes = ["\(folder) was read as \(corpus.title)"]
         speakers = Set(corpus.splits.indices.compactMap { corpus.table["speaker"]?.text($0) })
     }

@@ -30,9 +30,10 @@ struct RecordingLocator {
     private var membersByEnding: [String: [String]] = [:]
     private var nearby: [String: RecordingPaths] = [:]
 
-    init(in set: FileSet) {
+    /// - Parameter isCandidate: Whether a member is of the kind that the manifests name.
+    init(in set: FileSet, among isCandidate: (String) -> Bool = Recording.isRecording) {
         self.set = set
-        for member in set.members where Recording.isRecording(member) {
+        for member in set.members where isCandidate(member) {
             for ending in Self.endings(of: member) { membersByEnding[ending, default: []].append(member) }
         }
     }

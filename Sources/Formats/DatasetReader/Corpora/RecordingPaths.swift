@@ -48,6 +48,11 @@ package struct RecordingPaths {
 
     /// The column with corrected paths, or nil if they are already correct or cannot be resolved.
     static func resolved(_ column: Column, in split: Dataset.Split) -> Column? {
+        let nearby = resolvedByRules(column, in: split)
+        return split.locatingInSubfolders(nearby ?? column, among: Recording.isRecording) ?? nearby
+    }
+
+    private static func resolvedByRules(_ column: Column, in split: Dataset.Split) -> Column? {
         guard case .utf8(let names) = column.storage else { return nil }
         // One rule per manifest folder. A stored nil means that the folder's paths stay as they are.
         var rules: [String: Rule?] = [:]

@@ -7,6 +7,9 @@ extension PartitionedTables {
     /// - Returns: A note for the report, if there is anything to say.
     mutating func deriveParts(_ roles: inout ColumnRoles, threads: Int) throws -> String? {
         guard roles.schema.hasParts else { return nil }
+        for part in roles.schema.parts where part.reading == .pictures {
+            apply(.resolvePicturePaths(column: part.source))
+        }
         apply(.addParts(roles.schema), threads: threads)
         let note = try roles.schema.weigh(in: self)
         let schema = roles.schema

@@ -110,7 +110,7 @@ package struct FolderContents {
             let base = FileVariants.base(of: file)
             if SplitName.of(String(name(file))) == nil, mediaNames.contains(name(base)) { return .annotation }
             guard role != .other else { return .notData }
-            if role == .auxiliary
+            if role == .auxiliary || AudioManifest.isShardOfManifest(folder + "/" + file, exists: FilePattern.exists)
                 || CommonVoice.listsBesideSplits.contains(String(name(file))) && read.contains(where: isCommonVoice)
             {
                 return .auxiliary

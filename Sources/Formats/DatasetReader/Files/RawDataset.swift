@@ -7,20 +7,28 @@ struct RawDataset {
     var notes: [String] = []
     /// Those of a speech corpus.
     var speakers: Set<String> = []
+    /// For a speech corpus, how to read each split again.
+    var listedRows: [ListedRows] = []
 
     mutating func append(_ other: RawDataset) {
         splits += other.splits
         account = account.adding(other.account)
         notes += other.notes
         speakers.formUnion(other.speakers)
+        listedRows += other.listedRows
     }
 
     /// The speakers of a corpus are its groups, however few they are.
-    func completing(_ roles: ColumnRoles) -> ColumnRoles {
-        guard roles.groups.isEmpty, speakers.count > 1, splits.allSatisfy({ $0.table["speaker"] != nil }),
-            !(roles.specifiedColumns + roles.listedColumns).contains("speaker")
-        else { return roles }
-        var roles = roles
+    var isGroupedBySpeaker: Bool { speakers.count > 1 && splits.allSatisfy { $0.table["speaker"] != nil } }
+
+    func completing(_ roles: ColumnRoles) -> ColumnRoles { isGroupedBySpeaker ? roles.groupedBySpeaker : roles }
+}
+
+extension ColumnRoles {
+    /// The roles with the column `speaker` as the group, unless the user has decided otherwise.
+    var groupedBySpeaker: ColumnRoles {
+        guard groups.isEmpty, !(specifiedColumns + listedColumns).contains("speaker") else { return self }
+        var roles = self
         roles.groups = [ColumnRoles.Role("speaker", .byName)]
         return roles
     }
@@ -54,15 +62,7 @@ extension RawDataset {
                 account.sources += listed.files.map { .init(path: $0, splits: [split.name], rows: split.rowCount) }
                 continue
             }
-            account.rowsAreFiles = true
-            for (folder, files) in Dictionary(grouping: listed.files, by: ClassFolders.folder).sorted(by: {
-                $0.key < $1.key
-            }) {
-                account.sources.append(
-                    .init(
-                        path: (folder.isEmpty ? "." : folder) + "/", fileCount: files.count, splits: [split.name],
-                        rows: files.count))
-            }
+            account.add(exampleFiles: listed.files, of: split.name)
         }
     }
 }

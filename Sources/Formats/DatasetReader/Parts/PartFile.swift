@@ -46,6 +46,13 @@ struct PartFile {
     init(
         _ number: Int, of layout: PartLayout, input: String?, options: ReadingOptions, hashesFile: Bool, threads: Int
     ) throws(DatasetError) {
+        if let rows = layout.tables[layout.locate(number).table].listedRows {
+            let table = try rows.table(options: options)
+            (self.table, recordings, sha256, mayOmitColumns) = (table, nil, nil, true)
+            checksum = Self.checksum(table)
+            (runs, inputRows) = ([Run(count: table.rowCount)], Array(0..<table.rowCount))
+            return
+        }
         let (listed, name) = (layout.locate(number).file, layout.name(ofPart: number))
         guard let path = input ?? listed else {
             throw DatasetError("usage", name, "the plan lists no file; pass it with \(option: .input)")

@@ -14,6 +14,6 @@ extension FileSet {
         _ code: String, in member: String, row: Int? = nil, field: String? = nil, _ message: Message,
         isDiskFull: Bool = false
     ) -> ImportError {
-        ImportError(error(code, in: member, row: row, field: field, message, isDiskFull: isDiskFull))
+        ImportError(corpusError(code, in: member, row: row, field: field, message, isDiskFull: isDiskFull))
     }
 }

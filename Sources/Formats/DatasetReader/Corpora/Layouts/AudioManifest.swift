@@ -82,11 +82,12 @@ package enum AudioManifest {
         let names = if let header { header } else { try columnNames(of: list, at: path) }
         let rows = list.rows.dropFirst(header == nil ? 0 : 1)
         let folder = MemberPath.folder(of: path)
+        let extensions = ["wav", "flac"] + MediaFileType.recording.extensions
         let recordings = rows.map { row in
             let clip = ClipList.recording(namedBy: row.cells[0])
             guard !Recording.isRecording(clip) else { return clip }
-            let names = ["wav", "flac"].map { "wavs/\(clip).\($0)" }
-            return names.first { FilePattern.exists(folder + $0) } ?? names[0]
+            let names = extensions.lazy.map { ClipList.ljSpeechRecording(clip, fileExtension: $0) }
+            return names.first { FilePattern.exists(folder + $0) } ?? ClipList.ljSpeechRecording(clip)
         }
         let columns = names.indices.map { index in
             Column(name: index == 0 ? "id" : names[index], storage: .utf8(UTF8Column(rows.map { $0.cells[index] })))

@@ -50,17 +50,22 @@ package enum ClassFolders {
         return classes.values.count { $0.count > 2 } > 1 ? classes.values.joined().sorted() : []
     }
 
+    /// Whether each file of a split is one example.
+    static func areExamples(_ paths: [String], haveLabels: Bool) -> Bool {
+        paths.allSatisfy(isMedia) || haveLabels && paths.count > 2 && paths.allSatisfy(mayBeText)
+    }
+
     /// Lists the files of a split, or returns nil unless each is an example.
     ///
     /// - Parameter haveLabels: The result of `haveLabels(_:)` for all splits together, since one split may have a
     ///   single label.
     static func table(_ paths: [String], haveLabels: Bool, encoding: String?) throws(DatasetError) -> Table? {
+        guard areExamples(paths, haveLabels: haveLabels) else { return nil }
         func column(_ name: String, _ cells: [String]) -> Column {
             Column(name: name, storage: .utf8(UTF8Column(cells)))
         }
         let labels = haveLabels ? [column("label", paths.map { folderName(of: $0) ?? "" })] : []
         if paths.allSatisfy(isMedia) { return Table(columns: [column("file_name", paths)] + labels) }
-        guard haveLabels, paths.count > 2, paths.allSatisfy(mayBeText) else { return nil }
         var texts: [String] = []
         for path in paths { texts.append(try TextFile.decoded(path, encoding: encoding)) }
         return Table(columns: [column("id", paths), column("text", texts)] + labels)
@@ -75,5 +80,16 @@ package enum ClassFolders {
     /// The name of the file's folder, unless that is a split.
     package static func label(_ path: String) -> String? {
         folderName(of: path).flatMap { SplitName.of($0) == nil ? $0 : nil }
+    }
+}
+
+extension ReadingAccount {
+    /// Accounts for files that are one example each, with a source for each folder.
+    mutating func add(exampleFiles: [String], of split: String) {
+        rowsAreFiles = true
+        let byFolder = Dictionary(grouping: exampleFiles, by: ClassFolders.folder).mapValues(\.count)
+        sources += byFolder.sorted { $0.key < $1.key }.map { folder, count in
+            Source(path: (folder.isEmpty ? "." : folder) + "/", fileCount: count, splits: [split], rows: count)
+        }
     }
 }

@@ -71,6 +71,11 @@ struct ClipList {
 }
 
 extension ClipList {
+    /// Returns where LJSpeech keeps the recording of an ID, relative to its list.
+    static func ljSpeechRecording(_ id: String, fileExtension: String = "wav") -> String {
+        "wavs/\(id).\(fileExtension)"
+    }
+
     /// Reads lines such as LJSpeech's `ID|text|normalised text`, whose normalised text is optional.
     init(pipeSeparated lines: [Substring]) {
         rows = Self.rows(in: lines) { Self.cells(of: $0, between: "|") }

@@ -29,7 +29,7 @@ extension CorpusReader {
         for shard in export.shards {
             let (path, folder) = (prefix + shard.path, MemberPath.folder(of: prefix + shard.path))
             guard let members = byContainer[path] else {
-                throw set.error("missing_file", in: path, "the export lacks this file; copy it again")
+                throw set.corpusError("missing_file", in: path, "the export lacks this file; copy it again")
             }
             fixedSplit = shard.split.rawValue
             if export.format == "mds" {
@@ -71,7 +71,7 @@ extension CorpusReader {
     /// Reads a shard of Mosaic's MDS format: the number of samples, their offsets, the columns as JSON, and the samples.
     private func readMDS(_ member: String) throws {
         let data = try Data(contentsOf: URL(filePath: set.path(of: member)), options: .alwaysMapped)
-        let damaged = set.error("malformed", in: member, "the shard is damaged; copy it again")
+        let damaged = set.corpusError("malformed", in: member, "the shard is damaged; copy it again")
         func bytes(_ start: Int, _ count: Int) throws -> [UInt8] {
             guard start >= 0, count >= 0, count <= data.count - start else { throw damaged }
             return Array(data[start..<start + count])

@@ -97,12 +97,16 @@ extension CorpusReader {
         }
     }
 
-    /// Returns whether a file begins like a timed transcript. A listing reads no such file, so the format is no matter.
+    /// Returns whether a file begins like a timed transcript, of whatever format.
+    ///
+    /// A listing cannot ask `Transcripts`, which would make the Swift libraries depend on the readers of documents.
     private func showsTimes(_ member: String) -> Bool {
         let start = self.start(of: member).lowercased()
         switch MemberPath.fileExtension(of: member) {
         case "json":
-            return start.contains("[") && ["\"start", "\"from\"", "\"timestamp\""].contains { start.contains($0) }
+            // A list of timed objects. A clip's own metadata may have a `start` too.
+            return start.utf8.contains(UInt8(ascii: "["))
+                && start.contains(/\[\s*\{[^\]]*"(start\w*|from|timestamp)"\s*:|"segments"\s*:\s*\[/)
         case "txt", "tsv":
             // Captions, a header with times, or two times before a text.
             return start.contains(" --> ")

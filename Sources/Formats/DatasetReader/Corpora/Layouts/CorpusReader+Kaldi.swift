@@ -12,7 +12,8 @@ extension CorpusReader {
     func readKaldi(_ members: [String]) throws {
         for member in members where MemberPath.name(of: member) == "wav.scp" {
             guard !set.isSingleFile else {
-                throw set.error("invalid", in: member, "it is a part of a Kaldi data directory; import its folder")
+                throw set.corpusError(
+                    "invalid", in: member, "it is a part of a Kaldi data directory; import its folder")
             }
             use(member, as: .kaldi)
             try readDataDirectory(MemberPath.folder(of: member))
@@ -50,7 +51,7 @@ extension CorpusReader {
             if manifest == segments {
                 let fields = value.split(whereSeparator: \.isWhitespace).map(String.init)
                 guard (3...4).contains(fields.count), let start = Double(fields[1]), let end = Double(fields[2]) else {
-                    throw set.error(
+                    throw set.corpusError(
                         "invalid", in: segments, row: row, "it is not UTTERANCE RECORDING START END; correct the line")
                 }
                 source = recordings[fields[0]]
@@ -92,7 +93,7 @@ extension CorpusReader {
             let key = line.prefix { !$0.isWhitespace }
             guard !key.isEmpty else { continue }
             guard keys.insert(key).inserted else {
-                throw set.error(
+                throw set.corpusError(
                     "invalid", in: member, row: row, "\"\(key.prefix(100))\" is listed twice; keep one line")
             }
             entries.append((row, String(key), line[key.endIndex...].withoutOuterSpace))

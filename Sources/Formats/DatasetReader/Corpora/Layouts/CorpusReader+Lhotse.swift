@@ -70,7 +70,7 @@ extension CorpusReader {
                 }
             }
         } catch {
-            throw set.error(error.code.rawValue, in: member, error.reason)
+            throw set.corpusError(error.code.rawValue, in: member, error.reason)
         }
     }
 

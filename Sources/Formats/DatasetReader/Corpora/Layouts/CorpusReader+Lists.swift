@@ -97,7 +97,7 @@ extension CorpusReader {
     }
 
     private func add(_ list: ClipList, of member: String, clips: Int, as layout: Corpus.Layout) throws {
-        if let problem = list.raggedness { throw set.error("ragged", in: member, problem) }
+        if let problem = list.raggedness { throw set.corpusError("ragged", in: member, problem) }
         guard let first = list.rows.first?.cells, first.count <= Self.maxListColumns else { return }
         use(member, as: layout)
         let header = list.header(clips: clips, transcript: transcriptColumn)
@@ -110,7 +110,7 @@ extension CorpusReader {
             if !isPath { record["id"] = .string(clip) }
             add(
                 record, row: line, of: member,
-                content: .named(isPath || layout != .ljspeech ? clip : "wavs/\(clip).wav"))
+                content: .named(isPath || layout != .ljspeech ? clip : ClipList.ljSpeechRecording(clip)))
         }
     }
 
@@ -122,7 +122,7 @@ extension CorpusReader {
         let chosen = numbered.firstIndex(of: transcriptColumn).flatMap { $0 == clips ? nil : $0 }
         let candidates = chosen.map { [$0] } ?? columns.transcripts
         guard candidates.count == 1 || transcriptColumn == "normalized_text" else {
-            throw set.error("invalid", in: member, list.question(aboutTranscripts: candidates))
+            throw set.corpusError("invalid", in: member, list.question(aboutTranscripts: candidates))
         }
         var names = columns.names(transcript: candidates[0])
         if names.count > 2 {

@@ -57,7 +57,7 @@ extension CorpusReader {
             do {
                 batch = try batches.next()
             } catch {
-                throw set.error(error.code.rawValue, in: member, error.reason)
+                throw set.corpusError(error.code.rawValue, in: member, error.reason)
             }
         }
         return true
@@ -97,9 +97,7 @@ extension CorpusReader {
         guard let start = offset.finiteNumber, let duration else {
             return leaveOut(row: row, of: member, "its offset or duration is not a number of seconds")
         }
-        // NeMo reads to the end for a duration of 0.
-        let part = Clip.Part(start: start, end: duration == 0 ? nil : start + duration)
-        add(record, row: row, of: member, content: content, part: part)
+        add(record, row: row, of: member, content: content, part: Clip.Part(offset: start, duration: duration))
     }
 
     private static func recordingName(_ value: JSONTree) -> String? {
@@ -141,7 +139,7 @@ extension CorpusReader {
         do {
             _ = try TableBatches(set.path(of: member), options: options).next()
         } catch {
-            throw set.error(error.code.rawValue, in: member, error.reason)
+            throw set.corpusError(error.code.rawValue, in: member, error.reason)
         }
     }
 }

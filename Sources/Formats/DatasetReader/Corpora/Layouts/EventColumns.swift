@@ -12,12 +12,19 @@ struct EventColumns {
     private let names: [String]
 
     var recording: String { names[0] }
+    var start: String { names[1] }
+    var end: String { names[2] }
 
     /// Returns nil for any other table, and if the project has no use for events.
     ///
     /// Without a project, the table must come with recordings.
     init?(_ table: Table, in set: FileSet, for destination: (any ClipDestination)?) {
         guard destination?.asksForSegments ?? !set.recordingStems.isEmpty else { return nil }
+        self.init(table)
+    }
+
+    /// Returns nil for any other table.
+    init?(_ table: Table) {
         let found = Self.layouts.map { $0.compactMap { ColumnLookup.find($0, in: table) } }
         guard let names = found.first(where: { $0.count == 4 }) else { return nil }
         self.names = names
