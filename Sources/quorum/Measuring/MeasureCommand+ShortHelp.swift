@@ -13,7 +13,8 @@ extension MeasureCommand {
           --label <column>         The label column (default: inferred).
           --text <column>          Compare rows only by this column.
           --group <column>         A column that must not cross splits, such as a user.
-          --settings <file>        Roles and rules, as quorum init writes them.
+          --settings <file>        Files, roles and rules, as quorum init writes them.
+          --subset <glob>          Measure only these subsets of a folder.
           --checks <list>          Run only these checks or families, such as leakage.
           --html, --json <file>    Write the report to a file.
           --rows <dir>             List all flagged rows as CSV files.
