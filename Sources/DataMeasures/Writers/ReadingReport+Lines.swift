@@ -76,6 +76,8 @@ extension ReadingReport {
 
     /// The folder that all paths start with, including its slash.
     private var commonFolder: String {
+        // The account of a collection has only the files that belong to no subset.
+        guard !account.sources.isEmpty else { return "" }
         let paths = account.sources.map(\.path) + account.unread.map(\.path)
         let shared = paths.reduce(paths[0]) { String(zip($0, $1).prefix { $0 == $1 }.map(\.0)) }
         return shared.lastIndex(of: "/").map { String(shared[...$0]) } ?? ""

@@ -48,7 +48,7 @@ struct DataOptions: ParsableArguments {
         guard let source = try DataSource(self, settings: nil, readsSubsets: false) else {
             return try await frozen.withInput(body)
         }
-        try await body(try source.load(threads: threads), nil, nil)
+        try await body(try source.loadWithWarnings(threads: threads), nil, nil)
     }
 
     /// Reads the only dataset.
@@ -56,6 +56,6 @@ struct DataOptions: ParsableArguments {
         guard let source = try DataSource(self, settings: nil, readsSubsets: false, vectorColumn: vectorColumn) else {
             return try await frozen.input()
         }
-        return try source.load(threads: threads)
+        return try source.loadWithWarnings(threads: threads)
     }
 }

@@ -80,6 +80,13 @@ struct DataSource {
     /// The name of the subset that was chosen by its name; empty if there is none.
     var onlySubset: String { collection.hasSubsets ? "" : collection.subsets[0].subset }
 
+    /// Reads the only dataset, for a command without a report in which to ask about the reading.
+    func loadWithWarnings(threads: Int) throws -> Dataset {
+        let dataset = try load(threads: threads)
+        MeasureCommand.warn(dataset.account.questions.map(\.text))
+        return dataset
+    }
+
     /// Reads one subset, or else the only dataset.
     func load(subset index: Int? = nil, threads: Int) throws -> Dataset {
         let settings = try settings(ofSubset: index)

@@ -76,7 +76,7 @@ extension MeasureCommand {
         status.clear()
         Self.warn(writer.warnings)
         return
-            "Wrote \(folder): \(subsets.count) subsets with \(writer.keptCount) rows; \(writer.droppedCount) rows dropped "
+            "Wrote \(folder): \(subsets.count) subsets with \(writer.keptCount) rows; \(writer.droppedCount) dropped "
             + "(changes.csv in each folder)"
     }
 

@@ -25,26 +25,64 @@ FOLDERS = {
     "shards from 0": ({"train_0.csv": TRAIN[:30], "train_1.csv": TRAIN[30:], "test.csv": TEST}, SPLITS, []),
     "shards from 1": ({"train-1.csv": TRAIN[:30], "train-2.csv": TRAIN[30:], "test.csv": TEST}, SPLITS, []),
     "years": ({"train-2019.csv": TRAIN[:30], "train-2023.csv": TRAIN[30:], "test.csv": TEST}, SPLITS, ["parts"]),
-    "seeds": ({"train-1.csv": TRAIN, "test-1.csv": TEST, "train-2.csv": TEST + TRAIN[20:], "test-2.csv": TRAIN[:20]},
-              {"1": SPLITS, "2": SPLITS}, ["variants"]),
-    "tasks": ({f"{name}.jsonl": texts(100 * n, 30) for n, name in enumerate(["dates", "knots", "sums"])},
-              {name: {"data": 30} for name in ["dates", "knots", "sums"]}, []),
+    "seeds": (
+        {"train-1.csv": TRAIN, "test-1.csv": TEST, "train-2.csv": TEST + TRAIN[20:], "test-2.csv": TRAIN[:20]},
+        {"1": SPLITS, "2": SPLITS},
+        ["variants"],
+    ),
+    "tasks": (
+        {f"{name}.jsonl": texts(100 * n, 30) for n, name in enumerate(["dates", "knots", "sums"])},
+        {name: {"data": 30} for name in ["dates", "knots", "sums"]},
+        [],
+    ),
     "two files": ({"old.csv": TRAIN, "new.csv": TEST}, {"new": {"data": 20}, "old": {"data": 60}}, ["subsets"]),
-    "subjects": ({f"{split}/{name}.csv": texts(1000 * n + first, 25) for n, name in enumerate(["art", "law"])
-                  for split, first in [("dev", 0), ("test", 100)]}, {name: {"dev": 25, "test": 25} for name in ["art", "law"]}, []),
+    "subjects": (
+        {
+            f"{split}/{name}.csv": texts(1000 * n + first, 25)
+            for n, name in enumerate(["art", "law"])
+            for split, first in [("dev", 0), ("test", 100)]
+        },
+        {name: {"dev": 25, "test": 25} for name in ["art", "law"]},
+        [],
+    ),
     "two test sets with row numbers": (
-        {f"{name}.csv": [{"ID": n} | row for n, row in enumerate(rows)]
-         for name, rows in [("train", TRAIN), ("test", TEST), ("test_hard", texts(200, 20))]}, SPLITS | {"test_hard": 20}, []),
-    "a copy without labels": ({"train.csv": TRAIN, "test.csv": [{"text": row["text"]} for row in TEST], "test_labeled.csv": TEST},
-                              SPLITS, []),
+        {
+            f"{name}.csv": [{"ID": n} | row for n, row in enumerate(rows)]
+            for name, rows in [("train", TRAIN), ("test", TEST), ("test_hard", texts(200, 20))]
+        },
+        SPLITS | {"test_hard": 20},
+        [],
+    ),
+    "a copy without labels": (
+        {"train.csv": TRAIN, "test.csv": [{"text": row["text"]} for row in TEST], "test_labeled.csv": TEST},
+        SPLITS,
+        [],
+    ),
     "another name": ({"train.csv": TRAIN, "test.csv": texts(55, 20, "prompt")}, SPLITS, ["renamed"]),
-    "answers by id": ({"test.jsonl": numbered(TRAIN, "text"), "test_answers.jsonl": numbered(TRAIN, "label")[::-1]}, {"test": 60}, ["join"]),
+    "answers by id": (
+        {"test.jsonl": numbered(TRAIN, "text"), "test_answers.jsonl": numbered(TRAIN, "label")[::-1]},
+        {"test": 60},
+        ["join"],
+    ),
     "answers without a header": (
-        {"test_data.csv": [{"id": n, "text": row["text"]} for n, row in enumerate(TRAIN)],
-         "test_gold.csv": "".join(f"{n},{n % 2}\n" for n in range(60))}, {"test": 60}, ["join"]),
-    "labels by line": ({"train.jsonl": numbered(TRAIN, "text"), "train-labels.lst": lines(TRAIN, "label")}, {"train": 60}, ["join"]),
+        {
+            "test_data.csv": [{"id": n, "text": row["text"]} for n, row in enumerate(TRAIN)],
+            "test_gold.csv": "".join(f"{n},{n % 2}\n" for n in range(60)),
+        },
+        {"test": 60},
+        ["join"],
+    ),
+    "labels by line": (
+        {"train.jsonl": numbered(TRAIN, "text"), "train-labels.lst": lines(TRAIN, "label")},
+        {"train": 60},
+        ["join"],
+    ),
     "unnamed training data": ({"data.csv": TRAIN, "test.csv": TEST}, SPLITS, ["training"]),
-    "a side file": ({"train.csv": TRAIN, "test.csv": TEST, "train_towns.csv": [{"town": f"T{n}", "size": n} for n in range(9)]}, SPLITS, ["left_out"]),
+    "a side file": (
+        {"train.csv": TRAIN, "test.csv": TEST, "train_towns.csv": [{"town": f"T{n}", "size": n} for n in range(9)]},
+        SPLITS,
+        ["left_out"],
+    ),
 }
 
 
@@ -55,7 +93,9 @@ def test_a_folder_is_read_with_its_questions_and_init_confirms_that_reading(tmp_
     assert (sizes(report), [doubt["topic"] for doubt in report.get("doubts", [])]) == (expected, topics)
     init("data", cwd=tmp_path)
     confirmed = measure("--settings", tmp_path / "quorum.yaml", *QUICK)
-    assert "doubts" not in confirmed and not [check for check in confirmed["checks"] if check["id"].startswith("reading")]
+    assert "doubts" not in confirmed and not [
+        check for check in confirmed["checks"] if check["id"].startswith("reading")
+    ]
     assert [each["sha256"] for each in confirmed["inputs"]] == [each["sha256"] for each in report["inputs"]]
     assert sizes(confirmed) == expected
 
@@ -63,16 +103,27 @@ def test_a_folder_is_read_with_its_questions_and_init_confirms_that_reading(tmp_
 def test_a_plain_folder_gets_a_verdict_and_one_example(tmp_path):
     text = run(folder_of(tmp_path, FOLDERS["splits"][0]), *QUICK, expect=(0,)).stdout
     assert text.startswith("No check found a problem")
-    assert any(line.startswith(f'Example   "{TRAIN[0]["text"][:30]}') and line.endswith("→ " + TRAIN[0]["label"]) for line in text.splitlines())
+    assert any(
+        line.startswith(f'Example   "{TRAIN[0]["text"][:30]}') and line.endswith("→ " + TRAIN[0]["label"])
+        for line in text.splitlines()
+    )
 
 
 def test_a_doubtful_reading_comes_first_without_a_repair_but_a_leak_still_fails(tmp_path):
     data = folder_of(tmp_path / "data", FOLDERS["another name"][0])
     text = run(data, "--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md", expect=(1,)).stdout
     for shown in (text, (tmp_path / "r.html").read_text(), (tmp_path / "r.md").read_text()):
-        order = [shown.index(said) for said in
-                 ("Check the reading first", "rename: {prompt: text}", "would be this example", "what the training data calls",
-                  "If that is right", "Copies across splits")]
+        order = [
+            shown.index(said)
+            for said in (
+                "Check the reading first",
+                "rename: {prompt: text}",
+                "would be this example",
+                "what the training data calls",
+                "If that is right",
+                "Copies across splits",
+            )
+        ]
         assert order == sorted(order) and "Do not train" not in shown and "quorum clean" not in shown
     init("data", cwd=tmp_path)
     confirmed = run("--settings", tmp_path / "quorum.yaml", expect=(1,)).stdout
@@ -103,15 +154,19 @@ def test_a_figure_beside_tables_is_not_the_dataset(tmp_path):
 
 
 def test_sentences_with_an_unknown_name_raise_a_question_that_an_option_answers(tmp_path):
-    rows = [{"setting": texts(500 + n, 1)[0]["text"], "question": row["text"], "answer": texts(900 + n, 1)[0]["text"]}
-            for n, row in enumerate(TRAIN)]
+    rows = [
+        {"setting": texts(500 + n, 1)[0]["text"], "question": row["text"], "answer": texts(900 + n, 1)[0]["text"]}
+        for n, row in enumerate(TRAIN)
+    ]
     data = folder_of(tmp_path, {"train.csv": rows})
     assert [(doubt["topic"], doubt["columns"]) for doubt in measure(data, *QUICK)["doubts"]] == [("input", ["setting"])]
     assert "doubts" not in measure(data, *QUICK, "--input", "setting,question")
 
 
 def test_lists_of_sentences_are_texts_and_no_labels(tmp_path):
-    rows = [{column: [row["text"] for row in texts(first + 3 * n, 3)] for column, first in [("source", 0), ("target", 900)]}
-            for n in range(40)]
+    rows = [
+        {column: [row["text"] for row in texts(first + 3 * n, 3)] for column, first in [("source", 0), ("target", 900)]}
+        for n in range(40)
+    ]
     roles = measure(folder_of(tmp_path, {"train.jsonl": rows}), *QUICK)["reading"]["roles"]
     assert {each["role"]: each["column"] for each in roles} == {"input": "source", "target": "target"}

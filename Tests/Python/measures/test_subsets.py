@@ -45,7 +45,11 @@ def test_a_recurring_problem_is_listed_once_in_every_form(data, tmp_path):
     outputs = ["--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md", "--json", tmp_path / "r.json"]
     text = run(data, *QUICK, *outputs, "--rows", tmp_path / "rows", expect=(1,)).stdout
     assert text.startswith("Do not use 2 of 3 subsets yet: bakery and grocer.")
-    assert [line.split()[5] for line in text.splitlines() if line.startswith("  ") and "train 60" in line] == ["FAIL", "ok", "FAIL"]
+    assert [line.split()[5] for line in text.splitlines() if line.startswith("  ") and "train 60" in line] == [
+        "FAIL",
+        "ok",
+        "FAIL",
+    ]
     problems = json.loads((tmp_path / "r.json").read_text())["problems"]
     assert [(problem["id"], problem["subsets"]) for problem in problems] == [("leakage.copies", ["bakery", "grocer"])]
     for shown in (text, (tmp_path / "r.html").read_text(), (tmp_path / "r.md").read_text()):
@@ -80,8 +84,7 @@ def test_rows_of_another_subset_are_a_note_unless_the_subsets_train_one_model(da
     together = settings_file(tmp_path, PATTERN + "together: true\n")
     assert "leakage.exact_overlap" in outcome("--settings", together, *QUICK)[1]
     clean("--settings", together, "--out", tmp_path / "out")
-    assert read(tmp_path / "out") == {
-        name: {"train": 54 if name == "bakery" else 60, "test": 20} for name in NAMES}
+    assert read(tmp_path / "out") == {name: {"train": 54 if name == "bakery" else 60, "test": 20} for name in NAMES}
 
 
 def test_variants_are_never_compared(data, tmp_path):
@@ -110,7 +113,9 @@ def test_cleaning_writes_all_subsets_or_none(data, tmp_path):
 
 
 def test_cleaning_divides_no_subset(tmp_path):
-    data = folder_of(tmp_path / "data", {f"{name}.csv": texts(1000 * n, 40) + texts(1000 * n, 2) for n, name in enumerate(NAMES)})
+    data = folder_of(
+        tmp_path / "data", {f"{name}.csv": texts(1000 * n, 40) + texts(1000 * n, 2) for n, name in enumerate(NAMES)}
+    )
     clean(data, "--out", tmp_path / "out")
     assert [sum(splits.values()) for splits in read(tmp_path / "out").values()] == [40] * 3
     assert {len(splits) for splits in read(tmp_path / "out").values()} == {1}
@@ -136,7 +141,9 @@ def test_an_acceptance_covers_only_its_subsets(data, tmp_path):
 
     checks = ["--checks", "leakage.exact_overlap"]
     printed = run("--settings", settings_file(tmp_path, PATTERN), *checks).stdout
-    line = next(line for line in printed.splitlines() if "{subset: bakery" in line).replace('reason: ""', "reason: Known.")
+    line = next(line for line in printed.splitlines() if "{subset: bakery" in line).replace(
+        'reason: ""', "reason: Known."
+    )
 
     def failures(pattern):
         settings = settings_file(tmp_path, f"{PATTERN}accept:\n{line.replace('bakery', pattern)}\n")
@@ -146,7 +153,12 @@ def test_an_acceptance_covers_only_its_subsets(data, tmp_path):
 
 
 def test_a_card_keeps_its_default_and_offers_its_configurations_as_subsets(data):
-    card(data, "".join(f"- config_name: {name}\n  data_dir: {name}\n" + "  default: true\n" * (name == "florist") for name in NAMES))
+    card(
+        data,
+        "".join(
+            f"- config_name: {name}\n  data_dir: {name}\n" + "  default: true\n" * (name == "florist") for name in NAMES
+        ),
+    )
     assert read(data) == {"train": 60, "test": 20}
     assert list(read(data, "--subset", "*")) == NAMES
 
@@ -154,7 +166,22 @@ def test_a_card_keeps_its_default_and_offers_its_configurations_as_subsets(data)
 def test_earlier_settings_and_baselines_pool_the_subsets_and_warn(data, tmp_path):
     files = ["--train", data / "*/train.csv", "--test", data / "*/test.csv"]
     run(*files, *QUICK, "--write-baseline", tmp_path / "baseline.json")
-    for earlier in (["--settings", settings_file(tmp_path, "version: 1\ndata: data\n")], [data, "--compare", tmp_path / "baseline.json"]):
+    for earlier in (
+        ["--settings", settings_file(tmp_path, "version: 1\ndata: data\n")],
+        [data, "--compare", tmp_path / "baseline.json"],
+    ):
         report = measure(*earlier, *QUICK)
         assert (sizes(report), report["verdict"]) == ({"train": 180, "test": 60}, "warn")
-        assert [each["sha256"] for each in report["inputs"]] == [each["sha256"] for each in measure(*files, *QUICK)["inputs"]]
+        assert [each["sha256"] for each in report["inputs"]] == [
+            each["sha256"] for each in measure(*files, *QUICK)["inputs"]
+        ]
+
+
+def test_a_search_says_that_it_pools_subsets_and_never_takes_one_for_all(data, tmp_path):
+    def search(folder, *options):
+        command = [quorum_binary(), "search", folder, "--for", texts(2000, 1)[0]["text"], *options]
+        return subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert "were joined by split" in search(data).stderr and not search(data, "--subset", "grocer").stderr
+    clean(data, "--out", tmp_path / "out")
+    assert "choose one with --subset" in search(tmp_path / "out").stderr

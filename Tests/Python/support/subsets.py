@@ -12,7 +12,9 @@ QUICK = ["--checks", "leakage.exact_overlap,duplicates.exact"]
 
 def texts(first, count, text="text", label="label"):
     """Labeled sentences. The same number always gives the same row."""
-    return [{text: sentence(Random(n)), label: Random(-n - 1).choice(["yes", "no"])} for n in range(first, first + count)]
+    return [
+        {text: sentence(Random(n)), label: Random(-n - 1).choice(["yes", "no"])} for n in range(first, first + count)
+    ]
 
 
 def folder_of(folder, files):
@@ -28,9 +30,14 @@ def folder_of(folder, files):
 
 def shops(folder, names=("bakery", "florist", "grocer")):
     """A train and a test file for each shop, without a row in common."""
-    return folder_of(folder, {f"{name}/{split}.csv": texts(1000 * index + first, count)
-                              for index, name in enumerate(names)
-                              for split, first, count in [("train", 0, 60), ("test", 100, 20)]})
+    return folder_of(
+        folder,
+        {
+            f"{name}/{split}.csv": texts(1000 * index + first, count)
+            for index, name in enumerate(names)
+            for split, first, count in [("train", 0, 60), ("test", 100, 20)]
+        },
+    )
 
 
 def sizes(report):
@@ -45,6 +52,8 @@ def read(*arguments):
 
 
 def clean(*arguments, expect=0):
-    result = subprocess.run([quorum_binary(), "clean", *map(str, arguments)], capture_output=True, text=True, check=False)
+    result = subprocess.run(
+        [quorum_binary(), "clean", *map(str, arguments)], capture_output=True, text=True, check=False
+    )
     assert result.returncode == expect, result.stderr
     return result

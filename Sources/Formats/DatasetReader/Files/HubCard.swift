@@ -62,7 +62,7 @@ package struct HubCard {
         let folders = configurations.compactMap(\.folderOfFiles).filter {
             !$0.isEmpty && FolderContents.isCleaned(folder + "/" + $0)
         }
-        let isCleaned = folders.count == configurations.count && !selection.needsOneDataset
+        let isCleaned = folders.count == configurations.count
         guard selection.configuration == nil, isCleaned || !selection.subsets.isEmpty else {
             return [try layout(configuration: selection.configuration)]
         }
