@@ -114,3 +114,13 @@ def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
     changes = measure(data, *CHECKS, "--compare", path)["comparison"]["changes"]
     findings = outcomes({"checks": changes})["changes.columns"][2]
     assert [finding["verdict"] for finding in findings] == [verdict] * len(NEED_COLUMN)
+
+
+@pytest.mark.parametrize(("marker", "count", "is_numeric"), [("#NUM!", 8, True), ("--", 1, True), ("--", 30, False)])
+def test_the_report_names_errors_and_dashes_among_numbers(tmp_path, marker, count, is_numeric):
+    table = ages(["40"]).assign(size=range(200))
+    table["age_0"] = [marker] * count + list(table["age_0"][count:])
+    path = write(table, tmp_path / "data.csv")
+    assert f"'{marker}'" in run(path, *CHECKS).stdout
+    found = values(measure(path, *CHECKS), "stats.columns")["splits"][0]["columns"][0]["type"]
+    assert (found == "number") == is_numeric

@@ -126,12 +126,21 @@ struct NumericColumnScan: Mergeable {
             return (isReported ? .mostlyNumbers(first: first.text, count: nonNumbers) : .unchanged, [])
         }
         guard numbers > missing, units.count < 2 else { return (.unchanged, numbers > 0 ? standardMarkers : []) }
-        if let marker = dashMarker { return (.numbers(evidence: evidence, missing: [marker]), []) }
-        return (.numbers(evidence: evidence, missing: Set(wordCounts.keys)), missingMarkers)
+        if let marker = dashMarker {
+            let isCode = missing * 20 > rows
+            return (
+                isCode
+                    ? .mostlyNumbers(first: marker, count: missing) : .numbers(evidence: evidence, missing: [marker]),
+                []
+            )
+        }
+        // A spreadsheet's error is a fault rather than a gap, so the report names it.
+        let errors = missingMarkers.map { String(decoding: $0, as: UTF8.self) }.filter { $0.hasPrefix("#") }
+        return (.numbers(evidence: evidence, missing: Set(wordCounts.keys).union(errors)), missingMarkers)
     }
 
     /// The marker, if dashes such as `--` are the only exception among plain numbers. Other tools read such a column as
-    /// text, so the report points it out.
+    /// text, so the report points it out. In more than 5% of the rows, the dashes are a code and the column stays text.
     private var dashMarker: String? {
         guard areAllPlain, wordCounts.isEmpty, missingMarkers.count == 1, let word = missingMarkers.first,
             word.count > 1,
