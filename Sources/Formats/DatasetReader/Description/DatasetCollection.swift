@@ -151,6 +151,8 @@ package struct DatasetCollection {
     }
 
     private mutating func select(_ patterns: [String]) throws(DatasetError) {
+        // Files outside the blocks under `subsets` are a subset too.
+        if subsets.count > 1, subsets[0].subset.isEmpty { subsets[0].subset = "default" }
         for pattern in patterns
         where !subsets.contains(where: { !$0.subset.isEmpty && SubsetPattern.matches(pattern, $0.subset) }) {
             throw noSuchSubset(pattern)
@@ -163,8 +165,6 @@ package struct DatasetCollection {
             subsets.removeAll { layout in !patterns.contains { SubsetPattern.matches($0, layout.subset) } }
         }
         hasSubsets = subsets.contains { !$0.subset.isEmpty }
-        // Files outside the blocks under `subsets` are a subset too.
-        if hasSubsets, subsets[0].subset.isEmpty { subsets[0].subset = "default" }
     }
 
     private func noSuchSubset(_ pattern: String) -> DatasetError {
