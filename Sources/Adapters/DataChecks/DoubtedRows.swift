@@ -36,7 +36,7 @@ struct DoubtedRows: Codable {
     /// Returns nil if no label is doubted, or the labels are not classes that one can choose from.
     init?(rowsIn folder: String, about input: Dataset) throws {
         guard let column = input.roles.label?.column, !input.roles.schema.isMultiLabel, input.votes == nil,
-            input.roles.audio == nil
+            input.roles.audio == nil, input.isReadFromTables
         else { return nil }
         let rows = try Findings.labelChecks.flatMap { try FlaggedRows(of: $0, in: folder, about: input).rows() }
             .distinct

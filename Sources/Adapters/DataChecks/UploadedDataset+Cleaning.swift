@@ -64,20 +64,17 @@ extension UploadedDataset {
         let splits = names.distinct.filter { cleaned.rows[$0, default: 0] > 0 }.map { name in
             (name, files.filter { $0.hasPrefix(name + ".") }.map { "\(cleanFolder)/\($0)" })
         }
-        let data = try Self.load(splits, or: nil, chosen, file, cleaningInto: cleanFolder)
+        let collection = try DatasetFiles.collection(
+            DatasetDescription(splits: splits), selection: .init(), roles: ColumnRoles(), options: ReadingOptions())
+        let data = try load(collection, hasSplits: true)
         return try JSONDecoder().decode(Summary.self, from: Data(Measures.run(data, settings: settings).json()))
             .problems
     }
 
     private func cleanOptions(rowsIn flagged: String) throws -> CleanOptions {
         let names = input.splits.map(\.name)
-        var options = CleanOptions(
-            keptSplits: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [],
-            divides: chosen.divide == true)
-        if chosen.dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
-        options.dropped += chosen.drop ?? []
-        try options.validate(for: settings)
-        if chosen.acceptLoss == true { options.maxLoss = 1 }
+        var options = try chosen.cleanOptions(
+            keeping: chosen.keepTest == true && names.count > 1 ? names.filter { $0 == "test" } : [], for: settings)
         if chosen.dropEmpty == true, input.roles.audio == nil, input.roles.schema.shape != .picture {
             // Where a model also gets other columns, a row without a text is still an example.
             let inputs = try FlaggedRows(of: Self.textCheck, in: flagged, about: input).rows().map(input.inputText)
@@ -91,7 +88,7 @@ extension UploadedDataset {
     /// The labels that were read as a more common spelling than their file has.
     private func respellings(except kept: [String]) -> [Change] {
         guard chosen.unifyLabels == true, let name = input.roles.label?.column, !input.roles.schema.isMultiLabel,
-            input.votes == nil
+            input.votes == nil, input.isReadFromTables
         else { return [] }
         return input.splits.filter { !kept.contains($0.name) }.flatMap { split -> [Change] in
             guard let read = split.table[name], read.isUTF8, let original = split.original(name) else { return [] }
@@ -123,7 +120,9 @@ extension UploadedDataset {
             try CorrectedFile($0[0].cell.file, changes: $0, in: copies)
         }
         guard manager.changeCurrentDirectoryPath(copies) else { throw CocoaError(.fileReadNoSuchFile) }
-        let changed = try Self.load(chosen, file, cleaningInto: cleanFolder, renamed: files.mapValues(\.name))
+        var collection = upload.collection
+        collection.replaceFiles(files.mapValues(\.name))
+        let changed = try load(collection, hasSplits: upload.hasSplits)
         return (try body(changed), files.values.contains(where: \.isConverted))
     }
 
@@ -135,5 +134,17 @@ extension UploadedDataset {
             column("file", \.cell.file), column("row") { String($0.cell.row) }, column("from", \.cell.label),
             column("to", \.text),
         ])
+    }
+}
+
+extension DataCheck.Settings {
+    /// - Parameter kept: The splits that stay as they are.
+    func cleanOptions(keeping kept: [String], for settings: MeasureSettings) throws -> CleanOptions {
+        var options = CleanOptions(keptSplits: kept, divides: divide == true)
+        if dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
+        options.dropped += drop ?? []
+        try options.validate(for: settings)
+        if acceptLoss == true { options.maxLoss = 1 }
+        return options
     }
 }

@@ -38,6 +38,12 @@ package struct Findings: Encodable {
         let suggestedLabel: String?
     }
 
+    struct AssembledCell: Encodable {
+        let role: String
+        let column: String
+        let text: String
+    }
+
     struct Tasks: Encodable {
         let all: [TaskID]
         /// Those to discard.
@@ -62,12 +68,23 @@ package struct Findings: Encodable {
     private var copies: [Copies] = []
     /// By column. Only for files.
     private var firstValues: [String: [String]]?
+    /// The first training row as the checks see it. Only for files.
+    private var example: [AssembledCell]?
+    /// Whether the problem `reading.choices` says no more than the report's `doubts`. Only for files.
+    package var repeatsQuestions: Bool?
+
+    /// Has only what shows how files were read.
+    package init(withoutRowsOf report: Report, about input: Dataset) {
+        firstValues = Self.firstValues(of: report, input)
+        repeatsQuestions = report.repeatsItsQuestions
+        example = report.example?.cells.map { AssembledCell(role: $0.role, column: $0.column, text: $0.text) }
+    }
 
     /// - Parameters:
     ///   - folder: The folder with the flagged rows.
     ///   - tasks: For a version, the task of each row of each split.
     package init(of report: Report, rowsIn folder: String, about input: Dataset, tasks: [[TaskID]]?) throws {
-        if tasks == nil { firstValues = Self.firstValues(of: report, input) }
+        if tasks == nil { self = Findings(withoutRowsOf: report, about: input) }
         for check in report.checks where check.verdict != .skipped {
             let flagged = try FlaggedRows(of: check.id, in: folder, about: input)
             guard !flagged.lines.isEmpty else { continue }

@@ -51,7 +51,7 @@ struct DataCheckController: Controller {
 
         Endpoint(
             .post, "data-checks/:check/files", name: "add_data_check_file",
-            summary: "Add a table or a settings file to a data check",
+            summary: "Add a table, an archive or a settings file to a data check",
             access: .admin(scopes: [.manage]),
             query: [filename],
             body: .bytes(),
@@ -110,7 +110,7 @@ struct DataCheckController: Controller {
 
         Endpoint(
             .get, "data-checks/:check/results/**", name: "get_data_check_result",
-            summary: "Download report.json, report.html, findings.json, rows/CHECK.csv, or a listed file",
+            summary: "Download report.json, report.html, findings.json, quorum.yaml, rows/CHECK.csv, or a listed file",
             access: .admin(scopes: [.read]),
             response: .file("*/*")
         ) { request, context in

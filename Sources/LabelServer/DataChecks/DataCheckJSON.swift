@@ -16,7 +16,8 @@ struct DataCheckJSON: Codable, Sendable, NamedSchema {
     @Nullable var failure: Message?
     /// The uploaded tables.
     let files: [DataCheck.File]
-    /// The first members of uploaded archives that are neither tables nor settings.
+    /// The first members of uploaded archives that are neither tables nor settings. Only a run without `files`
+    /// can read them.
     let unread: [String]
     /// The choices of its last run.
     @Nullable var settings: DataCheck.Settings?

@@ -11,7 +11,9 @@ import TableIO
 /// Keeps datasets from elsewhere, checks and cleans them, and has a project correct their labels.
 struct DataCheckService: Sendable {
     private static let maxChecks = 20
-    private static let maxFiles = 50
+    private static let maxFiles = 2000
+    private static let maxUnreadNames = 50
+    private static let maxDescriptionBytes = 256 << 10
     private static let maxFilenameBytes = 200
     private static let pageSize = 1024
 
@@ -73,9 +75,9 @@ struct DataCheckService: Sendable {
             try requireNoProject(known)
             return try await add(archive: bytes, named: name, to: id, of: owner)
         }
-        if !Self.isSettings(name) {
+        if !DataCheck.isSettings(name) {
             // Text files would be read as one example each, but a settings file may name them as lists of words.
-            let hasSettings = known.files.contains { Self.isSettings($0.name) }
+            let hasSettings = known.files.contains { DataCheck.isSettings($0.name) }
             _ = try ImportService.tableExtension(of: name, except: hasSettings ? nil : "txt")
         }
         try requireRoom(for: name, in: known)
@@ -92,18 +94,33 @@ struct DataCheckService: Sendable {
     func run(_ id: DataCheck.ID, of owner: User, with settings: DataCheck.Settings) async throws -> DataCheck {
         try await change(id, of: owner) { check in
             try requireNoProject(check)
-            let names = settings.files.map(\.name)
-            guard !names.isEmpty, Set(names).count == names.count, Set(names).isSubset(of: check.files.map(\.name))
-            else { throw DomainError.invalid("files", "Name at least one of the uploaded files, and each only once.") }
-            guard !names.contains(where: { Self.isSettings($0) || $0.lowercased().hasSuffix(".txt") }) else {
-                throw DomainError.invalid("files", "Name only tables here, and a YAML file as settings_file.")
-            }
+            try Self.validateData(of: settings, in: check)
             if let name = settings.settingsFile,
-                !Self.isSettings(name) || !check.files.contains(where: { $0.name == name })
+                !DataCheck.isSettings(name) || !check.files.contains(where: { $0.name == name })
             {
                 throw DomainError.invalid("settings_file", "Name an uploaded file that ends in .yaml or .yml.")
             }
             try await measure(&check, of: owner, with: settings)
+        }
+    }
+
+    private static func validateData(of settings: DataCheck.Settings, in check: DataCheck) throws {
+        guard let names = settings.files?.map(\.name) else {
+            guard !check.files.isEmpty || check.unread?.isEmpty == false else {
+                throw DomainError.invalid("files", "Name at least one of the uploaded files, and each only once.")
+            }
+            guard settings.description?.utf8.count ?? 0 <= maxDescriptionBytes else {
+                throw DomainError.invalid("description", "The description is too long; upload it as a file.")
+            }
+            return
+        }
+        guard !names.isEmpty, Set(names).count == names.count, Set(names).isSubset(of: check.files.map(\.name))
+        else { throw DomainError.invalid("files", "Name at least one of the uploaded files, and each only once.") }
+        guard !names.contains(where: { DataCheck.isSettings($0) || $0.lowercased().hasSuffix(".txt") }) else {
+            throw DomainError.invalid("files", "Name only tables here, and a YAML file as settings_file.")
+        }
+        guard settings.description == nil else {
+            throw DomainError.invalid("description", "Give either a description or a list of files.")
         }
     }
 
@@ -150,7 +167,7 @@ struct DataCheckService: Sendable {
         check.settings = settings
         check.outcome = nil
         let results = folders.path(of: check) + "/results"
-        let run = DataCheck.Run(settings: settings, accepted: check.accepted ?? [])
+        let run = DataCheck.Run(check, settings: settings)
         try await blocking { FolderTree.remove(results) }
         start("measure", on: check, of: owner, writing: results, request: { run }, record: { $0.outcome = $1 })
     }
@@ -193,17 +210,13 @@ struct DataCheckService: Sendable {
                 throw DomainError.conflict("The likely wrong labels have no project yet; create it first.")
             }
             let project = try await store.projects.project(linked)
-            let accepted = check.accepted ?? []
+            let run = DataCheck.Run(check, settings: settings)
             check.state = .correcting
             check.failure = nil
             check.corrected = nil
             start(
                 "correct", on: check, of: owner, writing: folders.path(of: check) + "/results/corrected",
-                request: {
-                    DataCheck.Correction(
-                        settings: settings, labels: try await settledLabels(in: project, for: owner), accepted: accepted
-                    )
-                }
+                request: { DataCheck.Correction(run, labels: try await settledLabels(in: project, for: owner)) }
             ) { $0.corrected = $1 }
         }
     }
@@ -260,8 +273,8 @@ struct DataCheckService: Sendable {
             }
             _ = try await ReceivedFile(bytes, at: "\(scratch)/files/\(name)", limit: imports.limit, durably: false)
             do {
-                try await runner.run("unpack", name, on: id, in: scratch) { (members: [DataCheck.File], folder) in
-                    _ = try await change(id, of: owner) { try await take(members, from: folder, into: &$0) }
+                try await runner.run("unpack", name, on: id, in: scratch) { (archive: DataCheck.Unpacked, folder) in
+                    _ = try await change(id, of: owner) { try await take(archive, from: folder, into: &$0) }
                 }
             } catch let failure as CommandFailure {
                 throw DomainError(failure, serviceFailure: failure.message)
@@ -270,26 +283,48 @@ struct DataCheckService: Sendable {
         return try await check(id, of: owner)
     }
 
-    /// Takes an archive's tables and settings. `data/train/0.csv` becomes `train-0.csv`, if all are in `data`.
-    private func take(_ members: [DataCheck.File], from folder: String, into check: inout DataCheck) async throws {
-        let isUsable: (DataCheck.File) -> Bool = { Self.isTable($0.name) || Self.isSettings($0.name) }
-        let usable = members.filter(isUsable)
-        guard !usable.isEmpty else {
+    /// Takes an archive's files with their paths. Its tables and settings also get a name.
+    private func take(_ archive: DataCheck.Unpacked, from folder: String, into check: inout DataCheck) async throws {
+        let isNamed: (DataCheck.File) -> Bool = { Self.isTable($0.name) || DataCheck.isSettings($0.name) }
+        let named = archive.members.filter(isNamed)
+        guard !named.isEmpty || archive.hasData else {
             throw DomainError(
                 .invalid, "The archive has no table; pack files in one of these formats: \(TableFormat.listedTitles).")
         }
-        var paths = usable.map { $0.name.split(separator: "/")[...] }
-        while paths.allSatisfy({ $0.count > 1 && $0.first == paths[0].first }) { paths = paths.map { $0.dropFirst() } }
-        let names = try paths.map { try Self.filename($0.joined(separator: "-")) }
-        for (member, name) in zip(usable, names) {
-            try requireRoom(for: name, in: check)
-            check.files.append(DataCheck.File(name: name, bytes: member.bytes))
+        try requireNoProject(check)
+        let names = try Self.names(of: named.map(\.name), besides: check.files)
+        for (member, name) in zip(named, names) {
+            try requireRoom(for: name, at: member.name, in: check)
+            check.files.append(DataCheck.File(name: name, bytes: member.bytes, path: member.name))
         }
-        for (member, name) in zip(usable, names) {
+        let unread = archive.members.filter { !isNamed($0) }.map(\.name)
+        let others = "\(folders.path(of: check))/\(DataCheck.otherFilesFolder)"
+        try await blocking {
+            let exists = FileManager.default.fileExists(atPath:)
+            // Archives of tables may each have a README. In any other archive, such files are the data.
+            if named.isEmpty, let taken = unread.first(where: { exists("\(others)/\($0)") }) {
+                throw Self.nameIsTaken(taken)
+            }
+            for path in unread where exists("\(folder)/\(path)") && !exists("\(others)/\(path)") {
+                try FolderTree.makeParent(of: "\(others)/\(path)")
+                try FileManager.default.moveItem(atPath: "\(folder)/\(path)", toPath: "\(others)/\(path)")
+            }
+        }
+        for (member, name) in zip(named, names) {
             try await move("\(folder)/\(member.name)", to: "\(folders.path(of: check))/files/\(name)")
         }
-        let unread = (check.unread ?? []) + members.filter { !isUsable($0) }.map(\.name)
-        check.unread = Array(unread.prefix(Self.maxFiles))
+        check.unread = Array(((check.unread ?? []) + unread).prefix(Self.maxUnreadNames))
+    }
+
+    /// `data/train/0.csv` is called `train-0.csv` if all are in `data`, unless another file has such a name.
+    private static func names(of paths: [String], besides files: [DataCheck.File]) throws -> [String] {
+        let whole = paths.map { $0.split(separator: "/")[...] }
+        var short = whole
+        while !short.isEmpty, short.allSatisfy({ $0.count > 1 && $0.first == short[0].first }) {
+            short = short.map { $0.dropFirst() }
+        }
+        let isFree = Set(files.map(\.name)).isDisjoint(with: short.map { $0.joined(separator: "-") })
+        return try (isFree ? short : whole).map { try filename($0.joined(separator: "-")) }
     }
 
     private func change(
@@ -334,10 +369,6 @@ struct DataCheckService: Sendable {
         (try? ImportService.tableExtension(of: name, except: "txt")) != nil
     }
 
-    private static func isSettings(_ name: String) -> Bool {
-        [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix)
-    }
-
     private func requireNoProject(_ check: DataCheck) throws {
         guard check.project == nil else {
             throw DomainError.conflict(
@@ -345,10 +376,14 @@ struct DataCheckService: Sendable {
         }
     }
 
-    private func requireRoom(for name: String, in check: DataCheck) throws {
+    private static func nameIsTaken(_ name: String) -> DomainError {
+        DomainError.conflict("The dataset already has a file called \"\(name)\"; rename this one.")
+    }
+
+    private func requireRoom(for name: String, at path: String? = nil, in check: DataCheck) throws {
         try requireNoProject(check)
-        guard !check.files.contains(where: { $0.name == name }) else {
-            throw DomainError.conflict("The dataset already has a file called \"\(name)\"; rename this one.")
+        guard !check.files.contains(where: { $0.name == name || $0.path ?? $0.name == path ?? name }) else {
+            throw Self.nameIsTaken(path ?? name)
         }
         guard check.files.count < Self.maxFiles else {
             throw DomainError.conflict("A dataset can have \(Self.maxFiles) files here; join some of them.")

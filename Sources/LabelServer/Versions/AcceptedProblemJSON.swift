@@ -47,14 +47,19 @@ struct AcceptedProblemDraft: Decodable, Sendable {
         let reason = try FieldRules.name(reason, field: "reason", maxLength: Self.maxReasonLength)
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .convertFromSnakeCase
-        guard let report, let problems = try decoder.decode(StoredReport.self, from: report).problems else {
+        guard let stored = try report.map({ try decoder.decode(StoredReport.self, from: $0) }),
+            let problems = stored.problems
+        else {
             throw DomainError.conflict("There is no report with a list of problems; check the data first.")
         }
         let matches = problems.filter { $0.id == problem && Set($0.splits) == Set(splits ?? $0.splits) }
         guard matches.count == 1, let found = matches.first, !found.accept.isEmpty else {
             throw DomainError.invalid("problem", "Name one open problem of the report by its id and its splits.")
         }
-        return AcceptedProblem.Decision(problem: problem, summary: found.summary, entries: found.accept, reason: reason)
+        // What is accepted in one subset must not hold in the others. A JSON string is YAML too.
+        let scope = stored.subset.map { "{subset: \(JSONTree.string($0).json), " } ?? "{"
+        let entries = found.accept.map { scope + $0.dropFirst() }
+        return AcceptedProblem.Decision(problem: problem, summary: found.summary, entries: entries, reason: reason)
     }
 }
 
@@ -75,4 +80,6 @@ private struct StoredReport: Decodable {
 
     /// Nil in the reports of earlier releases.
     let problems: [Entry]?
+    /// Set if the report is about one of several subsets.
+    let subset: String?
 }

@@ -5,7 +5,6 @@ import io
 import json
 import subprocess
 import urllib.request
-import zipfile
 from datetime import timedelta
 from urllib.parse import quote
 
@@ -14,7 +13,8 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from support.data_checks import HEADER, TEST, TRAIN, DataCheck, as_csv
+from support.data_checks import HEADER, SEEDS, SHOPS, TEST, TRAIN, DataCheck, as_csv, table, write_files, zipped
+from support.gate import sentence
 from support.histories.clock import Clock
 from support.pictures import encoded, scene
 from support.program import quorum_binary
@@ -93,8 +93,8 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
 
 def test_a_corrected_file_that_is_written_anew_keeps_its_semicolons(site):
     """In a file with commas, `59,273` would be a thousand times as much."""
-    table = "id;text;label;weight\n" + "".join(f"{number};{text};{label};59,273\n" for number, text, label, _ in TRAIN)
-    check = DataCheck(site.lead, {"a.csv": table.encode("utf-16")})
+    content = "id;text;label;weight\n" + "".join(f"{n};{text};{label};59,273\n" for n, text, label, _ in TRAIN)
+    check = DataCheck(site.lead, {"a.csv": content.encode("utf-16")})
     check.run(text="text")
     answer_all(site.lead, check.ask(), "yes")
     assert check.correct()["corrected"]["converted"] == ["corrected/a.csv"]
@@ -107,14 +107,14 @@ def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers
     features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}
     labels = [int(row[2] == "yes") for row in TRAIN]
     columns = {"text": [row[1] for row in TRAIN], "label": labels}
-    table = pa.table(columns, metadata={"huggingface": json.dumps(features)})
-    pq.write_table(table, file := io.BytesIO())
+    uploaded = pa.table(columns, metadata={"huggingface": json.dumps(features)})
+    pq.write_table(uploaded, file := io.BytesIO())
     check = DataCheck(site.lead, {"a.parquet": file.getvalue()})
     check.run()
     answer_all(site.lead, check.ask(), "bad")
     check.correct()
     corrected = pq.read_table(io.BytesIO(result(check, "corrected/a.parquet")))
-    assert corrected.to_pydict() == table.to_pydict() | {"label": [*labels[:3], 0, *labels[4:]]}
+    assert corrected.to_pydict() == uploaded.to_pydict() | {"label": [*labels[:3], 0, *labels[4:]]}
     assert json.loads(corrected.schema.metadata[b"huggingface"]) == features
 
 
@@ -194,14 +194,6 @@ def test_paths_in_a_settings_file_reach_only_the_uploads(site, tmp_path, key):
         admin.call("DELETE", check.root)
 
 
-def zipped(members: dict[str, bytes]) -> bytes:
-    buffer = io.BytesIO()
-    with zipfile.ZipFile(buffer, "w") as archive:
-        for name, content in members.items():
-            archive.writestr(name, content)
-    return buffer.getvalue()
-
-
 def test_an_archive_adds_its_tables_and_names_its_other_members(site):
     members = {"data/train/0.csv": as_csv(TRAIN), "data/test/0.csv": as_csv(TEST), "data/README.md": b"# Data"}
     check = DataCheck(site.lead, {"data.zip": zipped(members)})
@@ -255,3 +247,140 @@ def test_a_row_with_other_inputs_is_kept_without_its_text(site):
     rows = [f"{20 + n},{n * 37 % 101},{row[1] if n else ''},{row[2]}\n" for n, row in enumerate(TRAIN[:30])]
     check = DataCheck(site.lead, {"train.csv": "".join(["age,income,comment,label\n", *rows]).encode()})
     assert check.run(drop_empty=True)["outcome"]["cleaned"]["dropped"] == 0
+
+
+@pytest.fixture
+def upload(site):
+    """Uploads files as one archive. Earlier checks are deleted, since a user can keep only 20."""
+    for earlier in site.lead.call("GET", "/api/v1/data-checks")["checks"]:
+        site.lead.call("DELETE", f"/api/v1/data-checks/{earlier['id']}")
+    return lambda members: DataCheck(site.lead, {"upload.zip": zipped(members)})
+
+
+def measured_with_download(check: DataCheck, members: dict[str, bytes], folder) -> dict:
+    """The report of the command line for the user's own files and the description that they have downloaded."""
+    write_files(folder, members | {"quorum.yaml": result(check, "quorum.yaml")})
+    command = [quorum_binary(), "measure", "--settings", "quorum.yaml", "--json", "-"]
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    assert done.returncode in (0, 1), done.stdout + done.stderr
+    return json.loads(done.stdout)
+
+
+def essence(report: dict) -> tuple:
+    inputs = [(each.get("subset"), each["split"], each["sha256"]) for each in report["inputs"]]
+    roles = [(each["role"], each["column"]) for each in report["reading"]["roles"]]
+    return inputs, roles, [(each["id"], each["severity"], each.get("subsets")) for each in report["problems"]]
+
+
+def test_subsets_are_checked_cleaned_and_accepted_each_by_itself(site, upload, tmp_path):
+    check = upload(SHOPS)
+    cleaned = check.run_as_folder()["outcome"]["cleaned"]
+    report = check.report()
+    assert {name: each["verdict"] for name, each in report["subsets"].items()} == {
+        "de": "fail", "fr": "pass", "it": "fail"}
+    assert "doubts" not in report and cleaned["dropped"] == 4
+    assert result(check, "clean/de/train.csv") == table(range(1000, 1058))
+    assert result(check, "clean/de/test.csv") == SHOPS["shops/de/test.csv"]
+    for name in ("report.json", "report.html", "findings.json", "quorum.yaml", *cleaned["files"]):
+        assert str(site.data).encode() not in result(check, name)
+
+    assert check.run_as_folder(subset="de")["outcome"]["cleaned"]["rows"] == {"train": 60, "test": 20}
+    assert check.report()["subset"] == "de"
+    check.accept("leakage.copies", 'Our "samples".')
+    check.run_as_folder()
+    assert [each["subsets"] for each in check.report()["problems"] if each["severity"] == "fail"] == [["it"]]
+    assert essence(measured_with_download(check, SHOPS, tmp_path)) == essence(check.report())
+
+
+@pytest.mark.parametrize("top", ["seeds/", ""])
+def test_a_doubtful_reading_is_not_cleaned_until_it_is_confirmed(upload, tmp_path, top):
+    members = {name.replace("seeds/", top): content for name, content in SEEDS.items()}
+    check = upload(members)
+    outcome = check.run_as_folder()["outcome"]
+    assert [doubt["topic"] for doubt in check.report()["doubts"]] == ["variants"]
+    assert (outcome.get("cleaned"), outcome["not_cleaned"]) == (None, "unconfirmed_reading")
+    assert top + "{split}{variant}.csv" in outcome["description"]
+    assert check.run_as_folder(description=outcome["description"], label="none")["outcome"]["cleaned"]["dropped"] == 0
+    report = check.report()
+    assert "doubts" not in report and list(report["subsets"]) == ["0", "1", "2"]
+    assert essence(measured_with_download(check, members, tmp_path)) == essence(report)
+
+
+def test_chosen_roles_replace_those_of_an_uploaded_description(upload, tmp_path):
+    rows = "".join(f"{sentence(n)},{sentence(500 + n)},{n % 2},{n % 3}\n" for n in range(60))
+    members = {"qa/all.csv": f"ask,reply,good,tone\n{rows}".encode()}
+    check = upload(members | {"qa/quorum.yaml": b"version: 2\ndata: all.csv\ntext: ask\nlabel:\n  good\n"})
+    check.run_as_folder(settings_file="quorum.yaml", input=["ask", "reply"], label="tone")
+    assert essence(check.report())[1] == [("input", "ask"), ("input", "reply"), ("label", "tone")]
+    own = measured_with_download(check, {"all.csv": members["qa/all.csv"]}, tmp_path)
+    assert essence(own) == essence(check.report())
+
+
+def test_a_reference_is_not_taken_for_data_and_a_later_archive_can_repeat_names(upload):
+    check = upload({"de/train.csv": table(range(30)), "de/test.csv": table(range(30, 40))})
+    check.add("fr.zip", zipped({"fr/train.csv": table(range(40, 70)), "fr/test.csv": table(range(70, 80))}))
+    check.add("bench.csv", table(range(28, 30)))
+    check.add("rules.yaml", b"version: 2\nreference: /home/ann/bench.csv\n")
+    check.run_as_folder(settings_file="rules.yaml")
+    report = check.report()
+    assert "doubts" not in report and list(report["subsets"]) == ["de", "fr"]
+    assert [each["subsets"] for each in report["problems"] if each["severity"] == "fail"] == [["de"]]
+
+
+def test_a_folder_keeps_its_card_and_files_that_are_not_named_like_tables(upload):
+    def tagged(numbers) -> bytes:
+        return "".join(sentence(n).replace(" ", "\tO\n") + "\tB-LOC\n\n" for n in numbers).encode()
+
+    check = upload({"ner/train.txt": tagged(range(30)), "ner/test.txt": tagged(range(29, 40))})
+    check.run_as_folder()
+    assert [(each["split"], each["rows"]) for each in check.report()["inputs"]] == [("train", 30), ("test", 11)]
+    card = b"---\nconfigs:\n- data_files: [{split: train, path: b.csv}, {split: test, path: a.csv}]\n---\n"
+    check = upload({"README.md": card, "a.csv": table(range(10)), "b.csv": table(range(10, 40))})
+    check.run_as_folder()
+    assert [(each["split"], each["rows"]) for each in check.report()["inputs"]] == [("train", 30), ("test", 10)]
+
+
+def test_the_files_outside_named_subsets_can_be_opened_too(upload):
+    check = upload(SHOPS)
+    description = "train: shops/de/train.csv\nsubsets: {fr: {train: shops/fr/test.csv}}\n"
+    assert check.run_as_folder(description=description, subset="default")["outcome"]["cleaned"]["rows"] == {"train": 60}
+
+
+def test_labels_are_corrected_in_the_files_of_one_subset(site, upload):
+    check = upload({"clean/de/train.csv": as_csv(TRAIN), "clean/fr/train.csv": as_csv(TEST[2:])})
+    assert check.run_as_folder(description='data: "clean/{subset}/{split}.csv"', subset="de")["outcome"]["doubted_rows"]
+    answer_all(site.lead, check.ask(), "yes")
+    corrected = check.correct()["corrected"]
+    assert (corrected["files"], corrected["cleaned"]["dropped"]) == (["corrected/files/clean/de/train.csv"], 2)
+    assert result(check, corrected["files"][0]) == as_csv([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
+
+
+def test_a_mistake_in_a_description_names_its_line(upload):
+    check = upload(SHOPS)
+    for text, message in [
+        ("data: shop/*.csv", "no file matches"), ('data: "shops/{language}/test.csv"', "is no placeholder"),
+        ("train: shops/train.csv", "not among the uploaded"), ("lable: label", "label"), ("data: a: b", "neither YAML"),
+    ]:
+        failure = check.run_as_folder(description=f"version: 2\n{text}\n")["failure"]
+        assert failure.startswith("quorum.yaml: line 2") and message in failure
+    with pytest.raises(AssertionError, match="either a description or a list"):
+        check.run_as_folder(description="version: 2", files=[{"name": "de-train.csv", "split": "train"}])
+
+
+def test_a_description_or_a_card_reaches_only_the_uploads(upload, tmp_path):
+    (tmp_path / "secret.csv").write_bytes(table(range(40)))
+    secret = str(tmp_path / "secret.csv")
+    paths = [secret, "../" * 12 + secret, "{..,a}/" * 10 + secret[1:], f"{{{secret},a}}"]
+    check = upload({"a.csv": table(range(40))})
+    for key in ("data", "test", "skip", "join", "reference"):
+        for path in paths:
+            failure = check.run_as_folder(description=f'version: 2\n{key}: "{path}"\n')["failure"]
+            assert "line 2" in failure and "not among the uploaded files" in failure
+
+    card = f'---\nconfigs:\n- data_files: "{paths[2]}"\n---\n'
+    check = upload({"README.md": card.encode(), "a.csv": table(range(40))})
+    assert "is not a file below this folder" in check.run_as_folder()["failure"]
+
+    # A placeholder can take its value from any part of a file's name.
+    check = upload({"a...csv": table(range(40)), "ab.csv": table(range(40, 80))})
+    assert "cannot have this name" in check.run_as_folder(description='data: "a{subset}.csv"')["failure"]

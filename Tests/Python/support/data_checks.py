@@ -1,5 +1,8 @@
 """A small data set from elsewhere, and the calls that check it."""
 
+import io
+import zipfile
+from pathlib import Path
 from urllib.parse import quote
 
 from support.gate import sentence
@@ -17,6 +20,38 @@ def as_csv(rows: list[list[str]]) -> bytes:
     return "".join(",".join(row) + "\n" for row in [HEADER, *rows]).encode()
 
 
+def table(numbers, header: str = "text,label") -> bytes:
+    """A row for each number. Equal numbers give equal rows."""
+    return "".join([header + "\n", *(f"{sentence(n)},{['no', 'yes'][n % 2]}\n" for n in numbers)]).encode()
+
+
+# The first two test rows of `de` and of `it` are also training rows there.
+SHOPS = {
+    f"shops/{name}/{split}.csv": table(numbers)
+    for start, name, leaks in [(1000, "de", 2), (2000, "fr", 0), (3000, "it", 2)]
+    for split, numbers in [("train", range(start, start + 60)), ("test", range(start + 60 - leaks, start + 80))]
+}
+# The same rows, divided in three ways.
+SEEDS = {
+    f"seeds/{split}{seed}.csv": table(n for n in range(90) if (n % 3 == seed) == (split == "test"))
+    for seed in range(3) for split in ("train", "test")
+}
+
+
+def zipped(members: dict[str, bytes]) -> bytes:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as archive:
+        for name, content in members.items():
+            archive.writestr(name, content)
+    return buffer.getvalue()
+
+
+def write_files(folder: Path, members: dict[str, bytes]) -> None:
+    for name, content in members.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(content)
+
+
 class DataCheck:
     def __init__(self, admin: Client, files: dict[str, bytes]):
         self.admin, self.names = admin, list(files)
@@ -32,6 +67,15 @@ class DataCheck:
         """Checks all files. Those with "test" in their names are the test split."""
         files = [{"name": name, "split": "test" if "test" in name else "train"} for name in self.names]
         return self._finish("runs", {"files": files} | settings)
+
+    def run_as_folder(self, **settings) -> dict:
+        return self._finish("runs", settings)
+
+    def accept(self, problem: str, reason: str) -> dict:
+        return self._finish("accepted-problems", {"problem": problem, "reason": reason})
+
+    def report(self) -> dict:
+        return self.admin.call("GET", f"{self.root}/results/report.json")
 
     def ask(self) -> int:
         """Returns the ID of the new project, in which one answer settles a task."""

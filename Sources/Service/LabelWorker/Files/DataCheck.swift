@@ -10,10 +10,26 @@ package struct DataCheck: Codable, Sendable {
         package let name: String
         /// Its size.
         package let bytes: Int64
+        /// Its path in the archive that it came in.
+        package let path: String?
 
-        package init(name: String, bytes: Int64) {
+        package init(name: String, bytes: Int64, path: String? = nil) {
             self.name = name
             self.bytes = bytes
+            self.path = path
+        }
+    }
+
+    /// What the step that unpacks an archive has found.
+    package struct Unpacked: Codable, Sendable {
+        /// Their names are their paths.
+        package let members: [File]
+        /// Whether some can be read as a dataset, even if they are not named like tables.
+        package let hasData: Bool
+
+        package init(members: [File], hasData: Bool) {
+            self.members = members
+            self.hasData = hasData
         }
     }
 
@@ -27,11 +43,20 @@ package struct DataCheck: Codable, Sendable {
         }
 
         /// The files to check, each with its split. A single file is divided by its split column, if it has one.
-        package let files: [Member]
+        /// Without this list, all uploads are read as one folder, as `quorum measure` reads it.
+        package let files: [Member]?
+        /// The text of a settings file that describes that folder. It replaces the text of `settings_file`.
+        package let description: String?
+        /// The name of the only subset to check, or a glob for several.
+        package let subset: String?
         /// The column of labels. It is detected if not given, and `none` uses no column.
         package let label: String?
         /// The only column to compare rows by, or `none`. Otherwise the input is detected.
         package let text: String?
+        /// The columns that a model gets, in place of `text`.
+        package let input: [String]?
+        /// The columns that a model should produce, apart from the label.
+        package let target: [String]?
         /// The column that identifies rows, or `none`. It is detected if not given.
         package let id: String?
         /// A column whose values must not cross splits. It is detected if not given.
@@ -64,10 +89,12 @@ package struct DataCheck: Codable, Sendable {
     package struct Run: Codable, Sendable {
         package let settings: Settings
         package let accepted: [AcceptedProblem]
+        package let files: [File]
 
-        package init(settings: Settings, accepted: [AcceptedProblem]) {
+        package init(_ check: DataCheck, settings: Settings) {
             self.settings = settings
-            self.accepted = accepted
+            accepted = check.accepted ?? []
+            files = check.files
         }
     }
 
@@ -87,14 +114,12 @@ package struct DataCheck: Codable, Sendable {
 
     /// What the step that corrects the files reads.
     package struct Correction: Codable, Sendable {
-        package let settings: Settings
+        package let run: Run
         /// The settled labels by item ID.
         package let labels: [String: String]
-        package let accepted: [AcceptedProblem]
 
-        package init(settings: Settings, labels: [String: String], accepted: [AcceptedProblem]) {
-            self.settings = settings
-            self.accepted = accepted
+        package init(_ run: Run, labels: [String: String]) {
+            self.run = run
             self.labels = labels
         }
     }
@@ -104,7 +129,7 @@ package struct DataCheck: Codable, Sendable {
         package struct Cleaned: Codable, Sendable {
             /// The paths of the results.
             package let files: [String]
-            /// The number of rows in each split.
+            /// The number of rows in each split; empty if each of several subsets has its own folder.
             package let rows: [String: Int]
             /// The number of rows that were removed.
             package let dropped: Int
@@ -125,7 +150,8 @@ package struct DataCheck: Codable, Sendable {
 
         /// The splits without duplicates and leaks.
         package var cleaned: Cleaned?
-        /// Why there is no cleaned copy: `nothing_left`, `not_comparable`, `recordings` or `untested_rule`.
+        /// Why there is no cleaned copy, such as `nothing_left`, `not_comparable`, `recordings`, `untested_rule`,
+        /// `unread_data` or `unreadable_subset`. It is `unconfirmed_reading` while the report has `doubts`.
         package var notCleaned: String?
         /// The problems of the cleaned files, if `check_cleaned` was set and they could be read.
         package var remaining: [RemainingProblem]?
@@ -133,6 +159,8 @@ package struct DataCheck: Codable, Sendable {
         package var doubtedRows = 0
         /// The number of tasks that they would become. Rows with the same input share one.
         package var doubtedTasks = 0
+        /// The text of a settings file that says how the files were read. A run with it confirms that reading.
+        package var description: String?
 
         package init() {}
     }
@@ -157,6 +185,13 @@ package struct DataCheck: Codable, Sendable {
 
     package enum State: String, Codable, Sendable, CaseIterable {
         case new, checking, correcting, done, failed
+    }
+
+    /// The folder in a check's own that has the members of archives which are not in `files`, under their paths.
+    package static let otherFilesFolder = "others"
+
+    package static func isSettings(_ name: String) -> Bool {
+        [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix)
     }
 
     /// How long a check without a project is kept after its last change.

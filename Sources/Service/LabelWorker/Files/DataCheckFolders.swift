@@ -3,7 +3,7 @@ import Foundation
 import LabelServices
 package import QuorumCore
 
-/// The folders of data checks: `checks/OWNER-ID/`, with `check.json`, `files/` and `results/`.
+/// The folders of data checks: `checks/OWNER-ID/`, with `check.json`, `files/`, `others/` and `results/`.
 package struct DataCheckFolders: Sendable {
     private let root: String
 

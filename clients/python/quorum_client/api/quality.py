@@ -37,24 +37,25 @@ class RunDataCheckRequestFilesItem(TypedDict):
     split: SplitMoveAfter
 
 
-class _RunDataCheckRequestRequired(TypedDict):
-    files: list[RunDataCheckRequestFilesItem]
-
-
-class RunDataCheckRequest(_RunDataCheckRequestRequired, total=False):
+class RunDataCheckRequest(TypedDict, total=False):
     id: str | None
     accept_loss: bool | None
     check_cleaned: bool | None
+    description: str | None
     divide: bool | None
     drop: list[str] | None
     drop_empty: bool | None
     drop_violations: bool | None
+    files: list[RunDataCheckRequestFilesItem] | None
     group: str | None
     ignore: list[str] | None
+    input: list[str] | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
     settings_file: str | None
+    subset: str | None
+    target: list[str] | None
     text: str | None
     unify_labels: bool | None
 
@@ -137,7 +138,7 @@ class QualityAPI(Resource):
         return cast(DataCheck, response.body)
 
     def add_data_check_file(self, check: int, body: bytes | BinaryIO, *, filename: str) -> DataCheck:
-        """Add a table or a settings file to a data check.
+        """Add a table, an archive or a settings file to a data check.
 
         `POST /api/v1/data-checks/{check}/files`
         Admins only. API tokens need the scope manage.
@@ -161,7 +162,7 @@ class QualityAPI(Resource):
         return cast(DataCheck, response.body)
 
     def get_data_check_result(self, check: int, file: str) -> Iterator[bytes]:
-        """Download report.json, report.html, findings.json, rows/CHECK.csv, or a listed file.
+        """Download report.json, report.html, findings.json, quorum.yaml, rows/CHECK.csv, or a listed file.
 
         `GET /api/v1/data-checks/{check}/results/{file}`
         Admins only. API tokens need the scope read.

@@ -507,9 +507,13 @@ class DataCheckCorrected(_DataCheckCorrectedRequired, total=False):
     not_cleaned: str | None
 
 
-class DataCheckFilesItem(TypedDict):
+class _DataCheckFilesItemRequired(TypedDict):
     bytes: int
     name: str
+
+
+class DataCheckFilesItem(_DataCheckFilesItemRequired, total=False):
+    path: str | None
 
 
 class _DataCheckOutcomeCleanedRequired(TypedDict):
@@ -542,6 +546,7 @@ class _DataCheckOutcomeRequired(TypedDict):
 
 class DataCheckOutcome(_DataCheckOutcomeRequired, total=False):
     cleaned: DataCheckOutcomeCleaned | None
+    description: str | None
     not_cleaned: str | None
     remaining: list[DataCheckOutcomeRemainingItem] | None
 
@@ -551,24 +556,25 @@ class DataCheckSettingsFilesItem(TypedDict):
     split: SplitMoveAfter
 
 
-class _DataCheckSettingsRequired(TypedDict):
-    files: list[DataCheckSettingsFilesItem]
-
-
-class DataCheckSettings(_DataCheckSettingsRequired, total=False):
+class DataCheckSettings(TypedDict, total=False):
     id: str | None
     accept_loss: bool | None
     check_cleaned: bool | None
+    description: str | None
     divide: bool | None
     drop: list[str] | None
     drop_empty: bool | None
     drop_violations: bool | None
+    files: list[DataCheckSettingsFilesItem] | None
     group: str | None
     ignore: list[str] | None
+    input: list[str] | None
     join_similar: bool | None
     keep_test: bool | None
     label: str | None
     settings_file: str | None
+    subset: str | None
+    target: list[str] | None
     text: str | None
     unify_labels: bool | None
 
