@@ -2,12 +2,13 @@
 
 import json
 import re
+import tarfile
 
 import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in, open_finding
-from support.data_checks import TEST, TRAIN, as_csv
+from support.data_checks import SEEDS, SHOPS, TEST, TRAIN, as_csv, table, write_files, zipped
 from support.gate import sentence
 from support.topics import mislabeled, tickets
 
@@ -31,6 +32,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of the 12 rows in test")
+    expect(page.locator(".example-line")).to_contain_text(re.compile(f"Example text: .{TRAIN[0][1][:20]}.* → no"))
     assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
     expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 32")
@@ -123,7 +125,7 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     expect(finding).to_contain_text("'id' is outside its allowed range (at most 110) in 1 row of test")
     finding.get_by_text("Accept it in the settings file").click()
     expect(finding.get_by_text("- {check: rules.range, column: id, splits: [test], size: 1")).to_be_visible()
-    expect(page.get_by_text("<b>The vendor's samples.").first).to_be_visible()
+    expect(page.get_by_role("listitem").filter(has_text="<b>The vendor's samples.").first).to_be_visible()
     expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
 
     page.get_by_text("Cleaning options").click()
@@ -181,7 +183,7 @@ def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     log_in(page, "lead", "/check")
     drop(page, **{"one.csv": as_csv(TRAIN), "two.csv": as_csv(TEST), "cat.png": b"picture"})
     expect(page.get_by_role("alert")).to_contain_text("cat.png was not added")
-    expect(page.get_by_text("There is only one split")).to_be_visible()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Check the reading first.")
     expect(page.get_by_label("Use of label")).to_have_value("label")
     page.get_by_label("Use of two.csv").select_option("test")
     expect(page.get_by_role("article", name="Copies across splits")).to_be_visible()
@@ -215,3 +217,77 @@ def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, ne
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text(TEST[0][1])
     expect(page.locator("main")).not_to_contain_text(re.compile("undefined|NaN"))
     assert len(stripped) >= 2
+
+
+def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by_one(site, new_page, tmp_path):
+    write_files(tmp_path, SHOPS)
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Choose a folder").click()
+    chooser.value.set_files(tmp_path / "shops")
+    headline, subsets = page.get_by_role("heading", level=1), page.get_by_role("region", name="Subsets")
+    expect(headline).to_contain_text("Do not use 2 of 3 subsets yet.")
+    expect(subsets.locator("tbody tr")).to_have_text(
+        [re.compile(text) for text in ("^de.*Serious.*Copies across splits", "^fr.*Fit$", "^it.*Serious")])
+    copies = page.get_by_role("article", name="Copies across splits")
+    expect(copies).to_contain_text("in 2 of 3 subsets")
+    assert faults_of(page) == []
+    with page.expect_download() as started:
+        page.get_by_role("button", name="Download the cleaned files").click()
+    with tarfile.open(started.value.path()) as archive:
+        assert archive.extractfile("clean/it/train.csv").read() == table(range(3000, 3058))
+
+    subsets.get_by_role("button", name="Open the subset de").click()
+    expect(copies).to_contain_text("2 of the 22 rows in test")
+    assert download(page, "test-cleaned.csv") == table(range(1060, 1080))
+    copies.get_by_role("button", name="Accept with a reason").click()
+    page.keyboard.type("Samples.\n")
+    expect(headline).to_contain_text("Every problem is accepted.")
+    page.get_by_role("button", name="Check all subsets").click()
+    expect(headline).to_contain_text("Do not use 1 of 3 subsets yet.")
+    page.goto("/check")
+    expect(page.get_by_role("listitem").filter(has_text="shops")).to_contain_text("Do not use 1 of 3")
+
+
+def test_a_doubtful_reading_comes_first_and_is_corrected_in_its_description(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{name.removeprefix("seeds/"): content for name, content in SEEDS.items()})
+    headline, editor = page.get_by_role("heading", level=1), page.get_by_label("Description of the files")
+    expect(headline).to_contain_text("Check the reading first.")
+    expect(page.get_by_role("region", name="Please check")).to_contain_text("versions of the same examples?")
+    expect(page.get_by_role("group", name="The first row would be")).to_contain_text(sentence(1)[:20])
+    expect(page.get_by_role("heading", name="If that is right")).to_be_visible()
+    expect(page.get_by_role("button", name=re.compile("clean|Remove|Accept", re.IGNORECASE))).to_have_count(0)
+    assert faults_of(page) == []
+
+    editor.fill("version: 2\ntrain: train0.csv\ntest: <b>test1.csv\n")
+    page.get_by_role("button", name="Confirm this description").click()
+    expect(page.get_by_role("alert")).to_contain_text("line 3: test: '<b>test1.csv' is not among the uploaded files")
+    assert editor.evaluate("area => area.value.slice(area.selectionStart, area.selectionEnd)") == "test: <b>test1.csv"
+    page.keyboard.type("test: test1.csv")
+    page.get_by_role("button", name="Check with this description").click()
+    expect(headline).to_contain_text("Do not train on this yet.")
+    page.get_by_text("Edit or download the description").click()
+    assert download(page, "quorum.yaml") == b"version: 2\ntrain: train0.csv\ntest: test1.csv\n"
+
+
+@pytest.mark.parametrize("header, answer, column, use, line", [
+    ("setup,prompt,response", "Add “setup” to the input", "setup", "input", "input: [setup, prompt]"),
+    ("text,outcome_label,tone_label", "Use “tone_label” as the label", "tone_label", "label", "label: tone_label"),
+])
+def test_a_question_about_columns_is_answered_with_a_button(site, new_page, header, answer, column, use, line):
+    def rows(numbers) -> bytes:
+        cells = [[n % 2 if "label" in name else sentence(n + 500 * at) for at, name in enumerate(header.split(","))]
+                 for n in numbers]
+        return "\n".join([header, *(",".join(map(str, row)) for row in cells)]).encode()
+
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"qa.zip": zipped({"qa/train.csv": rows(range(60)), "qa/test.csv": rows(range(60, 80))})})
+    page.get_by_role("button", name=answer).click()
+    page.get_by_text("Edit or download the description").click()
+    expect(page.get_by_label(f"Use of {column}")).to_have_value(use)
+    expect(page.get_by_role("heading", level=1)).not_to_contain_text("Check the reading first.")
+    assert download(page, "quorum.yaml").decode().splitlines()[2:] == ["data: qa", line]

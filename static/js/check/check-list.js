@@ -1,17 +1,18 @@
 import { element, whenVisible } from "../dom.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { showVerdict } from "../report/report-view.js";
 import { line, sectionHeading, showSection } from "../ui/section.js";
+import { pathOf } from "./file-names.js";
+import { showCheckVerdict } from "./verdict.js";
 
 /** @type {(api: any) => Promise<void>} lists the datasets that the user has checked, each with its verdict */
 export async function showChecks(api) {
   const { checks } = await api.get("/data-checks");
-  const entry = (/** @type {any} */ { id, files, changed_at: time, project, state, outcome }) => {
+  const entry = (/** @type {any} */ { id, files, unread, changed_at: time, project, state, outcome }) => {
     const verdict = element("p", { class: "check-verdict" }, !outcome && t(`check.state.${state}`));
     // The check's own page says why a report cannot be loaded.
-    if (outcome) whenVisible(verdict, () => loadReport(api, id).then((report) => showVerdict(verdict, report), () => {}));
-    const link = element("a", { href: `/check?id=${id}` }, fileNames(files));
+    if (outcome) whenVisible(verdict, () => loadReport(api, id).then((report) => showCheckVerdict(verdict, report), () => {}));
+    const link = element("a", { href: `/check?id=${id}` }, fileNames([...files.map(pathOf), ...(files.length > 0 ? [] : unread)]));
     return line(link, [formatDate(time), project && ` · ${t("check.with-people")}`], verdict);
   };
   showSection("earlier", checks.length > 0 ? checks : null, () =>
@@ -25,7 +26,7 @@ export async function loadReport(api, id) {
   return report;
 }
 
-/** @param {{name: string}[]} files */
-function fileNames(files) {
-  return files.length > 0 ? formatList(files.map(({ name }) => name)) : t("check.no-files");
+/** @param {string[]} paths a folder stands for its files */
+function fileNames(paths) {
+  return paths.length > 0 ? formatList([...new Set(paths.map((path) => path.split("/")[0]))]) : t("check.no-files");
 }

@@ -1,5 +1,5 @@
 import { nullOn } from "../api.js";
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { TABLE_TITLES } from "../file-extensions.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -7,11 +7,15 @@ import { verdictsOf } from "../report/checks.js";
 import { progressOf, reportSummary } from "../report/report-view.js";
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
+import { shownName, withShownName } from "../ui/folders.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { loadReport, showChecks } from "./check-list.js";
 import { cleaningOptions } from "./cleaning-options.js";
-import { guessSplit, isSettingsFile, isTable } from "./file-names.js";
+import { collectionBody, openSubset } from "./collection-report.js";
+import { descriptionEditor, descriptionText, selectFaultyLine } from "./description.js";
+import { doubtsView } from "./doubts.js";
+import { isSettingsFile, isTable, newestSettingsFile, splitsByName } from "./file-names.js";
 import { FileReport } from "./file-report.js";
 import { guessesSection } from "./guesses.js";
 import { cleanedSection, doubtedSection, hasChanges, resultURL, saveCleanedFiles } from "./outcomes.js";
@@ -74,7 +78,7 @@ export class CheckView {
   }
 
   async #showStart() {
-    for (const id of ["reading", "steps", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
+    for (const id of ["proposal", "reading", "description", "steps", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
     this.#showDropZone("start");
@@ -90,7 +94,7 @@ export class CheckView {
       const onFiles = (files) => (this.#uploads = this.#uploads.then(() => this.#upload(files)));
       const title = t(`check.drop.${purpose}`);
       const hint = t("check.drop-hint", { formats: formatList(TABLE_TITLES, "disjunction") });
-      const zone = dropZone({ title, hint, button: t("check.choose"), onFiles });
+      const zone = dropZone({ title, hint, button: t("check.choose"), folderButton: t("upload.choose-folder"), onFiles });
       if (purpose === "more") zone.querySelector("button")?.classList.remove("primary");
       return [zone, element("p", { class: "hint", hidden: purpose === "more" }, t("check.privacy"))];
     });
@@ -102,34 +106,32 @@ export class CheckView {
     this.#notice.clear();
     scrollTo(0, 0);
     const failures = [];
-    const added = [];
+    let hasAdded = false;
     try {
       const isNew = this.#id === null;
       if (isNew) this.#id = String((await this.#api.post("/data-checks")).id);
       const known = isNew ? 0 : (await this.#api.get(this.#path)).files.length;
       // The server takes lists of words only once it has the settings that may name them.
       for (const file of [...files].sort((a, b) => Number(isSettingsFile(b.name)) - Number(isSettingsFile(a.name)))) {
-        const text = t("check.uploading", { name: file.name });
+        const text = t("check.uploading", { name: shownName(file) });
         /** @param {number} share */
         const show = (share) => renderIfChanged(byId("status"), [text, share], () => progressOf(text, share));
         show(0);
         try {
-          const url = `${this.#path}/files?filename=${encodeURIComponent(file.name)}`;
-          // An archive adds several files.
-          for (const { name } of (await this.#api.upload(url, file, show)).files.slice(known + added.length)) {
-            added.push({ name, split: guessSplit(name) ?? "train" });
-          }
+          await this.#api.upload(`${this.#path}/files?filename=${encodeURIComponent(file.name)}`, file, show);
+          hasAdded = true;
         } catch (error) {
-          failures.push(t("check.refused", { name: file.name, reason: /** @type {Error} */ (error).message }));
+          const reason = withShownName(/** @type {Error} */ (error).message, file);
+          failures.push(t("check.refused", { name: shownName(file), reason }));
         }
       }
-      if (isNew && added.length === 0) {
+      if (isNew && !hasAdded) {
         await this.#api.deleteIfPresent(this.#path);
         this.#id = null;
       } else if (isNew) {
         history.pushState(null, "", `/check?id=${this.#id}`);
       }
-      if (added.length > 0) await this.#runWith(added);
+      if (hasAdded) await this.#runWithNewFiles(known);
     } catch (error) {
       failures.push(/** @type {Error} */ (error).message);
     }
@@ -137,13 +139,16 @@ export class CheckView {
     await this.load();
   }
 
-  /** @param {{name: string, split: string}[]} added the new files. The newest settings file is the one that counts. */
-  async #runWith(added) {
+  /** @param {number} known the number of files that were there before. The newest settings file is the one that counts. */
+  async #runWithNewFiles(known) {
     const check = await this.#api.get(this.#path);
+    if (!hasData(check)) return;
     const settings = check.settings ?? { files: [], drop_empty: true, unify_labels: true };
-    const files = [...settings.files, ...added.filter(({ name }) => isTable(name))];
-    const settingsFile = check.files.map((/** @type {any} */ { name }) => name).filter(isSettingsFile).at(-1);
-    if (files.length > 0) await this.#run({ ...settings, files, settings_file: settingsFile });
+    const added = check.files.slice(check.settings ? known : 0);
+    const files = settings.files && splitsByName(added, settings.files);
+    const settingsFile = newestSettingsFile(added);
+    const described = settingsFile ? { settings_file: settingsFile, description: undefined } : {};
+    await this.#run({ ...settings, files: files?.length > 0 ? files : undefined, subset: undefined, ...described });
   }
 
   /** @param {object} settings */
@@ -172,28 +177,53 @@ export class CheckView {
     if (report) await this.#showReport(check, report);
     else this.#showState(check);
     // The old report stays during a run, so that the page does not jump.
-    byId("report").inert = !report;
-    byId("steps").hidden = byId("outcomes").hidden = !report;
-    byId("setup").hidden = !report || project !== null;
+    byId("report").inert = byId("proposal").inert = byId("description").inert = state === "checking";
+    byId("steps").hidden = !report;
+    byId("outcomes").hidden = !report || Boolean(report.doubts);
+    byId("setup").hidden = byId("outcomes").hidden || project !== null;
     if (state !== "checking") {
       byId("report").hidden = !report;
-      byId("reading").hidden = !check.files.some((/** @type {File} */ { name }) => isTable(name));
-      renderIfChanged(byId("reading"), check, () =>
-        guessesSection(check, report, this.#findings.first_values ?? {}, this.#context.run));
-      if (this.#savesCleaned && outcome?.cleaned) saveCleanedFiles(this.#context, outcome.cleaned);
+      this.#showReading(check, report);
+      const saves = this.#savesCleaned && outcome?.cleaned;
       this.#savesCleaned = false;
+      if (saves) await saveCleanedFiles(this.#context, outcome.cleaned);
     }
     this.#showDropZone(project === null ? "more" : null);
     this.#showKeeping(check);
     if (state === "checking" || state === "correcting") this.#timer = setTimeout(() => this.load(), BUSY_INTERVAL_MS);
   }
 
+  /**
+   * @param {any} check one that is not being checked
+   * @param {import("../report/checks.js").Report | null} report
+   */
+  #showReading(check, report) {
+    const [context, isDoubtful] = [this.#context, Boolean(report?.doubts)];
+    byId("reading").hidden = !hasData(check);
+    renderIfChanged(byId("reading"), check, () => guessesSection(check, report, this.#findings, context.run));
+    byId("proposal").hidden = !isDoubtful;
+    renderIfChanged(byId("doubts"), check, () =>
+      (report?.doubts ? doubtsView(context, check, report, this.#findings.example ?? []) : []));
+    // A result that an earlier release has stored has no description.
+    const hasEditor = hasData(check) && (check.outcome ? Boolean(check.outcome.description) : check.project === null);
+    byId("description").hidden = !hasEditor || isDoubtful;
+    const shown = [descriptionText(check), check.settings, check.project, check.failure, check.state === "failed"];
+    for (const [id, isShown] of Object.entries({ proposed: isDoubtful, description: hasEditor && !isDoubtful })) {
+      renderIfChanged(byId(id), isShown && shown, () => isShown && [
+        isDoubtful && element("h2", {}, t("check.description.proposed")),
+        descriptionEditor(context, check, isDoubtful),
+      ]);
+    }
+    if (!report && check.failure && check.settings.description) selectFaultyLine(byId("description"), check.failure);
+  }
+
   /** @param {any} check one without a report */
-  #showState({ state, progress, failure }) {
+  #showState(check) {
+    const { state, progress, failure } = check;
     showHeadline(byId("headline"), t(`check.state.${state}`));
     renderIfChanged(byId("status"), [state, progress, failure], () => {
       if (state === "checking") return progressOf(t(progress === null ? "check.waiting" : "check.running"), progress);
-      return failure ? element("p", { class: "error", role: "alert" }, failure) : [];
+      return failure ? [element("p", { class: "error", role: "alert" }, failure), this.#wayBack(check)] : [];
     });
   }
 
@@ -204,20 +234,32 @@ export class CheckView {
   async #showReport(check, report) {
     const view = new FileReport(this.#context, check, report, this.#findings);
     view.showVerdict(byId("headline"));
-    renderIfChanged(byId("status"), ["report", check.settings], () => reportSummary(report, "files"));
-    renderIfChanged(byId("steps"), check, () => this.#steps(check));
-    renderIfChanged(byId("report"), check, () => view.body());
+    renderIfChanged(byId("status"), ["report", check.settings], () =>
+      [this.#wayBack(check), !report.subsets && !report.doubts && reportSummary(report, "files")]);
+    renderIfChanged(byId("steps"), check, () => this.#steps(check, report));
+    renderIfChanged(byId("report"), check, () =>
+      (report.subsets ? collectionBody(this.#context, check, report, this.#findings) : view.body()));
     renderIfChanged(byId("setup"), check, () => cleaningOptions(check, report, this.#context.run));
     await this.#showOutcomes(check);
   }
 
-  /** @param {any} check */
-  #steps({ settings, outcome, project }) {
+  /** @param {any} check one that may be about one of several subsets */
+  #wayBack(check) {
+    const { settings: { subset }, project } = check;
+    const back = project === null && busyButton("button small", t("check.subsets.back"), () => openSubset(this.#context, check));
+    return subset ? flexRow(element("p", {}, t("check.subsets.only", { name: subset })), back) : null;
+  }
+
+  /**
+   * @param {any} check
+   * @param {import("../report/checks.js").Report} report
+   */
+  #steps({ settings, outcome, project }, report) {
     const clean = async () => {
       await this.#run({ ...settings, check_cleaned: true });
       this.#savesCleaned = true;
     };
-    const main = settings.check_cleaned
+    const main = settings.check_cleaned || report.subsets
       ? busyButton("button primary", t("check.cleaned.download"), () => saveCleanedFiles(this.#context, outcome.cleaned))
       : busyButton("button primary", t("check.clean"), clean);
     return [
@@ -233,6 +275,7 @@ export class CheckView {
     const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
     renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => {
       const cleaned = element("div", { id: "cleaned" }, cleanedSection(context, check));
+      if (this.#report?.subsets) return cleaned;
       const doubted = element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel));
       return counts && check.corrected?.settled !== counts.tasks.settled ? [doubted, cleaned] : [cleaned, doubted];
     });
@@ -259,4 +302,9 @@ export class CheckView {
       element("p", { class: "muted" }, text),
     ]);
   }
+}
+
+/** @param {any} check an archive can hold data that is not named like a table */
+function hasData({ files, unread }) {
+  return unread.length > 0 || files.some((/** @type {File} */ { name }) => isTable(name));
 }

@@ -29,3 +29,35 @@ export function guessSplit(filename) {
   }
   return null;
 }
+
+/** @param {{name: string, path?: string}} file an uploaded one, which has a path if it came in a folder or an archive */
+export function pathOf({ name, path }) {
+  return path ?? name;
+}
+
+/** @param {string} path one of a report */
+export function shownPath(path) {
+  return path.replace(/^\.\//, "");
+}
+
+/**
+ * A split for each table, if their names settle that. Otherwise Quorum must look at the files to propose a reading.
+ *
+ * @param {{name: string, path?: string}[]} files
+ * @param {{name: string, split: string}[]} known those that already have a split
+ */
+export function splitsByName(files, known) {
+  const added = files.filter(({ name }) => isTable(name)).map(({ name }) => ({ name, split: guessSplit(name) ?? "train" }));
+  const members = [...known, ...added];
+  const isJoined = added.some((file) => members.some((other) => other !== file && other.split === file.split));
+  return isJoined || files.some(({ path }) => path) ? undefined : members;
+}
+
+/**
+ * The settings file that counts among new files. A folder can have other YAML files further down.
+ *
+ * @param {{name: string, path?: string}[]} files
+ */
+export function newestSettingsFile(files) {
+  return files.filter((file) => isSettingsFile(file.name) && pathOf(file).split("/").at(-1) === file.name).at(-1)?.name;
+}

@@ -6,7 +6,9 @@ import { headingOf, splitWord } from "../report/problem-text.js";
 import { briefLine } from "../report/problem-view.js";
 import { reportBody, showVerdict } from "../report/report-view.js";
 import { busyButton } from "../ui/row-action.js";
+import { shownPath } from "./file-names.js";
 import { describeChanges, hasChanges, openProjectDialog, resultURL } from "./outcomes.js";
+import { showCheckVerdict } from "./verdict.js";
 
 /**
  * @typedef {import("../report/checks.js").Problem} Problem
@@ -50,22 +52,16 @@ export class FileReport {
   /** @param {HTMLElement} heading */
   showVerdict(heading) {
     if (this.#remaining) showVerdict(heading, { ...this.#report, problems: this.#remaining }, "cleaned");
-    else showVerdict(heading, this.#report);
+    else showCheckVerdict(heading, this.#report);
   }
 
   body() {
-    const { api, path, follow } = this.#context;
-    const { accepted, project, outcome } = this.#check;
-    const decisions = project === null && {
-      accept: (/** @type {object} */ draft) => api.post(`${path}/accepted-problems`, draft).then(follow),
-      reopen: (/** @type {number} */ id) => api.delete(`${path}/accepted-problems/${id}`).then(follow),
-    };
+    const { outcome } = this.#check;
     const body = reportBody(this.#report, this.#findings, {
-      accepted,
-      ...decisions,
+      ...decisionsOf(this.#context, this.#check, this.#report),
       remark: hasChanges(outcome.cleaned) ? t("check.cleaned.copy") : undefined,
       repaired: this.#repaired(),
-      locate: ({ file, row }) => (file ? t("check.file-row", { file, row: row + 1 }) : t("check.row", { row: row + 1 })),
+      locate: locateRow,
       actions: (problem, check, rows) => ({
         main: this.#action(problem, check, rows),
         status: this.#leftover(problem),
@@ -151,6 +147,31 @@ export class FileReport {
     ];
     return { lines, solved, added: added.length };
   }
+}
+
+/**
+ * What has been accepted, and how to change that. Nothing is accepted under a reading that may be wrong.
+ *
+ * @param {Context} context
+ * @param {any} check
+ * @param {import("../report/checks.js").Report} report
+ * @returns {import("../report/acceptance.js").Decisions}
+ */
+export function decisionsOf({ api, path, follow }, check, { doubts, subset, checks }) {
+  const reasons = new Set(checks.flatMap(({ findings = [] }) => findings.map(({ reason }) => reason)));
+  // The other decisions are about other subsets.
+  const accepted = check.accepted.filter((/** @type {any} */ { reason }) => !subset || reasons.has(reason));
+  if (check.project !== null) return { accepted };
+  return {
+    accepted,
+    accept: doubts ? undefined : (draft) => api.post(`${path}/accepted-problems`, draft).then(follow),
+    reopen: (id) => api.delete(`${path}/accepted-problems/${id}`).then(follow),
+  };
+}
+
+/** @param {import("../report/checks.js").Example} example */
+export function locateRow({ file, row }) {
+  return file ? t("check.file-row", { file: shownPath(file), row: row + 1 }) : t("check.row", { row: row + 1 });
 }
 
 /** @type {(a: Problem, b: Problem) => number} */

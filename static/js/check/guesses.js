@@ -2,7 +2,7 @@
 
 import { element } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
+import { hasMessage, t } from "../i18n/messages.js";
 import { splitName } from "../report/checks.js";
 import { headed, rowCountSentence } from "../report/reading.js";
 import { select } from "../ui/field.js";
@@ -10,57 +10,88 @@ import { busyButton } from "../ui/row-action.js";
 import { said } from "../ui/said.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
-import { SPLITS, guessSplit, isTable } from "./file-names.js";
+import { exampleLine } from "./doubts.js";
+import { SPLITS, guessSplit, isTable, pathOf, shownPath } from "./file-names.js";
+import { USES, hasRoles, usesOfColumns, withUses, withoutRoles } from "./roles.js";
 
 /**
  * @typedef {import("../report/checks.js").Report} Report
+ * @typedef {import("../report/reading.js").Source} Source
  * @typedef {{name: string, use: string, control: HTMLSelectElement}} Guess `use` is what the last run assumed
  */
 
-/** The uses that can be taken from a column. A group can only be given to another one. */
-const OPTIONAL_ROLES = ["text", "label", "id"];
-const ROLES = [...OPTIONAL_ROLES, "group"];
 /** The arrow keys pass through a select's options, and each raises a change. */
 const CHANGE_DELAY_MS = 600;
+/** The use of a file that Quorum has placed, but not in one of `SPLITS`. */
+const PROPOSED = "proposed";
 
 /**
  * @param {any} check
  * @param {Report | null} report
- * @param {Record<string, string[]>} firstValues by column
+ * @param {import("../report/checks.js").Findings} findings
  * @param {(settings: object) => Promise<void>} run
  */
-export function guessesSection(check, report, firstValues, run) {
-  /** @type {string[]} */
-  const names = check.files.map((/** @type {File} */ { name }) => name).filter(isTable);
-  const settings = check.settings ?? { files: names.map((name) => ({ name, split: guessSplit(name) ?? "train" })) };
-  const files = names.map((name) => fileGuess(name, settings));
-  const columns = report ? columnGuesses(report, settings) : [];
+export function guessesSection(check, report, findings, run) {
+  const settings = check.settings ?? {};
+  const tables = check.files.filter((/** @type {File} */ { name }) => isTable(name));
+  /** @type {Guess[]} */
+  const files = hasSplitControls(settings, tables, report) ? tables.map((/** @type {any} */ file) => fileGuess(file, settings, report)) : [];
+  const uses = report ? usesOfColumns(report) : new Map();
+  const columns = [...uses].map(([name, use]) =>
+    guess(name, use, [...new Set([...USES, use, "unused"])].map((each) => [each, t(`check.role.${each}`)])));
   const isFixed = check.project !== null;
   for (const { control } of [...files, ...columns]) control.disabled = isFixed;
-  const hasChoices = ROLES.some((role) => settings[role]) || settings.ignore?.length > 0;
-  const reset = () => run({ ...settings, ...Object.fromEntries([...ROLES, "ignore"].map((role) => [role, undefined])) });
+  const isRead = (/** @type {string} */ name) =>
+    report?.reading?.read.some(({ path }) => shownPath(path) === name || (path.endsWith("/") && name.startsWith(shownPath(path))));
+  // Without a report, or in one subset, nothing says which of them are data.
+  const unread = settings.files || (report && !report.subset) ? check.unread.filter((/** @type {string} */ name) => !isRead(name)) : [];
   const notes = [
-    settings.settings_file && t("check.settings-hint", { name: settings.settings_file }),
-    check.unread.length > 0 && t("check.unread", { names: formatList(check.unread) }),
+    settings.settings_file && !settings.description && t("check.settings-hint", { name: settings.settings_file }),
+    unread.length > 0 && t("check.unread", { names: formatList(unread) }),
     ...Object.entries(report?.reading?.rewritten ?? {}).map(([column, cells]) => t("reading.rewritten", { column, cells })),
   ];
   const section = headed(
     t("reading.title"),
     [report && rowCountSentence(report), " ", !isFixed && t("reading.hint")],
-    element("div", { class: "reading-tables dense" }, fileTable(files, report), report && columnTable(columns, firstValues)),
+    element(
+      "div",
+      { class: "reading-tables dense" },
+      files.length > 0 ? fileTable(files, tables, report) : sourceTable(check, report),
+      report && columnTable(columns, findings.first_values ?? {}),
+    ),
+    report && !report.doubts && exampleLine(findings.example ?? []),
     notes.filter(Boolean).map((note) => element("p", { class: "caption" }, note)),
     !report && !isFixed && busyButton("button small", t("check.again"), () => run(settings)),
-    hasChoices && !isFixed && busyButton("button small quiet", t("reading.reset"), reset),
+    hasRoles(settings) && !isFixed && busyButton("button small quiet", t("reading.reset"), () => run(withoutRoles(settings))),
   );
   let timer = 0;
   section.addEventListener("change", () => {
     clearTimeout(timer);
-    const chosen = files.map(({ name, control }) => ({ name, split: control.value })).filter(({ split }) => split !== "");
-    if (chosen.length === 0) return showToast(t("check.no-file-chosen"));
-    const start = () => run({ ...withColumns(settings, columns), files: chosen }).catch((error) => showToast(error.message));
-    timer = setTimeout(start, CHANGE_DELAY_MS);
+    const isChanged = (/** @type {Guess} */ { use, control }) => control.value !== use;
+    const next = withUses(settings, uses, new Map(columns.filter(isChanged).map(({ name, control }) => [name, control.value])));
+    if (files.some(isChanged)) {
+      next.files = files.filter(({ control }) => control.value !== "").map(({ name, control: { value } }) =>
+        ({ name, split: value === PROPOSED ? guessSplit(name) ?? "train" : value }));
+      if (next.files.length === 0) return showToast(t("check.no-file-chosen"));
+    }
+    timer = setTimeout(() => run(next).catch((error) => showToast(error.message)), CHANGE_DELAY_MS);
   });
   return section;
+}
+
+/**
+ * Whether a split for each table can say as much as the reading. Choosing one must not join or drop other files unseen.
+ *
+ * @type {(settings: any, tables: any[], report: Report | null) => boolean}
+ */
+function hasSplitControls(settings, tables, report) {
+  if (settings.files) return true;
+  if (settings.description || settings.settings_file || settings.subset) return false;
+  const paths = new Set(tables.map(pathOf));
+  const sources = report?.reading?.read ?? [];
+  const hasJoins = report?.reading?.left_out?.some(({ reason }) => reason === "joined");
+  const isPlain = report && !report.doubts && !report.subsets && sources.every(({ splits }) => guessSplit(splits[0]));
+  return !hasJoins && sources.every(({ path }) => paths.has(shownPath(path))) && Boolean(isPlain || tables.length <= SPLITS.length);
 }
 
 /** @type {(name: string, use: string, options: string[][]) => Guess} */
@@ -71,57 +102,61 @@ function guess(name, use, options) {
   return { name, use, control };
 }
 
-/** @type {(name: string, settings: any) => Guess} */
-function fileGuess(name, { files }) {
-  const use = files.find((/** @type {File} */ file) => file.name === name)?.split ?? "";
-  return guess(name, use, [...SPLITS.map((split) => [split, splitName(split)]), ["", t("reading.left-out")]]);
+/** @type {(file: any, settings: any, report: Report | null) => Guess} */
+function fileGuess(file, { files }, report) {
+  const options = [...SPLITS.map((split) => [split, splitName(split)]), ["", t("reading.left-out")]];
+  if (files) return guess(file.name, files.find((/** @type {File} */ { name }) => name === file.name)?.split ?? "", options);
+  const source = sourceOf(file, report);
+  const use = source ? (!source.subset && guessSplit(source.splits[0])) || PROPOSED : report ? "" : PROPOSED;
+  const proposed = [PROPOSED, source ? placeOf(source) : t("reading.proposed")];
+  return guess(file.name, use, use === PROPOSED ? [proposed, ...options] : options);
 }
 
-/** @type {(report: Report, settings: any) => Guess[]} */
-function columnGuesses(report, { ignore = [] }) {
-  const { columns, examples } = report.settings;
-  return [...new Set(report.inputs.flatMap((input) => input.columns))].map((name) => {
-    const use = report.reading?.roles.find(({ column }) => column === name)?.role
-      ?? OPTIONAL_ROLES.find((role) => columns[role]?.column === name)
-      ?? ["input", "target"].find((part) => examples?.[part].includes(name))
-      ?? "unused";
-    const mayBeInput = OPTIONAL_ROLES.includes(use) || ignore.includes(name);
-    const uses = new Set([...ROLES, ...(mayBeInput ? ["input"] : []), use, "unused"]);
-    return guess(name, use, [...uses].map((each) => [each, t(`check.role.${each}`)]));
-  });
+/** @type {(file: any, report: Report | null) => Source | undefined} */
+function sourceOf(file, report) {
+  return report?.reading?.read.find(({ path }) => path === file.name || shownPath(path) === pathOf(file));
 }
 
-/** @type {(settings: any, columns: Guess[]) => object} the settings with the uses that the user has changed */
-function withColumns(settings, columns) {
-  const changed = columns.filter(({ use, control }) => control.value !== use);
-  const [result, ignored] = [{ ...settings }, new Set(settings.ignore)];
-  for (const { name, use } of changed) {
-    ignored.delete(name);
-    if (OPTIONAL_ROLES.includes(use)) result[use] = "none";
-    else if (result.group === name) delete result.group;
-  }
-  for (const { name, control } of changed) {
-    if (ROLES.includes(control.value)) result[control.value] = name;
-    if (control.value === "unused") ignored.add(name);
-  }
-  return { ...result, ignore: [...ignored] };
+/** @param {Source} source */
+function placeOf({ subset, splits }) {
+  const names = splits.filter((split) => !subset || split !== "data").map(splitName);
+  return [...(subset ? [t("check.subsets.one", { name: subset })] : []), ...names].join(" · ");
 }
 
-/** @type {(files: Guess[], report: Report | null) => HTMLElement} */
-function fileTable(files, report) {
+/** @type {(name: string, source: Source | undefined, ...more: (string | false)[]) => (string | Node)[]} */
+function fileCell(name, source, ...more) {
+  const skipped = (source?.skipped ?? []).filter(({ reason }) => reason !== "header" && reason !== "blank");
+  const remarks = [...skipped.map(describeSkipped), ...more].filter(Boolean);
+  const parts = name.split("/").flatMap((part, index) => (index > 0 ? ["/", element("wbr"), part] : [part]));
+  return [element("bdi", {}, parts), ...remarks.map((remark) => element("div", { class: "caption" }, remark))];
+}
+
+/** @type {(rows: (string | Node | (string | Node)[])[][]) => HTMLElement} */
+const filesFrame = (rows) => table(t("reading.file"), [t("reading.file"), t("reading.used-as"), t("reading.rows")], rows, [2]);
+
+/** @type {(files: Guess[], tables: any[], report: Report | null) => HTMLElement} */
+function fileTable(files, tables, report) {
   // A single file is divided by its own column of splits.
   const sizes = report?.inputs.map(({ split, rows }) => `${splitName(split)} ${formatCount(rows)}`) ?? [];
-  const rows = files.map(({ name, control }) => {
-    const read = report?.reading?.read.find(({ path }) => path === name);
-    const remarks = (read?.skipped ?? []).filter(({ reason }) => reason !== "header" && reason !== "blank").map(describeSkipped);
-    if (files.length > 1 && !guessSplit(name)) remarks.push(t("reading.unnamed"));
+  return filesFrame(files.map(({ name, control }, index) => {
+    const source = sourceOf(tables[index], report);
     return [
-      [element("bdi", {}, name), ...remarks.map((remark) => element("div", { class: "caption" }, remark))],
+      fileCell(pathOf(tables[index]), source, files.length > 1 && !guessSplit(name) && t("reading.unnamed")),
       files.length > 1 ? control : sizes.length > 1 ? sizes.join(" · ") : t("reading.whole"),
-      read ? formatCount(read.rows) : "",
+      source ? formatCount(source.rows) : "",
     ];
-  });
-  return table(t("reading.file"), [t("reading.file"), t("reading.used-as"), t("reading.rows")], rows, [2]);
+  }));
+}
+
+/** @type {(check: any, report: Report | null) => HTMLElement} the files of a folder, which only its description can move */
+function sourceTable({ files, unread }, report) {
+  if (!report?.reading) return filesFrame([...files.map(pathOf), ...unread].sort().map((path) => [fileCell(path, undefined), "", ""]));
+  const { read, left_out: others = [] } = report.reading;
+  return filesFrame([
+    ...read.map((source) => [fileCell(shownPath(source.path), source), placeOf(source), formatCount(source.rows)]),
+    ...others.filter(({ reason }) => reason !== "not_data").map(({ path, reason }) =>
+      [fileCell(shownPath(path), undefined), t(hasMessage(`reading.use.${reason}`) ? `reading.use.${reason}` : "reading.left-out"), ""]),
+  ]);
 }
 
 /** @param {import("../report/reading.js").Skipped} skipped */

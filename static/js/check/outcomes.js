@@ -8,6 +8,7 @@ import { progressOf } from "../report/report-view.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { busyButton } from "../ui/row-action.js";
+import { tar } from "../ui/tar.js";
 import { guessSplit } from "./file-names.js";
 
 /**
@@ -20,6 +21,7 @@ import { guessSplit } from "./file-names.js";
 /** The lists of what cleaning did, with the message for each. */
 const LOGS = new Map([["changes.csv", "check.cleaned.log"], ["changed-labels.csv", "check.cleaned.label-log"]]);
 const CHANGES = ["dropped", "moved", "relabeled"];
+const ARCHIVE_NAME = "clean.tar";
 const DOWNLOAD_GAP_MS = 500;
 
 /**
@@ -37,6 +39,10 @@ export function cleanedSection(context, { outcome, corrected, project }) {
   }
   /** @type {string[]} */
   const files = cleaned.files;
+  if (hasSubsets(cleaned)) {
+    const save = button(t("check.download", { name: ARCHIVE_NAME }), false, () => saveCleanedFiles(context, cleaned));
+    return section(title, note(describeChanges(cleaned)), flexRow(save), element("p", { class: "hint" }, t("check.cleaned.subsets")));
+  }
   const [isChanged, isOutdated] = [hasChanges(cleaned), project !== null && !isCorrected];
   const splits = splitFiles(cleaned);
   const step = isCorrected ? "corrected-cleaned" : "cleaned";
@@ -64,8 +70,25 @@ export function describeChanges(cleaned) {
   return sentences.join(" ") || t("check.cleaned.unchanged");
 }
 
-/** @type {(context: Context, cleaned: any) => void} */
-export function saveCleanedFiles(context, cleaned) {
+/** @param {{files: string[]}} cleaned */
+function hasSubsets({ files }) {
+  return files.includes("clean/README.md");
+}
+
+/** @type {(context: Context, files: string[]) => Promise<void>} a browser cannot download a folder */
+async function saveArchive(context, files) {
+  const members = [];
+  for (const path of files) {
+    const response = await fetch(resultURL(context, path));
+    if (!response.ok) throw new Error(t("check.cleaned.not-saved"));
+    members.push({ path, file: new File([await response.blob()], baseName(path)) });
+  }
+  saveFile(URL.createObjectURL(tar(ARCHIVE_NAME, members)), ARCHIVE_NAME);
+}
+
+/** @type {(context: Context, cleaned: any) => Promise<void>} */
+export async function saveCleanedFiles(context, cleaned) {
+  if (hasSubsets(cleaned)) return await saveArchive(context, cleaned.files);
   // A browser drops a download that has not begun when the next one is requested.
   for (const [index, file] of splitFiles(cleaned).entries()) {
     setTimeout(() => saveFile(resultURL(context, file), savedName(file, "cleaned")), index * DOWNLOAD_GAP_MS);

@@ -12,10 +12,12 @@ import { hasMessage, t } from "../i18n/messages.js";
  *   not_searched?: {cause: string, rows: number | null, of_rows: number | null}[]}} Check
  * @typedef {{split: string, rows: number, columns: string[]}} Input
  * @typedef {{verdict: Verdict, inputs: Input[], settings: any, checks: Check[], settings_file?: string,
- *   reading?: import("./reading.js").Reading, problems?: Problem[]}} Report
+ *   reading?: import("./reading.js").Reading, problems?: Problem[], doubts?: import("./reading.js").Doubt[],
+ *   subset?: string, subsets?: Record<string, Report>, together?: Report[], unreadable?: {subset: string, message: string}[],
+ *   across?: {summary: string, equal_inputs: {rows: number}[]}}} Report
  * @typedef {{id: string, severity: "fail" | "warn" | "minor", checks: string[], splits: string[], rows: number | null,
  *   of_rows: number | null, accept: string[], statement?: string, details?: string[],
- *   advice?: string | null, repair?: string, quotes?: Example[], columns?: string[]}} Problem
+ *   advice?: string | null, repair?: string, quotes?: Example[], columns?: string[], subsets?: string[]}} Problem
  *
  * @typedef {object} Example
  * @property {string} split
@@ -33,7 +35,7 @@ import { hasMessage, t } from "../i18n/messages.js";
  * @typedef {{rows: number, splits: Counts, kinds: Counts, columns: Counts, examples: Example[][], tasks?: Tasks,
  *   surplus?: number}} Rows
  * @typedef {{checks: Record<string, Rows | undefined>, copies?: {problem: string, splits: string[], rows: Rows}[],
- *   first_values?: Record<string, string[]>}} Findings
+ *   first_values?: Record<string, string[]>, example?: import("./reading.js").Cell[], repeats_questions?: boolean}} Findings
  */
 
 /** With fewer examples in all, the checks can find little, so that their silence is no verdict. */

@@ -9,8 +9,12 @@ import { splitName } from "./checks.js";
 /**
  * @typedef {import("./checks.js").Report} Report
  * @typedef {{reason: string, unit: "line" | "row", count: number, numbers: number[]}} Skipped
+ * @typedef {{path: string, splits: string[], rows: number, skipped: Skipped[], subset?: string}} Source
+ * @typedef {{topic: string, question: string, files: string[], columns: string[]}} Doubt
+ * @typedef {{role: string, column: string, text: string}} Cell one of an assembled example
  * @typedef {object} Reading
- * @property {{path: string, splits: string[], rows: number, skipped: Skipped[]}[]} read
+ * @property {Source[]} read
+ * @property {{path: string, reason: string}[]} [left_out]
  * @property {Record<string, number>} rewritten
  * @property {{role: string, column: string, chosen: string}[]} roles
  */
@@ -19,6 +23,16 @@ import { splitName } from "./checks.js";
 export function headed(title, remark, ...content) {
   const head = element("div", { class: "report-head" }, element("h2", {}, title), element("p", {}, remark));
   return element("section", { "aria-label": title }, head, content);
+}
+
+/**
+ * The problems without the one that only repeats the questions of a doubtful reading.
+ *
+ * @param {import("./checks.js").Problem[]} problems
+ * @param {import("./checks.js").Findings} findings
+ */
+export function withoutQuestions(problems, findings) {
+  return problems.filter(({ id }) => id !== "reading.choices" || !findings.repeats_questions);
 }
 
 /** @param {Report} report */

@@ -12,7 +12,7 @@ import {
 } from "./checks.js";
 import { headingOf } from "./problem-text.js";
 import { problemView } from "./problem-view.js";
-import { headed } from "./reading.js";
+import { headed, withoutQuestions } from "./reading.js";
 
 /**
  * @typedef {import("./checks.js").Report} Report
@@ -91,7 +91,7 @@ export function reportBody(report, findings, subject) {
   const view = (/** @type {Problem} */ problem) => problemView(problem, report, findings, subject);
   const { lines, solved, added } = subject.repaired ?? { lines: [], solved: [], added: 0 };
   const listed = problemsOf(report);
-  const open = listed.filter((problem) => !solved.includes(problem));
+  const open = withoutQuestions(listed, findings).filter((problem) => !solved.includes(problem));
   const passed = report.checks.filter((check) =>
     check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
   const withRows = passed.filter(({ id }) => findings.checks[id]);
@@ -101,7 +101,7 @@ export function reportBody(report, findings, subject) {
   const problems = open.filter(({ severity }) => severity !== "minor");
   const notes = [...open.filter(({ severity }) => severity === "minor"), ...doubts.map(noteOf)];
   const count = problems.length + added;
-  const title = count === 0 ? t("problem.none-left") : t(subject.repaired ? "problem.left" : "problem.count", { count });
+  const title = subject.repaired && count > 0 ? t("problem.left", { count }) : problemsTitle(report, count);
   const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
   const silent = passed.filter((check) => !withRows.includes(check));
   const folds = [
@@ -113,10 +113,16 @@ export function reportBody(report, findings, subject) {
     skippedChecks(report),
   ];
   return [
-    count + lines.length > 0 && headed(title, [subject.remark, " ", tip], lines, problems.map(view)),
+    (count + lines.length > 0 || report.doubts) && headed(title, [subject.remark, " ", tip], lines, problems.map(view)),
     notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
     element("div", { class: "folds" }, folds),
   ].filter(Boolean);
+}
+
+/** @type {(report: Report, count: number) => string} what a doubtful reading has found holds only if the reading does */
+export function problemsTitle({ doubts }, count) {
+  if (doubts) return count === 0 ? t("problem.if-right.none") : t("problem.if-right", { total: count });
+  return count === 0 ? t("problem.none-left") : t("problem.count", { count });
 }
 
 /** @type {(check: Check, rows?: Rows) => Problem} the rows that a passed check has flagged */

@@ -1,0 +1,117 @@
+// The report of several subsets: a line for each, and their problems, each listed once.
+
+import { element, flexRow, folded } from "../dom.js";
+import { formatCount, formatList } from "../i18n/format.js";
+import { language } from "../i18n/language.js";
+import { t } from "../i18n/messages.js";
+import { acceptButton, acceptedList } from "../report/acceptance.js";
+import { describeCheck, problemName, splitName } from "../report/checks.js";
+import { quotedRows } from "../report/examples.js";
+import { explanationOf, headingOf } from "../report/problem-text.js";
+import { headed, withoutQuestions } from "../report/reading.js";
+import { fitnessOf, problemsTitle } from "../report/report-view.js";
+import { busyButton } from "../ui/row-action.js";
+import { verdict } from "../ui/status.js";
+import { table } from "../ui/table.js";
+import { decisionsOf, locateRow } from "./file-report.js";
+import { resultURL } from "./outcomes.js";
+
+/**
+ * @typedef {import("../report/checks.js").Report} Report
+ * @typedef {import("../report/checks.js").Problem} Problem
+ * @typedef {import("./file-report.js").Context} Context
+ */
+
+const MAX_BUTTONS = 6;
+/** @type {Record<string, "pass" | "warn" | "fail" | "skipped">} */
+const LOOKS = { fail: "fail", warn: "warn", pass: "pass", unchecked: "skipped", small: "skipped" };
+
+/**
+ * Checks one subset in full, or else all of them. What was cleaned for one does not apply to the others.
+ *
+ * @type {(context: Context, check: any, subset?: string) => Promise<void>}
+ */
+export const openSubset = ({ run }, { settings }, subset) =>
+  run({ ...settings, subset, check_cleaned: undefined, drop: undefined, divide: undefined });
+
+/** @type {(context: Context, check: any, report: Report, findings: import("../report/checks.js").Findings) => unknown[]} */
+export function collectionBody(context, check, report, findings) {
+  const problems = withoutQuestions(report.problems ?? [], findings);
+  const [listed, notes] = [false, true].map((isMinor) => problems.filter(({ severity }) => (severity === "minor") === isMinor));
+  const decisions = decisionsOf(context, check, report);
+  /** @type {(name: string, look: string) => HTMLElement} */
+  const open = (name, look) => busyButton(`button small ${look}`, element("bdi", {}, name), () => openSubset(context, check, name), {
+    "aria-label": t("check.subsets.open", { name }),
+  });
+  const view = (/** @type {Problem} */ problem) => {
+    const article = groupView(problem, report, (name) => open(name, ""));
+    // The API names a problem by its id and its splits.
+    const isUnique = problems.filter(({ id }) => id === problem.id).length === 1;
+    const { accept } = decisions;
+    if (accept && isUnique && problem.severity !== "minor" && problem.accept.length > 0) {
+      article.lastElementChild?.append(acceptButton(article, (reason) => accept({ problem: problem.id, reason })));
+    }
+    return article;
+  };
+  const checks = [report, ...Object.values(report.subsets ?? {})].flatMap((each) => each.checks);
+  return [
+    headed(t("check.subsets"), t("check.subsets.hint"), subsetTable(report, listed, (name) => open(name, "quiet")), across(report)),
+    (listed.length > 0 || report.doubts) && headed(problemsTitle(report, listed.length), null, listed.map(view)),
+    notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
+    element("div", { class: "folds" }, acceptedList({ ...report, checks }, decisions)),
+    element("p", {}, element("a", { href: resultURL(context, "report.json"), download: true }, t("report.save-json"))),
+  ];
+}
+
+/** @type {(report: Report, problems: Problem[], open: (name: string) => Node) => HTMLElement} */
+function subsetTable({ subsets = {}, unreadable = [] }, problems, open) {
+  const measured = Object.entries(subsets).map(([name, own]) => {
+    const found = problems.filter((problem) => problem.subsets?.includes(name));
+    const fitness = found[0]?.severity ?? fitnessOf({ ...own, problems: [] });
+    const sizes = own.inputs.map(({ split, rows }) => (split === "data" ? "" : `${splitName(split)} `) + formatCount(rows));
+    const names = [...new Set(found.map(({ id }) => problemName(id)))];
+    return { name, cells: [open(name), sizes.join(" · "), verdict(LOOKS[fitness], t(`check.subsets.mark.${fitness}`)), names.join(" · ")] };
+  });
+  const failed = unreadable.map(({ subset: name, message }) => ({
+    name,
+    cells: [open(name), "", verdict("fail", t("check.subsets.mark.unreadable")), element("span", { lang: "en", dir: "ltr" }, message)],
+  }));
+  const rows = [...measured, ...failed].sort((a, b) => a.name.localeCompare(b.name, language, { numeric: true }));
+  const headers = [t("check.subsets.name"), t("reading.rows"), t("check.subsets.verdict"), t("check.subsets.problems")];
+  return element("div", { class: "subsets dense" }, table(t("check.subsets"), headers, rows.map(({ cells }) => cells)));
+}
+
+/** @param {Report} report */
+function across({ across: found }) {
+  const total = found?.equal_inputs.reduce((sum, { rows }) => sum + rows, 0) ?? 0;
+  const text = language === "en" ? found?.summary : total > 0 && t("check.subsets.shared", { total });
+  return text ? element("p", { class: "caption" }, text) : null;
+}
+
+/** @type {(problem: Problem, report: Report, open: (name: string) => Node) => HTMLElement} quotes the subset that is harmed most */
+function groupView(problem, report, open) {
+  const { id, severity, subsets: names = [] } = problem;
+  const name = problemName(id);
+  const worst = report.subsets?.[names[0]];
+  const own = worst?.problems?.find((each) => each.id === id && each.severity === severity);
+  const total = Object.keys(report.subsets ?? {}).length;
+  const heading = worst ? t("check.subsets.problem", { name, part: names.length, total }) : t("check.subsets.problem-of-all", { name });
+  const rest = names.slice(MAX_BUTTONS);
+  const details = [
+    element("p", {}, worst && [element("b", {}, element("bdi", {}, names[0])), ": "], headingOf(own ?? problem, worst ?? report)),
+    element("p", { class: "muted" }, explanationOf(own ?? problem)),
+    quotedRows(problem.quotes ?? [], { locate: locateRow }),
+    element("p", { class: "muted" }, describeCheck(problem.checks[0], "advice")),
+    names.length > 0 && flexRow(t("check.subsets.in-full"), names.slice(0, MAX_BUTTONS).map(open)),
+    rest.length > 0 && element("p", { class: "caption" }, t("check.subsets.also", { names: formatList(rest) })),
+  ];
+  const article = element("article", { class: `finding grouped ${severity}`, "aria-label": name });
+  if (severity === "minor") {
+    article.append(element("div", {}, folded(heading, details)));
+  } else {
+    const mark = element("p", { class: "finding-share" }, verdict(severity, t(`report.mark.${severity}`)));
+    article.append(mark, element("div", {}, element("h3", {}, heading), details));
+  }
+  article.append(element("div", { class: "finding-actions" }));
+  return article;
+}
