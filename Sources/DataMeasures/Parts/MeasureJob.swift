@@ -117,7 +117,9 @@ package struct MeasureJob: Codable {
         } _: {
             data.settings.takesSnapshot ? try DataSnapshot(data) : nil
         }
-        let (reading, example) = (try ReadingReport(data), try AssembledExample(data))
+        let reading = try ReadingReport(data)
+        // The example shares a pass with the checks. It is worth one of its own only if the reading may be doubtful.
+        let example = data.outline.account.proposal == nil ? try? AssembledExample(data) : try AssembledExample(data)
         return {
             var report = Report(
                 of: data, Measures.results(of: outcomes), reading: reading, snapshot: snapshot, seconds: $0)
