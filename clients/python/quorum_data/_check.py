@@ -25,6 +25,7 @@ class CheckResult(Generic[FrameT]):
     Attributes:
         id: The name of the check, such as `duplicates.exact`.
         verdict: `pass`, `warn`, `fail` or `skipped`.
+        subset: In the report of a collection, the subset whose result this is: the first with the worst verdict.
         summary: What was found, or why the check was skipped.
         advice: What to do about it, if anything.
         cause: The check whose warning or failure this one only repeats, if any.
@@ -43,10 +44,12 @@ class CheckResult(Generic[FrameT]):
     """
 
     def __init__(
-        self, result: Mapping[str, Any], rows_csv: str | None, inputs: Inputs | None, splits: Sequence[str]
+        self, result: Mapping[str, Any], rows_csv: str | None, inputs: Inputs | str, splits: Sequence[str]
     ) -> None:
+        """If the rows cannot be listed, `inputs` is the reason."""
         self.id: str = result["id"]
         self.verdict: Verdict = result["verdict"]
+        self.subset: str | None = result.get("subset")
         self.summary: str = result["summary"]
         self.advice: str | None = result["advice"]
         self.cause: str | None = result.get("cause")
@@ -130,18 +133,15 @@ class CheckResult(Generic[FrameT]):
         return self.verdict != "fail"
 
     def __repr__(self) -> str:
-        return f"<{self.id}: {self.verdict}, {self.summary}>"
+        return f"<{self.id}: {self.verdict}{f' in {self.subset}' if self.subset else ''}, {self.summary}>"
 
     def _repr_html_(self) -> str:
         return _html.container(_html.check_table([self]))
 
     @property
     def _inputs(self) -> Inputs:
-        if self._local_inputs is None:
-            raise TypeError(
-                f"{self.id}: a report from Spark has no complete list of rows; see .examples, "
-                "or remove duplicates and leakage with quorum_data.spark.clean()"
-            )
+        if isinstance(self._local_inputs, str):
+            raise TypeError(f"{self.id}: {self._local_inputs}")
         return self._local_inputs
 
     @cached_property

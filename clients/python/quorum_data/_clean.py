@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any, Generic, Literal, cast
 
 from ._arrays import gather, is_values, keeps_its_type, type_of_split
-from ._command import Command, expand
+from ._command import Command, expand, listed
 from ._errors import AmbiguousIndexWarning, QuorumWarning
 from ._frames.base import Adapter, ColumnValues
 from ._inputs import Inputs, add_references, select
@@ -28,6 +28,7 @@ class CleanResult(Generic[FrameT]):
 
     Attributes:
         splits: The splits by name, in the order in which they unpack. For datasets, this is a `DatasetDict`.
+        subsets: For a collection, the result of each subset by its name. The collection itself has no splits.
 
     Example:
         >>> cleaned = quorum_data.clean(train, test)
@@ -37,8 +38,15 @@ class CleanResult(Generic[FrameT]):
         ['f']
     """
 
-    def __init__(self, splits: dict[str, FrameT], plan: ColumnValues, inputs: Inputs) -> None:
+    def __init__(
+        self,
+        splits: dict[str, FrameT],
+        plan: ColumnValues,
+        inputs: Inputs,
+        subsets: dict[str, CleanResult[FrameT]] | None = None,
+    ) -> None:
         self.splits = splits
+        self.subsets = subsets or {}
         self._sizes = Counter(plan["to"])
         self._changes = select(plan, [line for line, reason in enumerate(plan["reason"]) if reason])
         self._inputs = inputs
@@ -46,6 +54,8 @@ class CleanResult(Generic[FrameT]):
     @property
     def changes(self) -> FrameT:
         """The rows that were dropped or moved, with the `reason`. `to` is the new split, or null for a dropped row.
+
+        For a collection, they also have their `subset`.
 
         Example:
             >>> quorum_data.clean(train, test).changes[["split", "text", "reason"]]
@@ -56,25 +66,32 @@ class CleanResult(Generic[FrameT]):
         return cast(FrameT, self._inputs.rows(self._changes))
 
     def __getitem__(self, split: str) -> FrameT:
-        return self.splits[split]
+        return self._own_splits()[split]
 
     def __contains__(self, split: object) -> bool:
         return split in self.splits
 
     def __iter__(self) -> Iterator[FrameT]:
-        return iter(self.splits.values())
+        return iter(self._own_splits().values())
 
     def __len__(self) -> int:
-        return len(self.splits)
+        return len(self.subsets or self.splits)
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{split} {self._sizes[split]:,}" for split in self.splits)
         dropped = self._sizes[None]
+        if self.subsets:
+            sizes = f"{len(self.subsets):,} subsets with {self._sizes.total() - dropped:,} rows"
         return f"<CleanResult: {sizes}; {dropped:,} dropped, {len(self._changes['to']) - dropped:,} moved>"
+
+    def _own_splits(self) -> dict[str, FrameT]:
+        if self.subsets:
+            raise TypeError(f"the data has subsets; take the splits of one, as .subsets[{next(iter(self.subsets))!r}]")
+        return self.splits
 
 
 def clean(
-    train: Data[FrameT] | Sequence[StrPath],
+    train: Data[FrameT] | Sequence[StrPath] | None = None,
     test: Split[FrameT] | None = None,
     *,
     validation: Split[FrameT] | None = None,
@@ -103,6 +120,7 @@ def clean(
     audio: Column | None = None,
     exact_labels: bool = False,
     thresholds: Mapping[str, Mapping[str, float]] | StrPath | None = None,
+    subset: str | Sequence[str] | None = None,
     config: str | None = None,
     header: bool | None = None,
     separator: str | None = None,
@@ -119,7 +137,7 @@ def clean(
 
     Args:
         train: The training split or, if no other split is passed, the whole dataset. A table without splits is
-            divided 8:1:1 into train, validation and test.
+            divided 8:1:1 into train, validation and test. Leave it out if the settings name the data.
         drop: Checks, families such as `rules`, or names of rules, whose flagged rows are dropped too.
         keep: Splits that must not change, such as a benchmark's test set.
         divide: Whether to divide a table without splits. If not, the result has the one split `data`.
@@ -135,7 +153,8 @@ def clean(
     Returns:
         The splits, in the order train, validation, test, or in that of the mapping that was passed. Frames keep
         their type and index, and arrays, lists of texts and pairs `(X, y)` their type. For other input, the splits are
-        the paths of the files in `out`.
+        the paths of the files in `out`. A collection is written to a folder for each subset, and its result has
+        `subsets`. No subset is divided, and its held-out splits stay as they are.
 
     Raises:
         CommandError: The data cannot be cleaned, or a split would lose too many rows.
@@ -156,7 +175,7 @@ def clean(
     if embed is not None and not join_similar:
         raise TypeError("embed has no effect on cleaning without join_similar=True")
     is_whole = test is None and validation is None
-    inputs = Inputs(train) if is_whole else Inputs(None, train=train, validation=validation, test=test)
+    inputs = Inputs.of(settings, train, {}) if is_whole else Inputs(None, train=train, validation=validation, test=test)
     adapters = {source.adapter for source in inputs.sources.values()}
     returns_frames = len(adapters) == 1 and None not in adapters
     if out is None and not returns_frames:
@@ -166,14 +185,14 @@ def clean(
         roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
         inputs.add_to(command, **roles, group=group, time=time, audio=audio)
         add_settings(command, settings)
-        command.add_options(drop=[drop] if isinstance(drop, str) else list(drop))
+        command.add_options(drop=listed(drop))
         add_references(command, reference)
         add_embeddings(command, list(inputs.sources), embed, embed_endpoint, vectors)
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         plan_file = command.folder / "plan.csv"
         command.add_paths(thresholds=thresholds, write_clean=out, clean_plan=plan_file)
-        command.add_options(keep=[keep] if isinstance(keep, str) else list(keep), config=config, threads=threads)
+        command.add_options(keep=listed(keep), subset=listed(subset), config=config, threads=threads)
         command.add_options(checks="none", fail_on="none", json="-", max_loss=max_loss, clean_format=out_format)
         command.add_file_options(header, separator, encoding, sheet)
         command.limit_memory(memory)
@@ -182,6 +201,10 @@ def clean(
         report = command.run(progress, title="clean")
         plan = inputs.without_redundant_files(parse_table(command.read(plan_file)))
 
+    for doubt in report.get("doubts", []):
+        warnings.warn(f"check the reading: {doubt['question']}", QuorumWarning, stacklevel=2)
+    if out is not None and "subsets" in report:
+        return _collection(report["subsets"], plan, inputs, Path(expand(out)))
     names = list(inputs.sources) if inputs.has_named_splits else [part["split"] for part in report["inputs"]]
     names = output_splits(names, divide)
     warn_about_losses(Counter(zip(plan["split"], plan["to"], strict=True)))
@@ -190,8 +213,7 @@ def clean(
         message = "the data has no texts, so no row was dropped for the reference; pass it as test, with keep='test'"
         warnings.warn(message, QuorumWarning, stacklevel=2)
     if out is not None and not returns_frames:
-        files: dict[str, Any] = {file.stem: file for file in Path(expand(out)).iterdir()}
-        return CleanResult({name: files[name] for name in names}, plan, inputs)
+        return CleanResult(_written_files(Path(expand(out)), names), plan, inputs)
 
     passed = inputs.passed
     if all(map(keeps_its_type, passed.values())) and len(set(map(type_of_split, passed.values()))) == 1:
@@ -212,12 +234,31 @@ def clean(
     return CleanResult(inputs.adapter.split_mapping(frames), plan, inputs)
 
 
+def _written_files(folder: Path, splits: Iterable[str]) -> dict[str, Any]:
+    files = {file.stem: file for file in folder.iterdir()}
+    return {name: files[name] for name in splits}
+
+
+def _collection(reports: Mapping[str, Any], plan: ColumnValues, inputs: Inputs, out: Path) -> CleanResult[Any]:
+    lines: dict[str, list[int]] = {name: [] for name in reports}
+    for line, name in enumerate(plan["subset"]):
+        lines[name].append(line)
+    subsets: dict[str, CleanResult[Any]] = {}
+    for name, report in reports.items():
+        own = select(plan, lines[name])
+        del own["subset"]
+        files = _written_files(out / name, (each["split"] for each in report["inputs"]))
+        subsets[name] = CleanResult(files, own, inputs)
+        warn_about_losses(Counter(zip(own["split"], own["to"], strict=True)), subset=name)
+    return CleanResult({}, plan, inputs, subsets)
+
+
 def output_splits(names: list[str], divide: bool) -> list[str]:
     """Return the names of the cleaned splits, given those of the input."""
     return ["train", "validation", "test"] if len(names) == 1 and divide else names
 
 
-def warn_about_losses(routes: Counter[tuple[str, str | None]]) -> None:
+def warn_about_losses(routes: Counter[tuple[str, str | None]], subset: str | None = None) -> None:
     """`routes` counts the rows by their old split and their new one, which is None if they are dropped."""
     sizes: Counter[str] = Counter()
     for (split, _), rows in routes.items():
@@ -227,12 +268,12 @@ def warn_about_losses(routes: Counter[tuple[str, str | None]]) -> None:
         # Dividing a single table moves every row, which is no loss.
         moved = size - dropped - routes[split, split] if len(sizes) > 1 else 0
         if dropped + moved > size / 2:
-            advice = ", and pass keep= for a split that must not change" if len(sizes) > 1 else ""
+            advice = ", and pass keep= for a split that must not change" if len(sizes) > 1 and not subset else ""
             warnings.warn(
-                f"{split} loses {dropped + moved:,} of its {size:,} rows ({dropped:,} dropped, {moved:,} moved); "
-                f"review .changes{advice}",
+                f"{f'{subset}: ' if subset else ''}{split} loses {dropped + moved:,} of its {size:,} rows "
+                f"({dropped:,} dropped, {moved:,} moved); review .changes{advice}",
                 QuorumWarning,
-                stacklevel=3,
+                stacklevel=4 if subset else 3,
             )
 
 

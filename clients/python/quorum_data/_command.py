@@ -24,6 +24,7 @@ class Command:
         self._name = name
         self._options: list[str] = []
         self._operands: list[str] = []
+        self._output_before_error = ""
         self._temporary = None if temporary is None else expand(temporary)
         self._directory = tempfile.TemporaryDirectory(prefix="quorum-", dir=self._temporary)
         self.folder = Path(self._directory.name).resolve()
@@ -86,11 +87,21 @@ class Command:
         """Run the command and return the JSON that it prints."""
         return dict(json.loads(self._execute(progress, title, expects_output=True)))
 
+    def run_report(self, progress: bool | None = False) -> tuple[dict[str, Any], CommandError | None]:
+        """Run a command that prints a report. If some subsets are unreadable, return the error with it."""
+        try:
+            return dict(json.loads(self._execute(progress, None, expects_output=True, stacklevel=5))), None
+        except CommandError as error:
+            document = json.loads(self._output_before_error or "{}")
+            if not document.get("unreadable"):
+                raise
+            return document, error
+
     def run_silent(self) -> None:
         """Run a command that prints only errors."""
         self._execute(False, None, expects_output=False)
 
-    def _execute(self, progress: bool | None, title: str | None, expects_output: bool) -> str:
+    def _execute(self, progress: bool | None, title: str | None, expects_output: bool, stacklevel: int = 4) -> str:
         arguments = [*self._name.split(), *self._options, *(["--", *self._operands] if self._operands else [])]
         with progress_bar(title or self._name, progress) as update:
             result = _program.run(
@@ -101,12 +112,13 @@ class Command:
         # An error takes one line, which can follow a complete report.
         if line := re.search(r'^\{"error":.*', output, flags=re.MULTILINE):
             error = json.loads(line[0])["error"]
+            self._output_before_error = output[: line.start()].strip()
             raise CommandError(error["message"], error["code"])
         # 1 is a result, not an error: a failed gate, or a search without matches.
         if (result.returncode not in (0, 1) or not output) if expects_output else result.returncode != 0:
             raise _program.failure(result)
         for message in re.findall(r"^warning: (.*)", result.stderr, flags=re.MULTILINE):
-            warnings.warn(message, QuorumWarning, stacklevel=4)
+            warnings.warn(message, QuorumWarning, stacklevel=stacklevel)
         return output
 
     def _hide_paths(self, text: str) -> str:
@@ -120,6 +132,10 @@ class Command:
 def expand(path: StrPath) -> str:
     """Expand `~`, as a shell would have."""
     return os.path.expanduser(path)
+
+
+def listed(values: str | Iterable[str] | None) -> list[str]:
+    return [values] if isinstance(values, str) else list(values or [])
 
 
 def comma_separated(values: str | Iterable[str] | None) -> str | None:

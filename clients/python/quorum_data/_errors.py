@@ -1,6 +1,13 @@
 """Exceptions and warnings."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
 from quorum_client import QuorumError
+
+if TYPE_CHECKING:
+    from ._report import Report
 
 
 class CommandError(QuorumError):
@@ -8,6 +15,7 @@ class CommandError(QuorumError):
 
     Attributes:
         code: The kind of error, such as `unknown_column` or `usage`.
+        report: If `measure` could read only some subsets, their report. Otherwise None.
 
     Example:
         >>> try:
@@ -22,6 +30,7 @@ class CommandError(QuorumError):
     def __init__(self, message: str, code: str = "failed") -> None:
         super().__init__(message)
         self.code = code
+        self.report: Report[Any] | None = None
 
 
 class QuorumWarning(UserWarning):

@@ -34,8 +34,20 @@ def check_table(checks: Iterable[CheckResult[Any]]) -> str:
     return _table(_row(check.verdict, check.id, [check.summary], check.advice) for check in checks)
 
 
-def problem_table(problems: Iterable[Problem]) -> str:
-    return _table(_row(each.severity, each.id, [each.statement, *quoted_lines(each)], each.advice) for each in problems)
+def problem_table(problems: Iterable[Problem], has_advice: bool) -> str:
+    return _table(
+        _row(each.severity, each.id, [each.statement, *quoted_lines(each)], each.advice if has_advice else None)
+        for each in problems
+    )
+
+
+def subset_table(subsets: Iterable[tuple[str, str, str]]) -> str:
+    """Show the verdict, the name and the summary of each subset."""
+    return _table(_row(verdict, name, [summary], None) for verdict, name, summary in subsets)
+
+
+def preformatted(text: str) -> str:
+    return f'<pre style="white-space:pre-wrap">{escape(text)}</pre>'
 
 
 def _row(verdict: str, name: str, lines: list[str], advice: str | None) -> str:

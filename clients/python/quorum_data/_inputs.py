@@ -12,6 +12,7 @@ from ._errors import QuorumWarning
 from ._frames import Adapter, column_name, default_adapter
 from ._frames.base import ColumnValues
 from ._output import COLUMN_TYPES
+from ._proposal import Proposal
 from ._source import Source
 from ._types import Column, Columns
 
@@ -21,7 +22,7 @@ _ROLES_WITH_SEVERAL_COLUMNS = ("group", "protected", "worker", "input", "target"
 class Inputs:
     """One source per split, or a single source that the program divides into splits."""
 
-    _are_in_settings = False
+    are_in_settings = False
 
     def __init__(self, data: object, values: Mapping[str, object] | None = None, **splits: object) -> None:
         """`values` has `y`, `group` and `time`. Those that hold a value for each row become columns."""
@@ -48,11 +49,20 @@ class Inputs:
         self._check_class_numbers()
 
     @classmethod
-    def of_settings(cls) -> "Inputs":
-        """Stand for the files that a settings file names."""
+    def of(cls, settings: object, data: object, values: Mapping[str, object], **splits: object) -> "Inputs":
+        """Return the caller's data or, if there is none, a stand-in for the files that the settings name."""
+        is_described = data is None or isinstance(settings, Proposal) and settings.describes(data)
+        has_others = any(each is not None for each in [*splits.values(), values.get("y")])
+        if settings is None or not is_described or has_others:
+            return cls(data, values, **splits)
         inputs = cls(os.curdir)
-        inputs._are_in_settings = True
+        inputs.are_in_settings = True
         return inputs
+
+    @property
+    def only_path(self) -> str | None:
+        """The path of the whole dataset, if the caller has passed one."""
+        return None if self.has_named_splits or self.are_in_settings else next(iter(self.sources["data"].paths), None)
 
     @property
     def adapter(self) -> Adapter:
@@ -74,7 +84,7 @@ class Inputs:
         names["ignore"] += sorted(levels)
         used |= levels
         command.add_options(**names)
-        if self._are_in_settings:
+        if self.are_in_settings:
             return
         for split, source in self.sources.items():
             if self.has_named_splits:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ._command import Command, comma_separated
+from ._command import Command, comma_separated, listed
 from ._inputs import Inputs, add_references
-from ._report import Report
+from ._report import Report, read_report
 from ._settings import Settings, add_settings
 from ._types import Column, Columns, Data, FrameT, References, Split, StrPath, Values
 from ._vectors import add_embeddings
@@ -49,6 +49,7 @@ def measure(
     terms: StrPath | None = None,
     lexicon: StrPath | None = None,
     examples: int | None = None,
+    subset: str | Sequence[str] | None = None,
     config: str | None = None,
     header: bool | None = None,
     separator: str | None = None,
@@ -63,7 +64,7 @@ def measure(
 
     A table can be a pandas or polars data frame, an Arrow table, a `datasets.Dataset`, a list of dicts or of texts, a
     NumPy array, a pair `(X, y)`, or the path of a file, folder or glob pattern. Column roles that you leave out are
-    inferred.
+    inferred. A folder with several datasets, such as tasks or languages, is measured subset by subset.
 
     Args:
         data: The whole dataset: one table, or a mapping of split names to tables, such as a `DatasetDict`. If
@@ -72,7 +73,7 @@ def measure(
         train: The training split, instead of `data`. A split can also be a list of paths.
         validation: The validation split.
         settings: A settings file with roles, rules and accepted findings, or a dict with its keys. Other arguments
-            override it. If it names the data, you need not.
+            override it. If it names the data, you need not. It can be a report's `proposal`.
         y: The label of each row. For several splits, pass one array for each, in their order or by their names.
         reference: Benchmarks that must not occur in the dataset: a table, or a list or mapping of several. Or data
             whose distribution it should match.
@@ -105,6 +106,7 @@ def measure(
         terms: A file of identity terms for `bias.npmi`, one per line.
         lexicon: A file of additional unsafe words, one `category: term` per line.
         examples: The number of examples that the report shows per finding. `rows` always has all.
+        subset: The names or globs of the subsets to measure. One name gives that subset's own report.
         config: The configuration to read from a Hugging Face folder.
         header: Whether the first row of a file has the column names.
         separator: The field delimiter of a file.
@@ -116,7 +118,7 @@ def measure(
         progress: Whether to show a tqdm bar. By default, long runs show one in terminals and notebooks.
 
     Raises:
-        CommandError: The data cannot be measured. A failed check is not an error.
+        CommandError: The data, or one of its subsets, cannot be measured. A failed check is not an error.
 
     Example:
         >>> train = pd.DataFrame({"text": ["great", "dull", "fine"], "y": [1, 0, 1]})
@@ -131,10 +133,8 @@ def measure(
         raise TypeError("the second argument is the test split; pass labels as y=")
     if test is not None and train is None and not isinstance(data, Mapping):
         data, train = None, data
-    if settings is not None and all(given is None for given in (data, train, validation, test, y)):
-        inputs = Inputs.of_settings()
-    else:
-        inputs = Inputs(data, {"y": y, "group": group, "time": time}, train=train, validation=validation, test=test)
+    values = {"y": y, "group": group, "time": time}
+    inputs = Inputs.of(settings, data, values, train=train, validation=validation, test=test)
     with Command("measure", temporary) as command:
         inputs.add_to(
             command,
@@ -161,32 +161,32 @@ def measure(
             thresholds = command.write_json("thresholds", dict(thresholds))
         command.add_paths(compare=compare, thresholds=thresholds, terms=terms, lexicon=lexicon)
         command.add_options(checks=comma_separated(checks), fail_on=comma_separated(fail_on), examples=examples)
-        command.add_options(probabilities=probabilities, config=config, threads=threads)
+        command.add_options(probabilities=probabilities, subset=listed(subset), config=config, threads=threads)
         command.add_file_options(header, separator, encoding, sheet)
         command.limit_memory(memory)
         command.add_flags(exact_labels=exact_labels, thorough=thorough, progress=True)
 
-        html, markdown, rows = (command.folder / name for name in ("report.html", "report.md", "rows"))
-        command.add_options(json="-", html=html, markdown=markdown, rows=rows)
-        command.add_options(repair_command=_repair_call(inputs, settings))
-        baseline = command.folder / "baseline.json"
-        command.add_options(write_baseline=baseline)
-        document = command.run(progress)
-        rows_csv = {path.stem: command.read(path) for path in rows.glob("*.csv")}
-        return Report(document, command.read(html), command.read(markdown), rows_csv, inputs, command.read(baseline))
+        command.add_options(json="-", repair_command=_repair_call(inputs, settings, subset))
+        return read_report(command, inputs, progress)
 
 
 def _has_fields(array: object) -> bool:
     return bool(getattr(getattr(array, "dtype", None), "names", None))
 
 
-def _repair_call(inputs: Inputs, settings: Settings | None) -> str:
+def _repair_call(inputs: Inputs, settings: Settings | None, subset: str | Sequence[str] | None) -> str:
     """Return the call that cleans the data. The program adds the arguments that its repair needs, such as `keep`."""
     names = list(inputs.sources)
-    if names == ["train", "test"]:
+    if inputs.are_in_settings:
+        arguments = "divide=False"
+    elif names == ["train", "test"]:
         arguments = "train, test"
     elif names == ["train", "validation", "test"]:
         arguments = "train, test, validation=validation"
     else:
         arguments = "splits" if len(names) > 1 else "data, divide=False"
-    return f"quorum_data.clean({arguments}{'' if settings is None else ', settings=settings'})"
+    arguments += "" if settings is None else ", settings=settings"
+    arguments += "" if subset is None else f", subset={subset!r}"
+    # Files are cleaned into a folder.
+    arguments += ', out="clean"' if any(source.paths for source in inputs.sources.values()) else ""
+    return f"quorum_data.clean({arguments})"

@@ -1,6 +1,6 @@
 """One thing that is wrong with a dataset."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Literal
 
 
@@ -17,6 +17,7 @@ class Problem:
         statement: What was found, in whole sentences.
         quotes: Up to two rows, each with its `split`, its index `row` and its masked `text`.
         advice: What to do.
+        subsets: In the report of a collection, the subsets that have the problem.
 
     Example:
         >>> problem = quorum_data.measure(train=train, test=test).problems[0]
@@ -32,6 +33,7 @@ class Problem:
     statement: str
     quotes: list[dict[str, Any]]
     advice: str | None
+    subsets: list[str] = field(default_factory=list)
 
     def __repr__(self) -> str:
         return f"{self.severity}  {self.id}: {self.statement}"
@@ -39,7 +41,8 @@ class Problem:
 
 def read_problem(entry: dict[str, Any]) -> Problem:
     copied = {name: entry[name] for name in ("id", "severity", "checks", "rows", "of_rows", "quotes", "advice")}
-    return Problem(statement=" ".join([entry["statement"], *entry["details"]]), **copied)
+    statement = " ".join([entry["statement"], *entry["details"]])
+    return Problem(statement=statement, subsets=entry.get("subsets", []), **copied)
 
 
 def quoted_lines(problem: Problem) -> list[str]:

@@ -3,24 +3,33 @@
 import copy
 import difflib
 import json
-from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Generic
 
-from . import _html
 from ._check import CheckResult
+from ._command import Command
 from ._inputs import Inputs
-from ._problem import Problem, quoted_lines, read_problem
+from ._problem import Problem, read_problem
+from ._proposal import Proposal
+from ._report_view import ReportView
 from ._types import FrameT, StrPath, Verdict
 
-_OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
+_MAX_REASONS = 5
+#: Why a report lists no rows.
+_FROM_SPARK = (
+    "a report from Spark has no complete list of rows; see .examples, or remove duplicates and leakage with "
+    "quorum_data.spark.clean()"
+)
+_BY_SUBSET = "the data has subsets, so its rows are listed in report.subsets[name]"
+_UNITED = "the rows of all subsets together are not listed; see .examples, or remove leaks with quorum_data.clean()"
 
 
 class Report(Generic[FrameT]):
     """The results of all checks. It is true if the data passes the `fail_on` gate.
 
-    Index it by a check's name, or iterate over its checks.
+    Index it by a check's name, or iterate over its checks. For a collection of subsets, each check has the worst result
+    of any subset. The page, Markdown and baseline of a subset are those of its whole collection.
 
     Attributes:
         verdict: The worst verdict, whatever the gate.
@@ -31,8 +40,13 @@ class Report(Generic[FrameT]):
         notes: What was compared, and what was inferred about the data.
         reading: The files that were `read` and `left_out`, the `rewritten` cells and the columns' `roles`.
         shape: What the examples are, such as `table`, `text`, `chat` or `preference`.
-        splits: The number of rows in each split.
+        splits: The number of rows in each split, in all subsets together.
         changes: How the data differs from that of `compare`, by names such as `changes.rows`.
+        subsets: The report of each subset by its name. It is empty unless the data is a collection.
+        together: The leakage checks on the subsets that train one model, as a report for each variant.
+        proposal: If a folder can be read in several ways, the one that was measured, and otherwise None. Edit it if
+            needed, and pass it as `settings`.
+        doubts: What to check in the proposal, each with its `topic`, `question`, `files` and `columns`.
 
     Example:
         >>> report = quorum_data.measure(train=train, test=test, fail_on="duplicates")
@@ -51,33 +65,66 @@ class Report(Generic[FrameT]):
         inputs: Inputs | None,
         baseline: str = "",
     ) -> None:
+        """`rows_csv` has the flagged rows by `CHECK` or `SUBSET/CHECK`. `inputs` is None for a report from Spark."""
         self._document = document
         self.verdict: Verdict = document["verdict"]
         self.passed: bool = document["gate"]["passed"]
-        self.failures: dict[str, str] = {
-            failure["id"]: failure["reason"] if failure["could_run"] else f"could not run: {failure['reason']}"
-            for failure in document["gate"]["failures"]
-        }
+        self.failures: dict[str, str] = _failures(document["gate"]["failures"])
         self.problems: list[Problem] = [read_problem(entry) for entry in document.get("problems", [])]
         self.not_searched: list[str] = document.get("not_searched", [])
         self.notes: list[str] = document["notes"]
         self.reading: dict[str, Any] = document["reading"]
         self.shape: str = document["settings"]["examples"]["shape"]
-        self.splits: dict[str, int] = {split["split"]: split["rows"] for split in document["inputs"]}
-        self._checks: dict[str, CheckResult[FrameT]] = {
-            check["id"]: CheckResult(check, rows_csv.get(check["id"]), inputs, list(self.splits))
-            for check in document["checks"]
-        }
-        self.changes: dict[str, CheckResult[FrameT]] = {
-            change["id"]: CheckResult(change, None, inputs, list(self.splits))
-            for change in document.get("comparison", {}).get("changes", [])
-            if change["verdict"] in ("warn", "fail")
-        }
-        # Frames reach the program as temporary files, whose names would mean nothing.
-        self._has_frames = inputs is not None and any(not source.paths for source in inputs.sources.values())
+        self.splits: dict[str, int] = {}
+        for split in document["inputs"]:
+            self.splits[split["split"]] = self.splits.get(split["split"], 0) + split["rows"]
+        self.doubts: list[dict[str, Any]] = document.get("doubts", [])
+        self.proposal: dict[str, Any] | None = None
+        if self.doubts:
+            self.proposal = Proposal(copy.deepcopy(document["proposal"]), inputs.only_path if inputs else None)
+        has_frames = inputs is not None and any(not source.paths for source in inputs.sources.values())
+        self._view = ReportView(self, document, has_frames)
         self._baseline = baseline
         self._html = html
         self._markdown = markdown
+
+        by_subset: dict[str, dict[str, str]] = {}
+        for path, text in rows_csv.items():
+            subset, _, check = path.rpartition("/")
+            by_subset.setdefault(subset, {})[check] = text
+        self.subsets: dict[str, Report[FrameT]] = {
+            name: self._part(own, by_subset.get(name, {}), inputs) for name, own in document.get("subsets", {}).items()
+        }
+        self.together: list[Report[FrameT]] = [self._part(own, {}, inputs) for own in document.get("together", [])]
+        for united in self.together:
+            united._index({}, _UNITED)
+        self._index(rows_csv, _FROM_SPARK if inputs is None else _BY_SUBSET if self.subsets else inputs)
+
+    def _part(self, document: dict[str, Any], rows_csv: Mapping[str, str], inputs: Inputs | None) -> "Report[FrameT]":
+        """Return the report of a subset. What is doubtful about the collection is doubtful about it too."""
+        keys = ("proposal", "proposal_text", "doubts", "example") if self.doubts else ()
+        doubted = {key: self._document[key] for key in keys}
+        part: Report[FrameT] = Report(document | doubted, self._html, self._markdown, rows_csv, inputs, self._baseline)
+        part._view.is_subset = True
+        return part
+
+    def _index(self, rows_csv: Mapping[str, str], inputs: Inputs | str) -> None:
+        splits = list(self.splits)
+        self._checks: dict[str, CheckResult[FrameT]] = {
+            check["id"]: CheckResult(check, rows_csv.get(check["id"]), inputs, splits)
+            for check in self._document["checks"]
+        }
+        changes = [
+            change | {"subset": name}
+            for name, report in [(None, self), *((None, each) for each in self.together), *self.subsets.items()]
+            for change in report._document.get("comparison", {}).get("changes", [])
+            if change["verdict"] in ("warn", "fail")
+        ]
+        self.changes: dict[str, CheckResult[FrameT]] = {}
+        for change in changes:
+            known = self.changes.get(change["id"])
+            if known is None or (known.verdict, change["verdict"]) == ("warn", "fail"):
+                self.changes[change["id"]] = CheckResult(change, None, inputs, splits)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the report as `quorum measure --json` writes it.
@@ -134,6 +181,8 @@ class Report(Generic[FrameT]):
             >>> list(quorum_data.measure(train[["text"]], compare="baseline.json").changes)[0]
             'changes.columns'
         """
+        if not self._baseline:
+            raise ValueError("an incomplete report gives no baseline; correct or leave out the unreadable subsets")
         Path(path).expanduser().write_text(self._baseline, encoding="utf-8")
 
     def __bool__(self) -> bool:
@@ -156,50 +205,42 @@ class Report(Generic[FrameT]):
         return len(self._checks)
 
     def __repr__(self) -> str:
-        findings = ["\n      ".join([repr(problem), *quoted_lines(problem)]) for problem in self.problems]
-        findings += [f"accepted  {line}" for line in self._accepted()]
-        shape = f"the examples are {self._document['settings']['examples']['description']}"
-        notes = [f"note  {note}" for note in [*self._gate_notes(), shape, *self._reading_notes(), *self.notes]]
-        return "\n".join([f"{self.verdict.upper()}  {self._headline()}", *findings, *notes])
+        return self._view.text()
 
     def _repr_html_(self) -> str:
-        return _html.container(
-            _html.paragraph(self._headline(), self.verdict),
-            *map(_html.paragraph, self._gate_notes()),
-            *map(_html.paragraph, self._reading_notes()),
-            _html.problem_table(self.problems),
-            *(_html.paragraph(f"Accepted: {line}") for line in self._accepted()),
-            _html.collapsed("What was compared", "".join(map(_html.paragraph, self.notes))),
-            _html.collapsed("Passed and skipped checks", _html.check_table(self._with_verdict("pass", "skipped"))),
-            _html.collapsed("Full report with examples and charts", _html.embedded_page("Data report", self._html)),
-        )
+        return self._view.html(self._html)
 
     def _ipython_key_completions_(self) -> list[str]:
         return list(self._checks)
 
-    def _with_verdict(self, *verdicts: Verdict) -> list[CheckResult[FrameT]]:
-        return [check for verdict in verdicts for check in self if check.verdict == verdict]
 
-    def _accepted(self) -> list[str]:
-        return [
-            " ".join(filter(None, [check.id, finding["column"] and repr(finding["column"])])) + f": {finding['reason']}"
-            for check in self
-            for finding in check.findings
-            if finding["accepted"]
-        ]
+def read_report(command: Command, inputs: Inputs | None, progress: bool | None = False) -> Report[Any]:
+    """Run a command that prints a report, and have it write the report's other forms too.
 
-    def _headline(self) -> str:
-        counts = Counter(check.verdict for check in self)
-        checks = ", ".join(f"{counts[verdict]} {outcome}" for verdict, outcome in _OUTCOMES.items() if counts[verdict])
-        rows = ", ".join(f"{split} {count:,}" for split, count in self.splits.items())
-        return " ".join([f"Checks: {checks or 'none'}. Rows: {rows}.", *self.not_searched])
+    Without `inputs`, it lists no flagged rows.
+    """
+    html, markdown, rows = (command.folder / name for name in ("report.html", "report.md", "rows"))
+    baseline = command.folder / "baseline.json"
+    command.add_options(html=html, markdown=markdown, write_baseline=baseline, rows=rows if inputs else None)
+    document, error = command.run_report(progress)
+    files = filter(Path.is_file, rows.rglob("*.csv"))
+    rows_csv = {str(path.relative_to(rows).with_suffix("")): command.read(path) for path in files}
+    # An incomplete report has no baseline.
+    snapshot = "" if error else command.read(baseline)
+    report: Report[Any] = Report(document, command.read(html), command.read(markdown), rows_csv, inputs, snapshot)
+    if error:
+        error.report = report
+        raise error
+    return report
 
-    def _reading_notes(self) -> list[str]:
-        lines = [line for line in self.reading["summary"] if line["heading"] != "Read" or not self._has_frames]
-        return [f"{line['heading']}: {line['text']}" for line in lines]
 
-    def _gate_notes(self) -> list[str]:
-        """Explain the report's truth value where the verdict suggests the opposite."""
-        if self.passed == (self.verdict != "fail"):
-            return []
-        return ["the fail_on gate " + ("passes" if self.passed else f"fails on {', '.join(self.failures)}")]
+def _failures(entries: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+    """Return one reason for each check. In a collection, a check can fail in many subsets."""
+    reasons: dict[str, list[str]] = {}
+    for entry in entries:
+        reason = entry["reason"] if entry["could_run"] else f"could not run: {entry['reason']}"
+        reasons.setdefault(entry["id"], []).append(reason)
+    for own in reasons.values():
+        if len(own) > _MAX_REASONS:
+            own[_MAX_REASONS:] = [f"and {len(own) - _MAX_REASONS:,} more"]
+    return {check: "; ".join(own) for check, own in reasons.items()}

@@ -5,11 +5,11 @@ from __future__ import annotations
 import datetime
 import json
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, TypeAlias
 
-from ._command import Command, expand
+from ._command import Command, expand, listed
 from ._inputs import Inputs
 from ._types import Column, Columns, Data, Split, StrPath
 
@@ -54,8 +54,10 @@ def init(
     split: Column | None = None,
     group: Columns | None = None,
     time: Column | None = None,
+    subset: str | Sequence[str] | None = None,
+    config: str | None = None,
 ) -> str:
-    """Infer the settings of a dataset: the roles of its columns, and rules that it passes.
+    """Infer the settings of a dataset: its files and subsets, the roles of its columns, and rules that it passes.
 
     The arguments that are not listed here are those of `measure`.
 
@@ -76,6 +78,7 @@ def init(
     with Command("init") as command:
         roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
         inputs.add_to(command, **roles, group=group, time=time)
+        command.add_options(subset=listed(subset), config=config)
         command.add_paths(out="-" if out is None else out)
         command.add_flags(json=True, omit_paths=not all(source.paths for source in inputs.sources.values()))
         result = command.run()

@@ -1,5 +1,6 @@
 """Assertions for test suites. They work with pytest and unittest, and import neither."""
 
+import json
 from typing import Any
 
 from ._report import Report
@@ -28,7 +29,9 @@ def assert_passes(report: Report[Any]) -> None:
         raise TypeError(f"assert_passes takes the result of quorum_data.measure(), not {type(report).__name__}")
     if report.passed:
         return
+    document = report.to_dict()
     lines = [f"the data fails {', '.join(report.failures)}"]
+    lines += [f"check the reading first: {doubt['question']}" for doubt in report.doubts]
     for name, reason in report.failures.items():
         lines += ["", f"{name}: {reason}"]
         check = report[name] if name in report else report.changes.get(name)
@@ -36,8 +39,11 @@ def assert_passes(report: Report[Any]) -> None:
             lines += [f"  example: {_describe(example)}" for example in check.examples[:_MAX_EXAMPLES]]
             if check.advice:
                 lines.append(f"  advice: {check.advice}")
-            if "settings_file" in report.to_dict():
+            if "settings_file" in document:
                 entries = [finding["accept"] for finding in check.findings if finding["accept"]]
+                if check.subset:
+                    subset = json.dumps(check.subset, ensure_ascii=False)
+                    entries = [f"{{subset: {subset}, {entry.removeprefix('{')}" for entry in entries]
                 lines += [f"  to accept: - {entry}" for entry in entries[:_MAX_EXAMPLES]]
     raise AssertionError("\n".join(lines))
 
