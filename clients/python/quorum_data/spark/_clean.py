@@ -10,13 +10,13 @@ from pyspark.sql import functions as F
 from pyspark.sql.types import StringType
 
 from .._clean import UNLABELED, misfit_warning, output_splits, warn_about_losses, warn_about_unlabeled
-from .._command import Command
+from .._command import Command, listed
 from .._errors import CommandError, QuorumWarning
 from .._inputs import unused_name
 from .._settings import Settings, add_settings
 from .._types import StrPath
 from ._changes import DETAILS, Changes
-from ._dataset import Data, Dataset, Thresholds
+from ._dataset import Data, Dataset, Thresholds, has_subsets
 from ._frames import quoted
 from ._split import Split, variant_columns
 from ._tasks import spark_job
@@ -87,6 +87,7 @@ def clean(
     id: str | None = None,
     split: str | None = None,
     group: str | Sequence[str] | None = None,
+    subset: str | None = None,
     exact_labels: bool = False,
     thresholds: Thresholds | None = None,
     buckets: int | None = None,
@@ -94,7 +95,11 @@ def clean(
 ) -> CleanResult:
     """Drop duplicate rows, and move related rows into one split, so that the splits no longer overlap.
 
-    The arguments are those of `quorum_data.clean` and `quorum_data.spark.measure`.
+    The arguments are those of `quorum_data.clean` and `quorum_data.spark.measure`. The data must be the frames of one
+    dataset, so clean a collection subset by subset.
+
+    Args:
+        subset: The subset that the frames are, whose block in the settings then applies.
 
     Returns:
         The splits, in the order train, validation, test, or in that of the mapping that was passed. They read the
@@ -112,9 +117,14 @@ def clean(
         >>> train, test = quorum_data.spark.clean(train, test, label="stars", keep="test")
         >>> train.write.parquet("s3a://reviews/clean/train")
     """
+    if has_subsets(train):
+        raise TypeError("Spark cleans one subset at a time; call clean(splits, subset=name) for each")
+    if train is None:
+        raise TypeError("there is no data; pass a data frame, or a mapping of split names to data frames")
     with Command("mapreduce start") as start, Command("mapreduce report") as report:
         add_settings(start, settings)
-        start.add_options(keep=[keep] if isinstance(keep, str) else list(keep), checks="none", max_loss=max_loss)
+        start.add_options(subset=subset)
+        start.add_options(keep=listed(keep), checks="none", max_loss=max_loss)
         start.add_flags(clean=True, no_split=not divide, join_similar=join_similar, exact_labels=exact_labels)
         dataset = Dataset("quorum clean", train, validation, test, reference)
         roles = dict(label=label, text=text, id=id, split=split, group=group)

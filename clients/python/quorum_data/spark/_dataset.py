@@ -3,9 +3,9 @@
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager, closing
 from pathlib import Path
-from typing import TypeAlias
+from typing import Any, TypeAlias
 
-from pyspark.sql import DataFrame
+from pyspark.sql import DataFrame, SparkSession
 
 from .._command import Command, expand
 from .._inputs import column_list, role_names
@@ -20,30 +20,53 @@ from ._split import Split, check_frame
 from ._tasks import spark_job
 
 Data: TypeAlias = DataFrame | Mapping[str, DataFrame]
+Subsets: TypeAlias = Mapping[str, Mapping[str, DataFrame]]
 Thresholds: TypeAlias = Mapping[str, Mapping[str, float]] | StrPath
 #: The name of a frame that is the whole dataset.
 WHOLE = "data"
 
 
 class Dataset:
-    """The splits of a job, with their parts numbered through."""
+    """The splits of a job, subset by subset. It has none if the tasks read files.
+
+    Attributes:
+        subsets: The splits by name for each subset. Data without subsets has one with an empty name.
+    """
 
     def __init__(
         self,
         title: str,
-        train: Data,
-        validation: DataFrame | None,
-        test: DataFrame | None,
+        train: Data | Subsets | None,
+        validation: DataFrame | None = None,
+        test: DataFrame | None = None,
         reference: DataFrame | None = None,
+        session: SparkSession | None = None,
     ) -> None:
-        self.frames = _named(train, validation, test)
-        for name, frame in [*self.frames.items(), *([] if reference is None else [("reference", reference)])]:
-            check_frame(name, frame)
+        """For files, `train` is None, and `session` or the active one runs the tasks."""
+        frames = {} if train is None else _by_subset(train, validation, test)
+        for subset, splits in frames.items():
+            for name, frame in splits.items():
+                check_frame(_qualified(subset, name), frame)
+        if reference is not None:
+            check_frame("reference", reference)
         self.title = title
-        self.session = next(iter(self.frames.values())).sparkSession
-        self.splits = {name: Split(name, frame) for name, frame in self.frames.items()}
+        self.frames = frames.get("", {})
+        first = next((frame for splits in frames.values() for frame in splits.values()), None)
+        self.session = (session or SparkSession.active()) if first is None else first.sparkSession
+        self.subsets = {
+            subset: {name: Split(_qualified(subset, name), frame) for name, frame in splits.items()}
+            for subset, splits in frames.items()
+        }
         self._reference = None if reference is None else Split("reference", reference)
-        self._tables = list(filter(None, [*self.splits.values(), self._reference]))
+        self._tables = {
+            subset: list(filter(None, [*splits.values(), self._reference])) for subset, splits in self.subsets.items()
+        }
+        self._distinct = list(dict.fromkeys(split for tables in self._tables.values() for split in tables))
+
+    @property
+    def splits(self) -> dict[str, Split]:
+        """The splits of data without subsets."""
+        return self.subsets[""]
 
     def exchange(self, scratch: StrPath | None, temporary: Path) -> AbstractContextManager[Exchange]:
         """Return the place for the job's parts and records. `temporary` is a folder on the driver."""
@@ -73,7 +96,8 @@ class Dataset:
             thresholds = command.write_json("thresholds", dict(thresholds))
         command.add_paths(thresholds=thresholds, plan=plan)
         self._load(exchange)
-        command.add_options(parts=[f"{name}={len(split.parts)}" for name, split in self.splits.items()])
+        for splits in self.subsets.values():
+            command.add_options(parts=[f"{split.name}={len(split.parts)}" for split in splits.values()])
         command.add_options(reference_parts=self._reference and len(self._reference.parts), buckets=buckets)
         command.add_flags(json=True)
         command.run_silent()
@@ -84,17 +108,35 @@ class Dataset:
 
     def collect_if_small(self, exchange: Exchange, folder: Path) -> list[Path]:
         """Return a file for each split if one process can measure them without rounds, and otherwise none."""
-        if not is_small(self._tables) or any(len(split.parts) > 1 for split in self._tables):
+        if not is_small(self._distinct) or any(len(split.parts) > 1 for split in self._distinct):
             return []
-        parts = collect(self.title, exchange, self._tables)
-        return [part_file(part, files, folder / f"part-{part.number}") for part, files in parts]
+        parts = zip(self._distinct, collect(self.title, exchange, self._distinct), strict=True)
+        files = {split: part_file(*part, folder / f"part-{number}") for number, (split, part) in enumerate(parts)}
+        return [files[split] for tables in self._tables.values() for split in tables]
 
     def _load(self, exchange: Exchange) -> None:
-        first = 0
-        for split in self._tables:
+        for split in self._distinct:
             with spark_job(self.session, f"{self.title}: read {split.name}"):
-                split.number_parts(exchange.load(split), first)
-            first += len(split.parts)
+                split.divide(exchange.load(split))
+
+
+def _qualified(subset: str, split: str) -> str:
+    return f"{subset}/{split}" if subset else split
+
+
+def has_subsets(data: object) -> bool:
+    return isinstance(data, Mapping) and any(isinstance(value, Mapping) for value in data.values())
+
+
+def _by_subset(train: Any, validation: DataFrame | None, test: DataFrame | None) -> dict[str, dict[str, DataFrame]]:
+    if not has_subsets(train) or validation is not None or test is not None:
+        return {"": _named(train, validation, test)}
+    for name, splits in train.items():
+        if not isinstance(name, str) or "" in name.split("/"):
+            raise ValueError(f"a subset needs a name such as 'de' or 'de/news'; rename {name!r}")
+        if not isinstance(splits, Mapping):
+            raise TypeError(f"{name}: a subset is a mapping of split names to data frames, such as {{'train': frame}}")
+    return {name: _named(train[name], None, None) for name in sorted(train)}
 
 
 def _named(train: Data, validation: DataFrame | None, test: DataFrame | None) -> dict[str, DataFrame]:
@@ -106,6 +148,6 @@ def _named(train: Data, validation: DataFrame | None, test: DataFrame | None) ->
     if not train:
         raise TypeError("there is no data; pass a data frame, or a mapping of split names to data frames")
     for name in train:
-        if not name or "=" in name:
-            raise ValueError(f"a split's name cannot be empty or contain '='; rename {name!r}")
+        if not name or "=" in name or "/" in name:
+            raise ValueError(f"a split's name cannot be empty or contain '=' or '/'; rename {name!r}")
     return dict(train)

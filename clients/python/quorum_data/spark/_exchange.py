@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
 
 import pyarrow as pa
@@ -37,8 +37,16 @@ class Exchange(ABC):
         """Return a file that the driver can read for each of those partitions."""
 
     @abstractmethod
-    def run(self, round: Round, plan: Path) -> Counter[str]:
-        """Run a round's tasks on the executors, and put their summaries into `folder`. Return the bytes by channel."""
+    def run(self, round: Round, plan: Path, splits: Sequence[Split]) -> Counter[str]:
+        """Run a round's tasks on the executors, and put their summaries into `folder`. Return the bytes by channel.
+
+        Map tasks read the parts of `splits` or, if there are none, the files that the plan lists.
+        """
+
+    def forget_records(self) -> None:
+        """Remove the records so far, because the next subset uses the same channels."""
+        self.writers.clear()
+        self.folder.clear()
 
     @abstractmethod
     def fetch(self, channels: Collection[str]) -> None:

@@ -17,7 +17,7 @@ from pyspark.sql.types import StructField, StructType
 from .._errors import CommandError
 from ._exchange import Exchange, Parser
 from ._record_folder import RecordFolder
-from ._round import Round, map_part, reduce_bucket
+from ._round import Round, map_file, map_part, reduce_bucket
 from ._split import INDEX_BITS, POSITION, Part, PartWriter, Size, Split
 from ._tasks import Batches, task_context, task_folder
 
@@ -49,10 +49,10 @@ class FolderExchange(Exchange):
     def files(self, split: Split) -> dict[int, Path]:
         return self._files[split]
 
-    def run(self, round: Round, plan: Path) -> Counter[str]:
+    def run(self, round: Round, plan: Path, splits: Sequence[Split]) -> Counter[str]:
         shared = shutil.copyfile(plan, self.folder.path / f"plan-{round.number}")
-        parts = [(part, files) for split, files in self._files.items() for part in split.parts if round.step == "map"]
-        task = functools.partial(_run_task, self.folder, round.number, shared, parts)
+        parts = [(part, self._files[split]) for split in splits for part in split.parts if round.step == "map"]
+        task = functools.partial(_run_task, self.folder, round, shared, parts)
         sizes: Counter[str] = Counter()
         for (written,) in self._spread(range(round.tasks), task, "sizes string").collect():
             sizes.update(json.loads(written))
@@ -111,16 +111,17 @@ def _load(writer: PartWriter, parts: Path, batches: Batches) -> Iterator[pa.Reco
 
 
 def _run_task(
-    folder: RecordFolder, round: int, plan: Path, parts: Sequence[tuple[Part, dict[int, Path]]], number: int
+    folder: RecordFolder, round: Round, plan: Path, parts: Sequence[tuple[Part, dict[int, Path]]], number: int
 ) -> Iterator[pa.RecordBatch]:
-    """Run a map task, or a reduce task if there are no `parts`."""
     with task_folder() as local:
         out, threads = local / "out", task_context().cpus()
-        if parts:
+        if round.step == "reduce":
+            reduce_bucket(plan, number, folder.bucket(number), out, threads)
+        elif parts:
             map_part(plan, *parts[number], out, threads)
         else:
-            reduce_bucket(plan, number, folder.bucket(number), out, threads)
-        yield pa.RecordBatch.from_pylist([{"sizes": json.dumps(folder.add(out, round, number))}])
+            map_file(plan, number, out, threads)
+        yield pa.RecordBatch.from_pylist([{"sizes": json.dumps(folder.add(out, round.number, number))}])
 
 
 def _read_rows(names: list[str], stored: tuple[int, Path]) -> Iterator[pa.RecordBatch]:

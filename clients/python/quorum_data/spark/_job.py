@@ -3,13 +3,13 @@
 import logging
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from ._exchange import Exchange
 from ._round import Round, map_part, merge, reduce_bucket
-from ._split import Part, Split
+from ._split import Part, Split, number_parts
 from ._tasks import spark_job
 
 #: The driver runs a reduce round itself up to these sizes, because that is quicker than a stage.
@@ -34,17 +34,29 @@ def collect(title: str, exchange: Exchange, splits: Sequence[Split]) -> list[tup
     return parts
 
 
-def run_rounds(title: str, plan: Path, exchange: Exchange, splits: Sequence[Split]) -> None:
-    """Advance the plan in its file until it is done."""
+def run_rounds(title: str, plan: Path, exchange: Exchange, tables: Mapping[str, Sequence[Split]]) -> None:
+    """Advance the plan in its file until it is done.
+
+    `tables` has the splits and the reference of each subset. It is empty if the plan lists files.
+    """
+    while (round := Round.of(plan)).step != "done":
+        exchange.forget_records()
+        own_title = f"{title} {round.subset}" if round.subset else title
+        _run_subset(own_title, plan, exchange, round.subset, tables[round.subset] if tables else [])
+
+
+def _run_subset(title: str, plan: Path, exchange: Exchange, subset: str, splits: Sequence[Split]) -> None:
+    # The subsets share the reference, whose parts follow those of each.
+    number_parts(splits)
     local = collect(title, exchange, splits) if is_small(splits) else []
     stored: Counter[str] = Counter()
-    while (round := Round.of(plan)).step != "done":
+    while (round := Round.of(plan)).step != "done" and round.subset == subset:
         description = f"{title}: round {round.number}, {round.step}"
         start = time.monotonic()
         read = sum(stored[channel] for channel in round.channels)
         is_local = bool(local) or round.step == "reduce" and round.tasks <= _DRIVER_TASKS and read <= _DRIVER_BYTES
         with spark_job(exchange.session, description):
-            sizes = _run_on_driver(round, plan, exchange, local) if is_local else exchange.run(round, plan)
+            sizes = _run_on_driver(round, plan, exchange, local) if is_local else exchange.run(round, plan, splits)
         merge(plan, exchange.folder.summaries(round.number), plan)
         stored.update(sizes)
         exchange.writers.update(dict.fromkeys(sizes, round.number))

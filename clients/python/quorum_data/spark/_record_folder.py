@@ -1,5 +1,6 @@
 """Records in files, sorted by who reads them."""
 
+import shutil
 import uuid
 from collections import Counter, defaultdict
 from dataclasses import dataclass
@@ -45,6 +46,10 @@ class RecordFolder:
                             file.write(source.read(min(_BLOCK_BYTES, end - offset)))
                 partial.replace(folder / f"{round}-{task}")
         return sizes
+
+    def clear(self) -> None:
+        for folder in [*self.path.glob("bucket-*"), *self.path.glob("summaries-*")]:
+            shutil.rmtree(folder)
 
     def _subfolder(self, name: str) -> Path:
         folder = self.path / name

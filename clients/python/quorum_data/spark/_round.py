@@ -15,17 +15,18 @@ from ._split import Part
 
 @dataclass(frozen=True)
 class Round:
-    """The first line of a plan. `channels` are those that the tasks read."""
+    """The first line of a plan. `channels` are those that the tasks read. `subset` is empty if there are none."""
 
     number: int
     step: str
     tasks: int
     channels: list[str]
+    subset: str
 
     @classmethod
     def of(cls, plan: Path) -> "Round":
         header = next(headers(plan))[0]
-        return cls(header["round"], header["step"], header["tasks"], header["channels"])
+        return cls(header["round"], header["step"], header["tasks"], header["channels"], header.get("subset", ""))
 
 
 def part_file(part: Part, files: Mapping[int, Path], stem: Path) -> Path:
@@ -42,6 +43,11 @@ def map_part(plan: Path, part: Part, files: Mapping[int, Path], out: Path, threa
         _task(plan, out, number=part.number, input=rows, threads=threads)
     except CommandError as error:
         raise CommandError(f"{error} ({part.describe(rows)})", error.code) from None
+
+
+def map_file(plan: Path, number: int, out: Path, threads: int) -> None:
+    """Run a map task whose file the plan lists."""
+    _task(plan, out, number=number, threads=threads)
 
 
 def reduce_bucket(plan: Path, bucket: int, records: Path, out: Path, threads: int) -> None:

@@ -2,6 +2,7 @@
 
 import functools
 import math
+import tempfile
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -17,7 +18,7 @@ from pyspark.sql.pandas.types import from_arrow_schema
 from ._exchange import Exchange, Parser
 from ._frames import StoredFrame
 from ._records import SCHEMA, SUMMARY, Bucket, Piece, assemble, cut, pieces, pieces_in, record_pieces
-from ._round import Round, map_part, merge, reduce_bucket
+from ._round import Round, map_file, map_part, merge, reduce_bucket
 from ._split import Part, PartWriter, Size, Split, by_partition
 from ._stored_output import StoredOutput
 from ._tasks import Batches, arrow_batches, task_context, task_folder
@@ -52,14 +53,13 @@ class ShuffleExchange(Exchange):
         return {row["bucket"]: Size(row["size"], row["offset"]) for row in counts}
 
     def files(self, split: Split) -> dict[int, Path]:
-        folder = self.folder.path / f"rows-{split.parts[0].number}"
-        folder.mkdir()
+        folder = Path(tempfile.mkdtemp(prefix="rows-", dir=self.folder.path))
         return _as_arrow(assemble((Piece(*row) for row in self._parts[split].frame.collect()), folder))
 
-    def run(self, round: Round, plan: Path) -> Counter[str]:
+    def run(self, round: Round, plan: Path, splits: Sequence[Split]) -> Counter[str]:
         tasks = _Tasks(round.number, self.session.sparkContext.broadcast(plan.read_bytes()))
         self._plans.append(tasks.plan)
-        output = StoredOutput(self._map(tasks) if round.step == "map" else self._reduce(tasks, round))
+        output = StoredOutput(self._map(tasks, round, splits) if round.step == "map" else self._reduce(tasks, round))
         self._outputs[round.number] = output
         summaries, count = output.whole.frame.where(F.col("channel") == SUMMARY), round.tasks
         while count > _FAN_IN:
@@ -93,14 +93,25 @@ class ShuffleExchange(Exchange):
     def close(self) -> None:
         for part in [*self._parts.values(), *self._merged.values()]:
             part.unpersist()
-        for output in self._outputs.values():
-            output.unpersist()
-        for plan in self._plans:
-            plan.destroy()
+        self._release_rounds()
 
-    def _map(self, tasks: "_Tasks") -> DataFrame:
+    def forget_records(self) -> None:
+        super().forget_records()
+        self._release_rounds()
+        self._fetched.clear()
+
+    def _release_rounds(self) -> None:
+        while self._outputs:
+            self._outputs.popitem()[1].unpersist()
+        while self._plans:
+            self._plans.pop().destroy()
+
+    def _map(self, tasks: "_Tasks", round: Round, splits: Sequence[Split]) -> DataFrame:
+        if not splits:
+            numbers = self.session.range(round.tasks, numPartitions=round.tasks)
+            return numbers.mapInArrow(functools.partial(tasks.map_files), _PIECES)
         return _union(
-            self._by_part(split).mapInArrow(functools.partial(tasks.map, split.parts), _PIECES) for split in self._parts
+            self._by_part(split).mapInArrow(functools.partial(tasks.map, split.parts), _PIECES) for split in splits
         )
 
     def _by_part(self, split: Split) -> DataFrame:
@@ -148,6 +159,14 @@ class _Tasks:
             for part in (part for part in parts if part.partitions[0] in files):
                 map_part(plan, part, files, out, task_context().cpus())
                 yield from _batches(pieces(out, self.round, part.number))
+                out.unlink()
+
+    def map_files(self, batches: Batches) -> Iterator[pa.RecordBatch]:
+        numbers = [number for batch in batches for number in batch["id"].to_pylist()]
+        with self._files([]) as (_, plan, out):
+            for number in numbers:
+                map_file(plan, number, out, task_context().cpus())
+                yield from _batches(pieces(out, self.round, number))
                 out.unlink()
 
     def reduce(self, batches: Batches) -> Iterator[pa.RecordBatch]:

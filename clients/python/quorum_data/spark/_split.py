@@ -133,7 +133,7 @@ class Split:
             rows = rows.sortWithinPartitions(*self._stable_order(frame))
         self.rows = pinned(rows.withColumn(POSITION, F.monotonically_increasing_id()))
 
-    def number_parts(self, sizes: Mapping[int, Size], first: int) -> None:
+    def divide(self, sizes: Mapping[int, Size]) -> None:
         """Set `size`, `bytes` and `parts` from the partitions that have rows."""
         if not sizes:
             raise CommandError(f"{self.name}: the table has no rows", "empty")
@@ -143,7 +143,7 @@ class Split:
         held = Size(0, 0)
         for partition, size in sorted(sizes.items()):
             if not self.parts or held.bytes + size.bytes > limit:
-                self.parts.append(Part(first + len(self.parts), self.name, [], []))
+                self.parts.append(Part(len(self.parts), self.name, [], []))
                 held = Size(0, 0)
             self.parts[-1].partitions.append(partition)
             self.parts[-1].starts.append(held.rows)
@@ -167,6 +167,13 @@ class Split:
             yield column.isNull() != has_nulls_first
             yield column.asc() if ascends else column.desc()
         yield F.xxhash64(F.to_json(F.struct(*self._ids.values())))
+
+
+def number_parts(splits: Iterable[Split]) -> None:
+    """Number the parts through the splits of one dataset."""
+    numbers = itertools.count()
+    for split in splits:
+        split.parts = [part._replace(number=next(numbers)) for part in split.parts]
 
 
 def by_partition(batches: Iterable[pa.RecordBatch]) -> Iterator[Iterator[pa.RecordBatch]]:
