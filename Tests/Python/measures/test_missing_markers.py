@@ -26,7 +26,8 @@ def ages(cells: list[str], rows: int = 200) -> pandas.DataFrame:
     table = pandas.DataFrame({f"age_{number}": [str(chance.randint(18, 80)) for _ in range(rows)]
                               for number in range(len(cells))})
     table.iloc[10:15] = "-999"
-    table.iloc[77] = cells
+    for name, cell in zip(table, cells, strict=True):
+        table.loc[77, name] = cell
     return table
 
 
@@ -118,9 +119,9 @@ def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
 
 @pytest.mark.parametrize(("marker", "count", "is_numeric"), [("#NUM!", 8, True), ("--", 1, True), ("--", 30, False)])
 def test_the_report_names_errors_and_dashes_among_numbers(tmp_path, marker, count, is_numeric):
-    table = ages(["40"]).assign(size=range(200))
+    table = ages(["40", "50"])
     table["age_0"] = [marker] * count + list(table["age_0"][count:])
     path = write(table, tmp_path / "data.csv")
     assert f"'{marker}'" in run(path, *CHECKS).stdout
     found = values(measure(path, *CHECKS), "stats.columns")["splits"][0]["columns"][0]["type"]
-    assert (found == "number") == is_numeric
+    assert (found == "integer") == is_numeric

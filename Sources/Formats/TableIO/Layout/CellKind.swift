@@ -20,9 +20,16 @@ enum CellKind: Equatable {
         case .missing: return .missing
         case .other:
             // A cell may list many numbers, such as the pixels of an image.
-            return LocalisedNumber(cell, maxLength: .max)?.isBare == true && LocalisedDate(cell) == nil
-                ? .number : .text
+            return LocalisedNumber(cell, maxLength: .max)?.isBare == true && !isDottedName(cell) ? .number : .text
         }
+    }
+
+    /// Whether an apparent number has the shape of `31.12.2021` or `1.6.21`. A date or a version can name a column.
+    private static func isDottedName(_ cell: UnsafeRawBufferPointer) -> Bool {
+        guard 6...10 ~= cell.count, cell.allSatisfy({ $0.isDigit || $0 == UInt8(ascii: ".") }) else { return false }
+        let lengths = cell.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).map(\.count)
+        return lengths.count == 3 && 1...2 ~= lengths[1] && 1...2 ~= min(lengths[0], lengths[2])
+            && [2, 4].contains(max(lengths[0], lengths[2]))
     }
 
     /// The cell with each run of digits replaced by `9`, so that dates or IDs of one format compare equal. Nil if it
