@@ -381,6 +381,11 @@ def test_a_description_or_a_card_reaches_only_the_uploads(upload, tmp_path):
     check = upload({"README.md": card.encode(), "a.csv": table(range(40))})
     assert "is not a file below this folder" in check.run_as_folder()["failure"]
 
+    # These braces close only once the folder and the pattern are joined.
+    card = '---\nconfigs:\n- data_dir: "{a,.."\n  data_files: "a.csv}"\n---\n'
+    check = upload({"bench/README.md": card.encode(), "a.csv": table(range(40))})
+    assert "not a file below this folder" in check.run_as_folder(description="data: a.csv\nreference: bench")["failure"]
+
     # A placeholder can take its value from any part of a file's name.
     check = upload({"a...csv": table(range(40)), "ab.csv": table(range(40, 80))})
     assert "cannot have this name" in check.run_as_folder(description='data: "a{subset}.csv"')["failure"]

@@ -143,6 +143,13 @@ package struct HubCard {
             throw configurationError(files, "'\(outside)' is not a file below this folder; download it")
         }
         let found = try DataLayout.filesBelow(parent, patterns)
+        // A brace that opens in the folder's name and closes in a pattern can lead elsewhere too.
+        func ascent(_ path: String) -> (Bool, Int) {
+            (path.hasPrefix("/"), path.split(separator: "/").count { $0 == ".." })
+        }
+        guard found.allSatisfy({ ascent($0) == ascent(folder) }) else {
+            throw configurationError(files, "'\(patterns[0])' is not a file below this folder; download it")
+        }
         let origin = found.count == 1 ? found[0] : parent + "/" + patterns.joined(separator: ", ")
         return DataLayout.Split(name: name, files: found, origin: origin)
     }
