@@ -61,7 +61,7 @@ export function guessesSection(check, report, findings, run) {
     ),
     report && !report.doubts && exampleLine(findings.example ?? []),
     notes.filter(Boolean).map((note) => element("p", { class: "caption" }, note)),
-    !report && !isFixed && busyButton("button small", t("check.again"), () => run(settings)),
+    !report && !isFixed && !settings.description && busyButton("button small", t("check.again"), () => run(settings)),
     hasRoles(settings) && !isFixed && busyButton("button small quiet", t("reading.reset"), () => run(withoutRoles(settings))),
   );
   let timer = 0;
