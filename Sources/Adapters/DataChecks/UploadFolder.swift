@@ -85,7 +85,8 @@ struct UploadFolder {
         let root = try YAMLField(contentsOf: path, code: "bad_settings")
         guard !root.isNull else { return }
         let mapping = try YAMLMapping(root)
-        _ = try DatasetDescription(reading: { mapping[$0].flatMap { $0.isNull ? nil : $0 } }) { field, _ in
+        func value(_ key: String) -> YAMLField? { mapping[key].flatMap { $0.isNull ? nil : $0 } }
+        _ = try DatasetDescription(reading: value) { field, _ in
             let path = try field.text()
             // A skipped file need not be there.
             if field.path.hasPrefix("skip"), DataLayout.isSafeRelativePath(path) { return [] }
