@@ -246,6 +246,6 @@ extension Report {
         let account = data.outline.account
         doubtful = DoubtfulReading(
             account.proposal, questions: ReadingCheck.open(data.outline.questions, of: account, results: results),
-            columns: exampleColumns)
+            columns: exampleColumns, hasChecks: data.settings.checks != [])
     }
 }

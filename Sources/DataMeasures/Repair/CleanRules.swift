@@ -117,7 +117,9 @@ struct CleanRules {
     ///
     /// The settings can accept either.
     static func requireSoundReading(_ account: ReadingAccount, acceptances: [Acceptance]) throws(DatasetError) {
-        let results = ReadingCheck.allCases.compactMap { $0.result(for: account) }.accepting(acceptances)
+        let results = ReadingCheck.allCases.compactMap {
+            $0.result(for: account, questions: account.questions + account.questionsAboutUnread)
+        }.accepting(acceptances)
         if let proposal = account.proposal,
             let guess = ReadingCheck.open(account.questions, of: account, results: results).first(where: \.joinsFiles)
         {

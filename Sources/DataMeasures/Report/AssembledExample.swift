@@ -5,22 +5,53 @@ internal import TableIO
 struct ExampleColumns: Hashable, Sendable {
     /// The features of a wider table are not listed.
     private static let maxListed = 12
+    /// With more columns beside it, a text is one feature of a table.
+    private static let maxBesideText = 3
 
     let input: [String]
     /// The target apart from the label.
     let target: [String]
     let label: String?
+    /// The columns beside a text by which rows are compared too.
+    let besideText: [String]
+    private let all: Set<String>
+    private let hasParts: Bool
 
     init(_ outline: DatasetOutline) {
         let roles = outline.roles
         let transcript = roles.textIsAnswer ? [roles.text?.column].compactMap(\.self) : []
         label = roles.label?.column
-        target = (roles.schema.target.map(\.source) + roles.schema.targetColumns + transcript).distinct
+        (all, hasParts) = (Set(outline.splits[0].columnNames), roles.schema.hasParts)
+        // Further texts, such as a justification, are only compared like the target.
+        let parts = roles.schema.target.filter { $0.role != .other }
+        target =
+            ((parts.isEmpty ? roles.schema.target : parts).map(\.source) + roles.schema.targetColumns + transcript)
+            .distinct
         let features = outline.comparedColumns.filter { [target, label] in $0 != label && !target.contains($0) }
-        input =
-            roles.schema.hasParts
-            ? roles.schema.input.map(\.source).distinct
-            : roles.schema.shape == .recording ? [roles.audio?.column].compactMap(\.self) : features
+        if hasParts || roles.schema.shape == .recording {
+            input = hasParts ? roles.schema.input.map(\.source).distinct : [roles.audio?.column].compactMap(\.self)
+            besideText = []
+        } else if let text = roles.text, text.choice == .byName, roles.input.isEmpty,
+            features.count <= 1 + Self.maxBesideText
+        {
+            (input, besideText) = ([text.column], features.filter { $0 != text.column })
+        } else {
+            let text = features.filter { $0 == roles.text?.column }
+            (input, besideText) = ((text + features).distinct, [])
+        }
+    }
+
+    /// Asks about the columns that got different roles in subsets with the same columns.
+    static func questions(among subsets: [ExampleColumns]) -> [ReadingQuestion] {
+        func partlyUsed(_ columns: (ExampleColumns) -> [String], in subsets: [ExampleColumns]) -> [String] {
+            Dictionary(grouping: subsets, by: \.all).values.flatMap { alike in
+                alike.flatMap(columns).filter { name in !alike.allSatisfy { columns($0).contains(name) } }
+            }.distinct.sorted()
+        }
+        let kinds = subsets.distinct
+        let targets = partlyUsed({ $0.target + [$0.label].compactMap(\.self) }, in: kinds)
+        let inputs = partlyUsed(\.input, in: kinds.filter(\.hasParts)).filter { !targets.contains($0) }
+        return [(inputs, false), (targets, true)].filter { !$0.0.isEmpty }.map(ReadingQuestion.aboutPartlyUsed)
     }
 
     /// The lines of a settings file that would declare these columns, as comments.
@@ -88,7 +119,7 @@ struct AssembledExample: Codable, Equatable, Sendable {
             cells("input", columns.input, parts: schema.input)
             + cells("target", (columns.target + [columns.label].compactMap(\.self)).distinct, parts: schema.target)
         let used = Set(self.cells.map(\.column))
-        unused = split.columnNames.filter { !used.contains($0) }
+        unused = split.columnNames.filter { !used.contains($0) && !columns.besideText.contains($0) }
     }
 
     /// Such as `"The strap broke." → negative`.

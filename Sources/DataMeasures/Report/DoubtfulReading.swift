@@ -11,13 +11,18 @@ struct DoubtfulReading: Equatable, Sendable {
     let lines: [String]
     let questions: [ReadingQuestion]
     var example: AssembledExample?
+    /// Whether any check has run on the rows.
+    private let hasChecks: Bool
+    var wasAllRead = true
 
     /// Returns nil if the user has described the data, or no question is open.
-    init?(_ proposal: ReadingAccount.Proposal?, questions: [ReadingQuestion], columns: ExampleColumns?) {
+    init?(_ proposal: ReadingAccount.Proposal?, questions: [ReadingQuestion], columns: ExampleColumns?, hasChecks: Bool)
+    {
         guard let proposal, !questions.isEmpty else { return nil }
         folder = proposal.folder
         lines = proposal.lines + (columns?.commentedLines ?? [])
         self.questions = questions
+        self.hasChecks = hasChecks
     }
 
     var reason: String { "\(folder) can be read in more than one way. This is the likeliest." }
@@ -25,10 +30,12 @@ struct DoubtfulReading: Equatable, Sendable {
     var exampleHeading: String? { example.map { "Row 1 of \($0.place) would be this example:" } }
 
     /// Introduces the problems that are listed after the questions.
-    static func heading(ofProblems count: Int) -> String {
-        count == 0
-            ? "If that is right, no check found a problem."
-            : "If that is right, there \(count == 1 ? "is" : "are") \(Wording.count(count, "problem")):"
+    func heading(ofProblems count: Int) -> String {
+        guard count == 0 else {
+            return "If that is right, there \(count == 1 ? "is" : "are") \(Wording.count(count, "problem")):"
+        }
+        guard hasChecks else { return "No checks were run." }
+        return "If that is right, no check found a problem\(wasAllRead ? "" : " in the subsets that could be read")."
     }
 
     var nextStep: String {

@@ -31,9 +31,13 @@ package struct SettingsDraft {
 
     package var text: String {
         let rows = ["# The data has \(Wording.count(data.rowCount, "row")).", "rows: {min: \(minRows)}"]
+        // Rules that were inferred from the wrong files would fail once the paths are corrected.
+        let mayBeWrong = questions.contains { ![.input, .target].contains($0.topic) }
+        let off = (rows + columnLines).map { $0.hasPrefix("#") ? $0 : "# " + $0 }
+        let rules = mayBeWrong ? [["# If these are the right files, enable their rules."] + off] : [rows, columnLines]
         return source.text(
             asking: questions,
-            sections: [roleLines + suggestedParts, rows, columnLines, Self.examples + acceptedLayout])
+            sections: [roleLines + suggestedParts] + rules + [Self.examples + acceptedLayout])
     }
 
     /// What Quorum has had to guess. The file confirms the guesses, unless its reader corrects them.

@@ -20,6 +20,11 @@ package struct SettingsSource {
     /// The lowest version of the format that can say all this, so that earlier releases can read most files.
     private var version: Int { description.needsSecondVersion || options.contains { $0.key == "subset" } ? 2 : 1 }
 
+    /// The comment that says why the data, or one subset, cannot be read as it is described.
+    package static func comment(on error: DatasetError) -> String {
+        "# This cannot be read yet: " + TerminalText.plain(error.description)
+    }
+
     /// Returns a whole settings file.
     package func text(asking questions: [ReadingQuestion], sections: [[String]]) -> String {
         let header = [

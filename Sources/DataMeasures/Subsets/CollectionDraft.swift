@@ -5,19 +5,23 @@ internal import YAMLFiles
 package struct CollectionDraft {
     private let source: SettingsSource
     private var columns: [(subset: String, columns: ExampleColumns)] = []
+    private var errors: [DatasetError] = []
     /// What Quorum has had to guess. The file confirms the guesses, unless its reader corrects them.
-    package private(set) var questions: [ReadingQuestion]
+    package var questions: [ReadingQuestion] { asked + ExampleColumns.questions(among: columns.map(\.columns)) }
+    private var asked: [ReadingQuestion]
 
     package init(_ collection: DatasetCollection, source: SettingsSource) {
         self.source = source
-        questions = collection.account.questions + collection.account.questionsAboutUnread
+        asked = collection.account.questions + collection.account.questionsAboutUnread
     }
 
     package mutating func add(_ dataset: Dataset, subset: String) {
         let outline = DatasetOutline(dataset)
         columns.append((subset, ExampleColumns(outline)))
-        questions += outline.questions.filter { !questions.contains($0) }
+        asked += outline.questions.filter { !asked.contains($0) }
     }
+
+    package mutating func add(_ error: DatasetError) { errors.append(error) }
 
     package var text: String {
         let together = source.description.isTogether ? [] : ["# If the subsets train one model:", "# together: true"]
@@ -30,7 +34,8 @@ package struct CollectionDraft {
             "# Known findings that are fine. The report prints the line for each of its findings.", "accept:",
             "  # - {subset: \"*\", check: splits.novel, column: label, reason: \"Only test has this class.\"}",
         ]
-        return source.text(asking: questions, sections: [together, roleLines, overrides, accepted])
+        return source.text(
+            asking: questions, sections: [errors.map(SettingsSource.comment), together, roleLines, overrides, accepted])
     }
 
     /// Names the label if all subsets have the same. All else is left to detection, and only shown.

@@ -24,7 +24,7 @@ extension CollectionReport {
         text.addTable(
             [["subset", "rows", "problems"]]
                 + rows(problems).map { [$0.subset, $0.rows, "\(words[$0.verdict]!)  \($0.problems)"] })
-        text.add(problems, isConditional: doubtful != nil)
+        text.add(problems, assuming: doubtful)
         text.add([across.sentences.joined(separator: " ")].filter { !$0.isEmpty }, under: "Across")
         text.add(acceptedLines, under: "Accepted")
         text.add(notes(isComplete: listsAllChecks), under: "Notes")
@@ -143,7 +143,7 @@ extension CollectionReport {
             \(doubtful?.html)
             <section class="reading"><h2>What was read</h2><dl>\(account)</dl></section>
             <section><h2>Subsets</h2>\(HTML.table(columns: columns, rows: rows, maxRows: .max))</section>
-            \(doubtful.map { _ in DoubtfulReading.html(introducing: problems) })
+            \(doubtful?.html(introducing: problems))
             \(zip(1..., listed).map { $1.html(number: $0, evidence: []) })
             \(list("Minor notes", problems.filter { $0.severity == .minor }.map(\.line)))
             \(list("Across subsets", across.sentences))

@@ -35,17 +35,22 @@ package struct CollectionReport: GatedReport {
         patterns = collection.description.paths
         across = SubsetOverlap(sharedInputs, isTogether: collection.description.isTogether, wasUnited: !united.isEmpty)
         let account = collection.account
-        let results = ReadingCheck.allCases.compactMap { $0.result(for: account) }.accepting(settings.acceptances)
+        let aboutRoles =
+            account.proposal == nil ? [] : ExampleColumns.questions(among: subsets.compactMap(\.exampleColumns))
+        let questions = account.questions + account.questionsAboutUnread + aboutRoles
+        let results = ReadingCheck.allCases.compactMap { $0.result(for: account, questions: questions) }.accepting(
+            settings.acceptances)
         whole = Report(
             inputs: [], notes: collection.notes, settings: .object([]), checks: settings.checks == [] ? [] : results,
             seconds: 0, reading: ReadingReport(account), remarks: collection.notes)
         whole.declared = settings.declared
         whole.acceptances = settings.acceptances
-        let own = ReadingCheck.open(account.questions + account.questionsAboutUnread, of: account, results: results)
+        let own = ReadingCheck.open(questions, of: account, results: results)
         let asked = subsets.first { $0.doubtful != nil } ?? subsets[0]
         whole.doubtful = DoubtfulReading(
             account.proposal, questions: own + subsets.flatMap { $0.doubtful?.questions ?? [] }.distinct,
-            columns: asked.exampleColumns)
+            columns: asked.exampleColumns, hasChecks: settings.checks != [])
+        whole.doubtful?.wasAllRead = unreadable.isEmpty
         whole.example = asked.example
     }
 

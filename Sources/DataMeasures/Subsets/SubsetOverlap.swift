@@ -36,6 +36,12 @@ struct SubsetOverlap {
         } else if sentences.isEmpty, inputs.hasVariants {
             sentences.append("Versions of the same examples are not compared with each other.")
         }
+        if isTogether {
+            sentences.append(
+                inputs.hasVariants && !inputs.hasPairs
+                    ? "So together: true has no effect; if they are different examples, write {subset} instead of {variant}."
+                    : "Despite together: true, the leakage checks have not run on all subsets together.")
+        }
         self.sentences = sentences
     }
 

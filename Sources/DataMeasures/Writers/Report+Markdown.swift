@@ -68,7 +68,7 @@ extension Report {
             lines += ["## Please check", ""] + zip(1..., doubtful.questions).map { "\($0). " + escaped($1.text) }
             lines += [
                 "", escaped(doubtful.nextStep), "",
-                DoubtfulReading.heading(ofProblems: problems.count { $0.severity > .minor }), "",
+                doubtful.heading(ofProblems: problems.count { $0.severity > .minor }), "",
             ]
         }
         for (index, problem) in problems.enumerated() where problem.severity > .minor {

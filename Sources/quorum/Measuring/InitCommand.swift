@@ -80,7 +80,8 @@ struct InitCommand: AsyncParsableCommand {
                 // The description is what the user needs to correct the reading.
                 let proposed = settingsSource(collection.proposal!)
                 return (
-                    proposed.text(asking: [], sections: []), ["Warning: the data cannot be read like this: \(error)"]
+                    proposed.text(asking: [], sections: [[SettingsSource.comment(on: error)]]),
+                    ["Warning: the data cannot be read like this: \(error)"]
                 )
             }
         }
@@ -90,6 +91,7 @@ struct InitCommand: AsyncParsableCommand {
             do {
                 draft.add(try source.load(subset: index, threads: threads), subset: layout.subset)
             } catch let error as DatasetError {
+                draft.add(error)
                 warnings.append("Warning: the subset \(layout.subset) cannot be read like this: \(error)")
             }
         }

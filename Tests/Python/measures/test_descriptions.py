@@ -1,10 +1,11 @@
 """A settings file can describe any ordinary folder, and a mistake in it is named with its line."""
 
+import pandas
 import pytest
 
 from support.measure import measure, run
 from support.settings import outcome, settings_file
-from support.subsets import QUICK, folder_of, read, shops, sizes, texts
+from support.subsets import QUICK, clean, folder_of, read, shops, sizes, texts
 
 
 def described(folder, text):
@@ -125,6 +126,7 @@ def test_a_subset_overrides_its_files_and_rules(tmp_path):
     "line, said",
     [
         ('test: "{language}/test.csv"', "{language} is no placeholder"),
+        ('test: "{language}/{split}.csv"', "{language} is no placeholder"),
         ('test: "{subset}/tset.csv"', "no file matches"),
         ('test: {path: "{subset}/test.csv", renam: {a: b}}', "did you mean 'rename'"),
         ("test: {rename: {a: b}}", "path"),
@@ -143,3 +145,21 @@ def test_a_subset_overrides_its_files_and_rules(tmp_path):
 def test_a_mistake_is_named_with_its_line(tmp_path, line, said):
     error = run(*described(shops(tmp_path), f'train: "{{subset}}/train.csv"\n\n{line}\n'), *QUICK, expect=(2,)).stderr
     assert "quorum.yaml: line 3" in error and said in error
+
+
+def test_a_subset_cannot_be_named_after_a_folder_above(tmp_path):
+    folder_of(tmp_path, {"a...csv": texts(0, 5), "ab.csv": texts(10, 5)})
+    assert "cannot have this name" in run(*described(tmp_path, 'data: "a{subset}.csv"\n'), expect=(2,)).stderr
+
+
+def test_the_name_of_a_file_can_be_the_label_of_its_lines(tmp_path):
+    lines = {"pos": range(30), "neg": range(30, 70)}
+    folder_of(
+        tmp_path / "data", {f"{name}.txt": "".join(f"Well, {n} is all that I can say about it\n" for n in ns) for name, ns in lines.items()}
+    )
+    (tmp_path / "data/about.json").write_text('[{"a": 1}, {"a": 2}]')
+    assert "write {label}" in run(tmp_path / "data", *QUICK).stdout
+    settings = described(tmp_path, 'data: "data/{label}.txt"\nskip: data/about.json\n')
+    clean(*settings, "--no-split", "--out", tmp_path / "out")
+    cleaned = pandas.read_parquet(next((tmp_path / "out").glob("*.parquet")))
+    assert set(zip(cleaned.text, cleaned.label)) == {(f"Well, {n} is all that I can say about it", name) for name in lines for n in lines[name]}

@@ -1,6 +1,8 @@
 """Quorum proposes how to read a folder. A doubtful reading comes first, and `quorum init` confirms it."""
 
+import pandas
 import pytest
+import yaml
 
 from support.measure import measure, run
 from support.settings import init
@@ -29,6 +31,15 @@ FOLDERS = {
         {"train-1.csv": TRAIN, "test-1.csv": TEST, "train-2.csv": TEST + TRAIN[20:], "test-2.csv": TRAIN[:20]},
         {"1": SPLITS, "2": SPLITS},
         ["variants"],
+    ),
+    "three labelings": (
+        {
+            f"{name}/{split}{suffix}.csv": rows
+            for name, suffix in [("coarse", ""), ("fine", ""), ("multi", "_list")]
+            for split, rows in [("train", TRAIN), ("test", TEST)]
+        },
+        {"coarse": SPLITS, "fine": SPLITS},
+        ["variants", "versions"],
     ),
     "tasks": (
         {f"{name}.jsonl": texts(100 * n, 30) for n, name in enumerate(["dates", "knots", "sums"])},
@@ -144,7 +155,15 @@ def test_init_describes_a_folder_that_cannot_be_measured_yet(tmp_path):
     folder_of(tmp_path / "data", {"train.csv": TRAIN, "test.csv": [{"a": n, "b": n * n} for n in range(20)]})
     run(tmp_path / "data", expect=(2,))
     assert "cannot be read like this" in init("data", cwd=tmp_path).stdout
-    assert "data/{split}.csv" in (tmp_path / "quorum.yaml").read_text()
+    text = (tmp_path / "quorum.yaml").read_text()
+    assert "data/{split}.csv" in text and "# This cannot be read yet" in text
+
+
+def test_naming_the_described_folder_again_keeps_the_description(tmp_path):
+    data = folder_of(tmp_path / "data", FOLDERS["another name"][0])
+    assert "No checks were run" in run(data, "--checks", "none").stdout
+    init("data", cwd=tmp_path)
+    assert "doubts" not in measure(data, "--settings", tmp_path / "quorum.yaml", *QUICK)
 
 
 def test_a_figure_beside_tables_is_not_the_dataset(tmp_path):
@@ -170,3 +189,57 @@ def test_lists_of_sentences_are_texts_and_no_labels(tmp_path):
     ]
     roles = measure(folder_of(tmp_path, {"train.jsonl": rows}), *QUICK)["reading"]["roles"]
     assert {each["role"]: each["column"] for each in roles} == {"input": "source", "target": "target"}
+
+
+def column(first):
+    return [row["text"] for row in texts(first, 60)]
+
+
+@pytest.mark.parametrize(
+    "columns, expected",
+    [
+        ({"tweet": column(0), "sentiment": ["good", "bad", "mixed"] * 20, "irony": [0, 1] * 30}, ["target"]),
+        ({"tweet": column(0), "label": ["good", "bad", "mixed"] * 20, "verified": [0, 1] * 30}, []),
+        ({"instruction": ["Judge this."] * 60, "input": column(0), "output": column(100)[:3] * 20}, ["target"]),
+        (
+            {"context": column(0), "question": column(100), "ans0": [f"the {n}" for n in range(60)]}
+            | {"ans1": [f"a {n}" for n in range(60)], "label": [0, 1] * 30},
+            ["input"],
+        ),
+    ],
+    ids=["two labels", "one is called the label", "few outputs", "numbered texts"],
+)
+def test_roles_that_could_be_otherwise_raise_a_question(tmp_path, columns, expected):
+    data = folder_of(tmp_path, {"train.csv": pandas.DataFrame(columns).to_dict("records")})
+    assert [doubt["topic"] for doubt in measure(data, *QUICK).get("doubts", [])] == expected
+
+
+def test_subsets_with_the_same_columns_but_other_roles_raise_a_question(tmp_path):
+    outcomes = {"a": ["won", "lost"] * 30, "b": ["won", "lost"] * 30, "c": [f"code {n}" for n in range(60)]}
+    files = {
+        f"{name}.csv": [{"text": text, "outcome": each} for text, each in zip(column(1000 * ord(name)), values)]
+        for name, values in outcomes.items()
+    }
+    doubts = measure(folder_of(tmp_path, files), *QUICK)["doubts"]
+    assert [(doubt["topic"], doubt["columns"]) for doubt in doubts] == [("target", ["outcome"])]
+
+
+def test_the_answer_to_a_question_with_choices_is_its_label_and_its_category_is_not(tmp_path):
+    rows = [
+        {"question": text, "choices": [f"a{n}", f"b{n}"], "category": "xyz"[n % 3], "answer": "AB"[n % 2]}
+        for n, text in enumerate(column(0))
+    ]
+    report = measure(folder_of(tmp_path, {"test.jsonl": rows}), *QUICK)
+    assert report["settings"]["columns"]["label"]["column"] == "answer"
+
+
+def test_an_index_whose_numbers_repeat_hides_no_copies(tmp_path):
+    for split, rows, first in [("train", TRAIN, 0), ("test", TRAIN[:5] + TEST, 500)]:
+        pandas.DataFrame(rows, index=[first + n // 2 for n in range(len(rows))]).to_csv(tmp_path / f"{split}.csv")
+    assert measure(tmp_path, "--checks", "leakage.exact_overlap")["verdict"] == "fail"
+
+
+def test_rules_from_files_that_may_be_wrong_start_as_comments(tmp_path):
+    for name, has_rules in [("splits", True), ("years", False)]:
+        text = init(folder_of(tmp_path / name, FOLDERS[name][0]), "--out", "-", cwd=tmp_path).stdout
+        assert ("columns" in yaml.safe_load(text)) == has_rules and "columns:" in text

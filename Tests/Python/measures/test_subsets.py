@@ -92,6 +92,7 @@ def test_variants_are_never_compared(data, tmp_path):
     variants = settings_file(tmp_path, PATTERN.replace("subset", "variant") + "together: true\n")
     report = measure("--settings", variants, *QUICK)
     assert (report["verdict"], report["across"]["equal_inputs"]) == ("pass", [])
+    assert "together: true has no effect" in report["across"]["summary"]
 
 
 def test_the_printed_repair_removes_the_leaks_and_datasets_loads_the_result(data, tmp_path):

@@ -53,8 +53,8 @@ enum ReadingCheck: String, CaseIterable, Check {
     }
 
     /// The result for a whole collection, or nil if the check finds nothing there.
-    func result(for account: ReadingAccount) -> CheckResult? {
-        let found = symptoms(account, questions: account.questions + account.questionsAboutUnread)
+    func result(for account: ReadingAccount, questions: [ReadingQuestion]) -> CheckResult? {
+        let found = symptoms(account, questions: questions)
         return found.isEmpty ? nil : result(of: .measured(Measurement(found, otherwise: "", exampleLimit: 0)))
     }
 
@@ -77,7 +77,8 @@ enum ReadingCheck: String, CaseIterable, Check {
         switch question.topic {
         case .leftOut: "splits"
         case .versions, .media, .annotations, .input, .target: question.topic.rawValue
-        case .parts, .pooled, .join, .variants, .subsets, .synonyms, .training, .renamed, .examples: alternativesKind
+        case .parts, .pooled, .join, .variants, .subsets, .classes, .synonyms, .training, .renamed, .examples:
+            alternativesKind
         }
     }
 

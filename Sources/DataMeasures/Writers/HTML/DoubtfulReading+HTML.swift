@@ -17,7 +17,7 @@ extension DoubtfulReading {
             """
     }
 
-    static func html(introducing problems: [Problem]) -> HTML {
+    func html(introducing problems: [Problem]) -> HTML {
         "<section><h2>\(heading(ofProblems: problems.count { $0.severity > .minor }))</h2></section>"
     }
 }

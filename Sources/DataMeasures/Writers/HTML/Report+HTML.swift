@@ -10,7 +10,7 @@ extension Report {
             \(header(problems))
             \(doubtful?.html)
             \(readingSection)
-            \(doubtful.map { _ in DoubtfulReading.html(introducing: shownProblems) })
+            \(doubtful?.html(introducing: shownProblems))
             \(sections(of: shownProblems))
             \(comparisonSection)
             \(acceptanceSection)

@@ -18,7 +18,7 @@ extension Report {
         text.addProposal(doubtful)
         addReading(to: &text, isComplete: listsAllChecks)
         text.addQuestions(doubtful)
-        text.add(shownProblems, isConditional: doubtful != nil)
+        text.add(shownProblems, assuming: doubtful)
         text.add(acceptedLines, under: "Accepted")
         let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
         let notes = [shape.map { "the examples are \($0)" }].compactMap(\.self) + remarks

@@ -36,16 +36,17 @@ extension ReportLines {
 
     /// Adds the problems, and then the minor ones in a line each.
     ///
-    /// - Parameter isConditional: Whether they hold only if a doubtful reading is right. They then get no advice.
-    mutating func add(_ problems: [Problem], isConditional: Bool) {
+    /// - Parameter doubtful: The reading that must be right for the problems to hold. They then get no advice.
+    mutating func add(_ problems: [Problem], assuming doubtful: DoubtfulReading?) {
+        let isConditional = doubtful != nil
         let listed = problems.filter { $0.severity > .minor }
         // A run that fails for unread files does so whatever they hold.
         let (unread, found) = (
             listed.filter { $0.id == ReadingCheck.files.id }, listed.filter { $0.id != ReadingCheck.files.id }
         )
-        if isConditional {
+        if let doubtful {
             addBlank()
-            add(DoubtfulReading.heading(ofProblems: found.count))
+            add(doubtful.heading(ofProblems: found.count))
         }
         let shown = isConditional ? found : listed
         for (number, problem) in zip(1..., shown) {
@@ -53,9 +54,7 @@ extension ReportLines {
         }
         if isConditional, !unread.isEmpty {
             addBlank()
-            add(
-                "Much of the data was left out, so the run fails until you confirm that. [\(unread[0].id)]",
-                after: .fail)
+            add("Until you confirm that so much may be left out, the run fails. [\(unread[0].id)]")
         }
         addBlank()
         add(problems.filter { $0.severity == .minor }.map(\.line), under: "Minor")

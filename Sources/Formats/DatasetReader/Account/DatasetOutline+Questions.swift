@@ -42,7 +42,7 @@ extension DatasetOutline {
         guard label.map({ !RoleNames.genericLabels.contains(ColumnName.snakeCased($0)) }) ?? true else { return nil }
         let others = splits[0].columnNames.filter { name in
             name != label && !roles.ignored.contains(name) && !roles.isProbability(name)
-                && RoleNames.suggestsTarget(name)
+                && (RoleNames.suggestsTarget(name) || roles.schema.rivalTargets.contains(name))
         }
         guard !others.isEmpty, label.map(RoleNames.suggestsTarget) != true || roles.label?.choice == .byName else {
             return nil

@@ -9,7 +9,7 @@ package struct ReadingQuestion: Codable, Hashable, Sendable {
         case pooled
         /// The second of each two files adds columns to the first.
         case join
-        case variants, subsets, synonyms, training, renamed
+        case variants, subsets, classes, synonyms, training, renamed
         /// Files that may hold examples, or other versions of the examples, were not read.
         case leftOut = "left_out"
         case versions
@@ -24,6 +24,13 @@ package struct ReadingQuestion: Codable, Hashable, Sendable {
     package internal(set) var columns: [String] = []
     /// What the files have in common, as a phrase.
     var detail = ""
+
+    /// Asks about columns that have a role in only some of the subsets that have them.
+    package static func aboutPartlyUsed(_ columns: [String], areTargets: Bool) -> ReadingQuestion {
+        ReadingQuestion(
+            topic: areTargets ? .target : .input, columns: columns,
+            detail: "Subsets with the same columns were read differently.")
+    }
 
     /// Whether the reading puts rows or columns of several files into one table on a guess.
     package var joinsFiles: Bool { topic == .parts || topic == .join }
@@ -50,6 +57,9 @@ package struct ReadingQuestion: Codable, Hashable, Sendable {
         case .subsets:
             "Are \(names) datasets of their own? Each is measured by itself. If they are splits, name them under train "
                 + "and test; list side files under skip."
+        case .classes:
+            "Are \(names) datasets of their own? Each is measured by itself. If each holds one class, write {label} "
+                + "instead of {subset}; if they are splits, name them under train and test."
         case .synonyms: "Are \(names) separate splits? They are named with two words for the same split."
         case .training: "Is \(names) the training data? It names no split, but has the columns of the held-out data."
         case .renamed:

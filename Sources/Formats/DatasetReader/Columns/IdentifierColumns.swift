@@ -22,6 +22,8 @@ enum IdentifierColumns {
 
     enum Kind {
         case rowNumbers
+        /// The index of tables that pandas has concatenated, whose numbers repeat.
+        case repeatingIndex
         /// Opaque codes, which can also be a model's input, as short DNA sequences are.
         case codes
     }
@@ -37,8 +39,15 @@ enum IdentifierColumns {
         else { return nil }
         let numbers = wholeNumbers(name, in: tables)
         let codes = tables.summary("codes", of: name, Codes.init)
-        guard try tables.firstValues(name).get().allSatisfy({ $0.distinct * 100 >= $0.rows * 99 }) else { return nil }
-        if try areRowNumbers(name, numbers.get(), position, in: tables) { return .rowNumbers }
+        let first = try tables.firstValues(name).get()
+        let areUnique = first.allSatisfy { $0.distinct * 100 >= $0.rows * 99 }
+        if areUnique, try areRowNumbers(name, numbers.get(), position, in: tables) { return .rowNumbers }
+        if position == .index, tables.rowCount >= minRows, first.allSatisfy({ $0.distinct * 4 > $0.rows }),
+            try numbers.get().allSatisfy({ $0.areWhole && !$0.hasNulls && $0.low >= 0 })
+        {
+            return .repeatingIndex
+        }
+        guard areUnique else { return nil }
         return try codes.get().haveCommonForm && isNearlyUnique(name, in: tables) ? .codes : nil
     }
 

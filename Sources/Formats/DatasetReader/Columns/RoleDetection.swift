@@ -43,7 +43,7 @@ final class RoleDetection {
             { [self] in roles.audio = try roles.audio ?? RecordingColumn.find(in: tables) }, listUnassigned,
             detectNamedIdentifier, detectIdentifiers, detectLabel, { [self] in if mayHaveParts { try detectParts() } },
             detectText, { [self] in if mayHaveParts { try detectWindows() } }, detectGroups, detectProtected,
-            detectProbabilities,
+            detectProbabilities, { [self] in if mayHaveParts { try listRivalTargets() } },
         ])
         if haveRecordings, roles.text != nil, roles.label == nil { roles.textIsAnswer = true }
         completeSchema()
@@ -106,7 +106,8 @@ final class RoleDetection {
         guard !roles.input.isEmpty || features.contains(where: { !idColumns.contains($0) }) else { return }
         unassigned.removeAll(where: idColumns.contains)
         roles.codeColumns = Set(zip(candidates, kinds).filter { $1 == .codes }.map(\.0))
-        if roles.id == nil, let first = idColumns.first { roles.id = ColumnRoles.Role(first, .byValues) }
+        let keys = zip(candidates, kinds).filter { $1 != nil && $1 != .repeatingIndex }.map(\.0)
+        if roles.id == nil, let first = keys.first { roles.id = ColumnRoles.Role(first, .byValues) }
         roles.otherIDs = idColumns.filter { $0 != roles.id?.column }.map { ColumnRoles.Role($0, .byValues) }
     }
 
@@ -214,6 +215,25 @@ final class RoleDetection {
             roles.schema.guessedMetadata = unused.subtracting(roles.schema.metadata)
         }
         roles.schema.metadata.formUnion(unused)
+    }
+
+    /// Lists the columns beside a text that may be its target as well as the label, or better than none.
+    private func listRivalTargets() throws {
+        guard roles.text != nil, !roles.schema.hasParts, !haveRecordings, roles.target.isEmpty, roles.input.isEmpty
+        else { return }
+        let others = names.filter { unassigned.contains($0) && !roles.ignored.contains($0) }
+        guard others.count <= ShapeDetection.maxOtherColumns else { return }
+        guard let label = roles.label else {
+            let texts = names.filter { others.contains($0) || $0 == roles.text?.column }
+            let responses = texts.filter { PartNames.responses.contains(ColumnName.snakeCased($0)) }
+            roles.schema.rivalTargets = responses.count < texts.count && roles.text?.choice != .given ? responses : []
+            return
+        }
+        guard label.choice == .byName, !RoleNames.genericLabels.contains(ColumnName.snakeCased(label.column)) else {
+            return
+        }
+        roles.schema.rivalTargets = try others.map { ($0, tables.forms($0)) }.filter { try $1.get().distinct == 2 }.map(
+            \.0)
     }
 
     // MARK: - Other roles

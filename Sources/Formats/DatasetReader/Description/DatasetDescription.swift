@@ -88,8 +88,14 @@ package struct DatasetDescription: Equatable, Sendable {
 
     /// Returns the description with other data, as when options replace the data of a settings file.
     ///
-    /// The joins and skipped files go with the data that they were written for.
+    /// The joins and skipped files go with the data that they were written for. The folder that is being described
+    /// replaces nothing.
     package func replacingData(with other: DatasetDescription) -> DatasetDescription {
+        if needsSecondVersion, !isEmpty, let folder = other.folder.map(ReadingAccount.canonical),
+            paths.allSatisfy({ (ReadingAccount.canonical($0) + "/").hasPrefix(folder + "/") })
+        {
+            return self
+        }
         var replaced = isEmpty ? self : other
         replaced.entries = other.entries
         replaced.isTogether = isTogether

@@ -78,7 +78,8 @@ extension DescribedFiles {
         let (joins, lacking) = joins(for: match, in: layout.subset)
         layout.notes += lacking.map { "nothing was joined to \(file), because there is not exactly one file \($0)" }
         let isLines = (!match.values.isEmpty || match.entry.line != nil) && FileEdit.isLines(file)
-        guard isLines || !joins.isEmpty || !match.entry.rename.isEmpty else { return }
-        layout.edits[file] = FileEdit(rename: match.entry.rename, joins: joins, line: match.entry.line)
+        let label = match.values[.label]
+        guard isLines || !joins.isEmpty || !match.entry.rename.isEmpty || label != nil else { return }
+        layout.edits[file] = FileEdit(rename: match.entry.rename, joins: joins, label: label, line: match.entry.line)
     }
 }

@@ -12,7 +12,7 @@ struct DescribedFiles {
         /// Nil if neither the entry nor the path names a split.
         var split: String? { entry.split ?? values[.split].flatMap(SplitWords.exactly) }
 
-        fileprivate var subsetValues: PathTemplate.Values { values.filter { $0.key != .split } }
+        fileprivate var subsetValues: PathTemplate.Values { values.filter(\.key.namesSubset) }
     }
 
     /// The only dataset of a description without subsets has an empty name.
@@ -39,7 +39,13 @@ struct DescribedFiles {
         let matches = try matches()
         place(matches.filter { $0.entry.subset == nil })
         let overriding = Dictionary(grouping: matches.filter { $0.entry.subset != nil }) { $0.entry.subset! }
-        for key in description.entries.compactMap(\.subset).distinct { try override(key, with: overriding[key] ?? []) }
+        for key in description.entries.compactMap(\.subset).distinct { override(key, with: overriding[key] ?? []) }
+        // Cleaning and the lists of rows make a folder of each name.
+        for (name, matches) in subsets.sorted(by: { $0.key < $1.key })
+        where !DataLayout.isSafeRelativePath(name) || name.split(separator: "/").contains(".") {
+            throw matches[0].entry.line.locating(
+                DatasetError("bad_subset", name, "a subset cannot have this name; use one that suits a folder"))
+        }
     }
 
     /// The canonical paths of the files that patterns match. A folder stands for all files in it.
@@ -97,7 +103,7 @@ struct DescribedFiles {
     }
 
     /// Gives the subsets that match a key the files of its block, or else adds a subset of that name.
-    private mutating func override(_ key: String, with matches: [Match]) throws(DatasetError) {
+    private mutating func override(_ key: String, with matches: [Match]) {
         let existing = subsets[key] != nil ? [key] : subsets.keys.filter { SubsetPattern.matches(key, $0) }
         var added: [String: [Match]] = [:]
         let ownNames = matches.map(\.values.subsetName)
@@ -110,10 +116,6 @@ struct DescribedFiles {
             for name in names { added[name, default: []].append(match) }
         }
         for (name, matches) in added {
-            guard DataLayout.isSafeRelativePath(name), !name.isEmpty else {
-                throw matches[0].entry.line.locating(
-                    DatasetError("bad_subset", name, "a subset cannot have this name; use one that suits a folder"))
-            }
             let splits = Set(matches.map(\.split))
             let isReplaced = { (match: Match) in splits.contains(nil) || splits.contains(match.split) }
             let earlier = subsets[name] ?? []

@@ -1,7 +1,7 @@
 internal import QuorumCore
 internal import TableIO
 
-/// What a description does to one file's table: it renames columns, and then adds the columns of other files.
+/// What a description does to one file's table: it renames columns, and then adds a label and the columns of other files.
 struct FileEdit: Codable, Hashable, Sendable {
     /// The column of a file that is read as lines.
     static let lineColumn = "text"
@@ -9,7 +9,14 @@ struct FileEdit: Codable, Hashable, Sendable {
     var rename: [String: String] = [:]
     /// Each path names one file.
     var joins: [DatasetDescription.Join] = []
+    /// The value of `{label}` in the file's path.
+    var label: String?
     var line: SettingsLine?
+
+    /// Whether the file is read as lines. So is a text file of one class, whatever commas its lines have.
+    func readsLines(of path: String) -> Bool {
+        Self.isLines(path) || label != nil && TableFormat.isPlainText(path) && !CoNLLFile.isCoNLL(path)
+    }
 
     /// Whether a file can only be read as one text on each line, because its extension names no format.
     static func isLines(_ path: String) -> Bool {
@@ -33,7 +40,7 @@ struct FileEdit: Codable, Hashable, Sendable {
             if lines.rowCount == count, table.rowCount != count || table.columns.count == 1 { edited = lines }
         }
         do {
-            edited = try Self.renaming(edited, rename, path: path)
+            edited = try labeling(Self.renaming(edited, rename, path: path), path: path)
         } catch {
             throw line.locating(error)
         }
@@ -46,6 +53,16 @@ struct FileEdit: Codable, Hashable, Sendable {
         }
         edited.classLabels = table.classLabels
         return edited
+    }
+
+    private func labeling(_ table: Table, path: String) throws(DatasetError) -> Table {
+        guard let label else { return table }
+        let name = PathTemplate.Placeholder.label.rawValue
+        guard table[name] == nil else {
+            throw DatasetError("duplicate_column", path, "there is a column '\(name)' already; rename that one too")
+        }
+        let cells = UTF8Column(Array(repeating: label, count: table.rowCount))
+        return table.replacing(table.columns + [Column(name: name, storage: .utf8(cells))])
     }
 
     fileprivate static func renaming(_ table: Table, _ names: [String: String], path: String) throws(DatasetError)

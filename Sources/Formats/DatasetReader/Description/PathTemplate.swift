@@ -6,7 +6,7 @@ internal import TableIO
 ///
 /// A placeholder matches within one path component. If it occurs twice, it has the same value both times.
 struct PathTemplate {
-    /// The values of all but `split` name a subset, in this order.
+    /// The values of those that are `namesSubset` are joined in this order.
     enum Placeholder: String, CaseIterable, Sendable {
         /// A word for a split, such as `train` or `dev`.
         case split
@@ -14,8 +14,12 @@ struct PathTemplate {
         case subset, subset2
         /// The same examples again, such as seeds or translations.
         case variant, variant2
+        /// The class of all rows in a file, which becomes their column `label`.
+        case label
 
         var text: String { "{\(rawValue)}" }
+
+        var namesSubset: Bool { self != .split && self != .label }
 
         var isVariant: Bool { self == .variant || self == .variant2 }
 
@@ -62,22 +66,26 @@ struct PathTemplate {
             found = data.isEmpty ? files : data
         }
         guard !found.isEmpty else {
-            throw DatasetError("missing_file", text, "no file matches; check the folder and the pattern")
+            throw unknownPlaceholder
+                ?? DatasetError("missing_file", text, "no file matches; check the folder and the pattern")
         }
         return found
     }
 
     private func files(matching pattern: String) throws(DatasetError) -> [String] {
-        do {
-            return try DataLayout.files(matching: pattern)
-        } catch {
-            // Braces around a single word are meant as a placeholder.
-            let words = pattern.split(separator: "{").dropFirst(pattern.hasPrefix("{") ? 0 : 1)
-                .map { $0.prefix { $0 != "}" } }
-            guard let word = words.first(where: { $0.allSatisfy { $0.isLetter || $0.isNumber } }) else { throw error }
-            throw DatasetError(
-                error.code, pattern,
-                "{\(word)} is no placeholder; use {split}, {subset}, {subset2}, {variant} or {variant2}")
+        do { return try DataLayout.files(matching: pattern) } catch { throw unknownPlaceholder ?? error }
+    }
+
+    /// Braces around a single word are meant as a placeholder.
+    private var unknownPlaceholder: DatasetError? {
+        let words = text.split(separator: "{").dropFirst(text.hasPrefix("{") ? 0 : 1).map { $0.prefix { $0 != "}" } }
+        let unknown = words.first {
+            Placeholder(rawValue: String($0)) == nil && $0.allSatisfy { $0.isLetter || $0.isNumber }
+        }
+        return unknown.map { "{" + $0 + "}" }.map { word in
+            DatasetError(
+                "missing_file", text,
+                "\(word) is no placeholder; use {split}, {subset}, {subset2}, {variant}, {variant2} or {label}")
         }
     }
 
@@ -197,7 +205,7 @@ extension PathTemplate {
 
 extension PathTemplate.Values {
     /// The name of the subset that the values stand for.
-    var subsetName: String { joined { $0 != .split } }
+    var subsetName: String { joined(where: \.namesSubset) }
 
     /// The part of that name that tells versions of the same examples apart.
     var variantName: String { joined(where: \.isVariant) }

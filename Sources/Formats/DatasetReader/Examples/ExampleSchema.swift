@@ -24,6 +24,8 @@ package struct ExampleSchema: Codable, Equatable, Sendable {
     package var guessedMetadata: Set<String> = []
     /// The columns of sentences that are no part of the input, and whose names say nothing about their role.
     var unplacedTexts: [String] = []
+    /// The columns that detection did not take for the target, although their names or values suggest that.
+    var rivalTargets: [String] = []
     /// The columns of a table that the user named as targets, if the target is not one label.
     package var targetColumns: [String] = []
     /// The columns that the joined input and target stand for, and the derived columns of the parts.

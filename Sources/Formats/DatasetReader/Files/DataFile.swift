@@ -37,7 +37,7 @@ package struct DataFile: Sendable {
         let table: Table
         var recordings: [Recording?]?
         do {
-            if edit != nil, FileEdit.isLines(path) {
+            if edit?.readsLines(of: path) == true {
                 table = try FileEdit.lines(of: path, encoding: options.tables.encoding)
             } else if case .webDataset = Format(path: path) {
                 let shard = try WebDatasetReader.read(path, digest: Self.sha256)

@@ -47,7 +47,11 @@ package struct FolderContents {
         if !tables.allSatisfy(isWorkbook) { tables.removeAll(where: isWorkbook) }
         let sources = manifests + tables
         let plain = Self.plainTables(among: all, in: folder)
-        let documents = Self.documents(among: all, in: folder)
+        var documents = Self.documents(among: all, in: folder)
+        if sources.isEmpty, plain.isEmpty, Self.outweigh(Self.otherTexts(among: all, in: folder), documents, in: folder)
+        {
+            documents = []
+        }
         data = (sources + (sources.isEmpty ? recordings : Self.unlisted(recordings, in: sources))).sorted()
         if data.isEmpty { data = Self.exampleFiles(among: all, tableCount: plain.count + documents.count) }
         hasExampleFiles = data.count > sources.count
@@ -157,6 +161,14 @@ package struct FolderContents {
         guard !documents.isEmpty else { return [] }
         let reasons = reasons(forUnread: documents + all.filter(MediaPath.isMedia), besides: [], in: folder)
         return documents.filter { reasons[$0] != .annotation }
+    }
+
+    /// Whether texts are so much larger than the JSON files beside them that those are only metadata.
+    private static func outweigh(_ texts: [String], _ documents: [String], in folder: String) -> Bool {
+        func size(_ files: [String]) -> Int {
+            files.compactMap { FilePattern.size(of: folder + "/" + $0) }.reduce(0, +)
+        }
+        return !documents.isEmpty && size(texts) > 10 * size(documents)
     }
 
     /// What is read if nothing else is data: plain text files, or else files of no known format that name a split.

@@ -139,6 +139,7 @@ package struct HubCard {
     ) throws(DatasetError) -> DataLayout.Split {
         let patterns = (patterns.elements ?? [patterns]).compactMap(\.text)
         guard !patterns.isEmpty else { throw configurationError(files, "split '\(name)' names no files") }
+        for pattern in patterns { _ = try FilePattern.alternatives(pattern) }
         if let outside = patterns.first(where: { !DataLayout.isSafeRelativePath($0) }) {
             throw configurationError(files, "'\(outside)' is not a file below this folder; download it")
         }

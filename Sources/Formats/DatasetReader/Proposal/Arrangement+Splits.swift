@@ -149,7 +149,14 @@ extension Arrangement {
             source.rename = renames(of: source, like: placed[0].source)
             for (old, new) in source.rename.sorted(by: <) { ask(.renamed, about: [source.name], columns: [old, new]) }
             let sharesTexts = base.textColumns.contains(where: own.names.contains)
-            guard further.contains(source.name), source.rename.isEmpty, !own.resembles(base), !sharesTexts else {
+            // A table that is named unlike the training data, and has none of its columns, is something else.
+            let isUnrelated =
+                source.template != placed[0].source.template
+                && Set(own.names.map(ColumnName.folded)).isDisjoint(with: base.names.map(ColumnName.folded))
+                && (own.names.count != base.names.count || !(own.names + base.names).contains("column_1"))
+            guard further.contains(source.name) || isUnrelated, source.rename.isEmpty, !own.resembles(base),
+                !sharesTexts
+            else {
                 return (source, split)
             }
             leaveOut(source, as: .otherColumns)

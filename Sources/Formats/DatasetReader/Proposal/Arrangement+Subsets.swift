@@ -89,7 +89,7 @@ extension Arrangement {
         if read.count > 1, read.count == 2 || !areAlike || areTexts,
             !questions.contains(where: { $0.topic == .variants })
         {
-            ask(.subsets, about: read.map(\.name))
+            ask(areTexts ? .classes : .subsets, about: read.map(\.name))
         }
     }
 
@@ -108,7 +108,9 @@ extension Arrangement {
                 return patterns.contains(Self.folderAndExtension(source))
             }
             let isSmall = Double(evidence.size(of: source)) < Self.maxSideShare * Double(typicalSize)
-            guard !own.resembles(head), isSmall || own.isWordList || own.rowCount == 1 else { return true }
+            // The first line of a file of texts may have been taken for a header.
+            let areTexts = [own, head].allSatisfy { $0.names.count == 1 && !$0.isWordList && $0.rowCount > 1 }
+            guard !own.resembles(head), !areTexts, isSmall || own.isWordList || own.rowCount == 1 else { return true }
             if own.isWordList || own.rowCount == 1 { leaveOut(source, as: .auxiliary) }
             return false
         }
@@ -206,6 +208,11 @@ extension Arrangement {
     private func mainGroup(of families: [Family]) -> [Family] {
         let alike = Dictionary(grouping: families) { PathFactors.skeleton(of: $0[0].template) }.values
         let groups = alike.flatMap { group -> [[Family]] in
+            // Folders with the same file names belong together, whatever longer names another folder has.
+            let byName = Dictionary(grouping: group) { $0[0].template.split(separator: "/").last }.values
+            if byName.contains(where: { $0.count > 1 }), PathFactors(group.map { $0[0].template }).plainIndex != nil {
+                return Array(byName)
+            }
             var rest = group
             var plain: [[Family]] = []
             while rest.count > 1, let index = PathFactors(rest.map { $0[0].template }).plainIndex {
@@ -230,7 +237,7 @@ extension Arrangement {
     private mutating func placeholders(for factors: PathFactors, of families: [Family])
         -> [[String]: PathTemplate.Placeholder]
     {
-        var free = PathTemplate.Placeholder.allCases.filter { $0 != .split }
+        var free = PathTemplate.Placeholder.allCases.filter(\.namesSubset)
         var placeholders: [[String]: PathTemplate.Placeholder] = [:]
         let variations = factors.variations
         for values in variations {

@@ -30,6 +30,23 @@ struct Arrangement {
         var sources = sources(of: tables, splits: splits)
         addJoins(to: &sources, others: others)
         place(sources)
+        dropQuestionsAboutUnreadJoins()
+    }
+
+    /// Tables are joined before it is known which of them are read.
+    private mutating func dropQuestionsAboutUnreadJoins() {
+        let read = Set(placements.flatMap { $0.source.files + $0.source.globs })
+        questions = questions.compactMap { question in
+            var question = question
+            let files = question.files
+            if question.topic == .parts {
+                question.files = files.filter { read.contains($0) || FilePattern.isPattern($0) }
+            }
+            if question.topic == .join {
+                question.files = files.indices.filter { read.contains(files[$0 - $0 % 2]) }.map { files[$0] }
+            }
+            return question.files.isEmpty ? nil : question
+        }
     }
 
     mutating func leaveOut(_ source: TableSource, as reason: UnreadFiles.Reason) {

@@ -57,7 +57,6 @@ package struct MissingMarker: Sendable {
         .init("...", .amongNumbers),
         .init("??", .amongNumbers),
         .init("*", .amongNumbers),
-        .init("**", .amongNumbers, needsColumn: true),
         .init("nat", .amongNumbers),
         .init("unknown", .amongNumbers, mayBeCategory: true),
         .init("not available", .amongNumbers),

@@ -1,7 +1,7 @@
 /// One rule for each shape. A rule returns nil if the columns do not have that shape.
 extension ShapeDetection {
     /// With more columns than this beside its texts, unnamed data is a table that has texts among its features.
-    private static let maxOtherColumns = 5
+    static let maxOtherColumns = 5
 
     private var shared: [Candidate] { candidates.filter(\.isInAllSplits) }
 
@@ -143,6 +143,10 @@ extension ShapeDetection {
         guard !choices.isEmpty, !asked.isEmpty else { return nil }
         let input = promptParts(asked) + choices.map { targetPart($0, .choices) }
         let answer = named(PartNames.choiceLabels) { _ in true }.first
+        // Beside an answer, a column such as `category` is the topic of the question.
+        let label = label.flatMap {
+            $0.choice == .given || answer == nil || RoleNames.suggestsTarget($0.column) ? $0 : nil
+        }
         // An answer that repeats the text of a choice is no class.
         if let answer, answer.forms.isVaried, label.map({ $0.column == answer.name }) ?? true {
             return Outcome(

@@ -79,7 +79,8 @@ struct ShapeDetection {
         }
         let placed = (schema.input + schema.target.filter { $0.role != .other }).map(\.source)
         schema.unplacedTexts = candidates.filter { column in
-            column.isInAllSplits && column.isFreeText && !placed.contains(column.name) && column.name != found.label
+            column.isInAllSplits && (column.isFreeText || isNumberedText(column)) && !placed.contains(column.name)
+                && column.name != found.label
                 && !PartNames.isCommentary(column.word) && !PartNames.responses.contains(column.word)
         }.map(\.name)
         let keepsLabel = label?.choice == .given
@@ -116,6 +117,15 @@ struct ShapeDetection {
         guard pictures.isEmpty, areAskedAbout else { return pictures }
         return columns.filter { $0.isInAllSplits && PartNames.refersToMedia($0.word) && $0.form != .prose }
             .map { ExamplePart($0.name, .picture, .lines) }
+    }
+
+    /// Whether a column is one of several varied texts that differ in a final digit, as choices and turns do.
+    private func isNumberedText(_ column: Candidate) -> Bool {
+        func fits(_ other: Candidate) -> Bool {
+            other.word.last?.isNumber == true && other.word.dropLast() == column.word.dropLast() && other.forms.isText
+                && other.forms.isVaried
+        }
+        return fits(column) && !column.word.hasPrefix("column_") && candidates.count(where: fits) > 1
     }
 
     func isPrompt(_ column: Candidate) -> Bool {
