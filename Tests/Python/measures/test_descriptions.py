@@ -153,13 +153,12 @@ def test_a_subset_cannot_be_named_after_a_folder_above(tmp_path):
 
 
 def test_the_name_of_a_file_can_be_the_label_of_its_lines(tmp_path):
-    lines = {"pos": range(30), "neg": range(30, 70)}
-    folder_of(
-        tmp_path / "data", {f"{name}.txt": "".join(f"Well, {n} is all that I can say about it\n" for n in ns) for name, ns in lines.items()}
-    )
+    labels = {f"Well, {n} is all that I can say about it": "pos" if n < 30 else "neg" for n in range(70)}
+    files = {f"{name}.txt": "".join(f"{text}\n" for text in labels if labels[text] == name) for name in ("pos", "neg")}
+    folder_of(tmp_path / "data", files)
     (tmp_path / "data/about.json").write_text('[{"a": 1}, {"a": 2}]')
     assert "write {label}" in run(tmp_path / "data", *QUICK).stdout
     settings = described(tmp_path, 'data: "data/{label}.txt"\nskip: data/about.json\n')
     clean(*settings, "--no-split", "--out", tmp_path / "out")
     cleaned = pandas.read_parquet(next((tmp_path / "out").glob("*.parquet")))
-    assert set(zip(cleaned.text, cleaned.label)) == {(f"Well, {n} is all that I can say about it", name) for name in lines for n in lines[name]}
+    assert cleaned.set_index("text").label.to_dict() == labels

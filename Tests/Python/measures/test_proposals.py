@@ -217,7 +217,7 @@ def test_roles_that_could_be_otherwise_raise_a_question(tmp_path, columns, expec
 def test_subsets_with_the_same_columns_but_other_roles_raise_a_question(tmp_path):
     outcomes = {"a": ["won", "lost"] * 30, "b": ["won", "lost"] * 30, "c": [f"code {n}" for n in range(60)]}
     files = {
-        f"{name}.csv": [{"text": text, "outcome": each} for text, each in zip(column(1000 * ord(name)), values)]
+        f"{name}.csv": [{"text": text, "outcome": values[n]} for n, text in enumerate(column(100 * ord(name)))]
         for name, values in outcomes.items()
     }
     doubts = measure(folder_of(tmp_path, files), *QUICK)["doubts"]
