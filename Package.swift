@@ -117,7 +117,7 @@ let package = Package(
         .module(
             "Service/Importer",
             uses: [
-                "Consensus", "CoreAlgorithms", "DatasetReader", "Documents", "DurableFiles", "FileHashing",
+                "Consensus", "CoreAlgorithms", "DatasetReader", "Documents", "FileHashing",
                 "LabelStore", "QuorumCore",
                 "TableIO", "TextAlignment", "Transcripts", .crypto,
             ]),

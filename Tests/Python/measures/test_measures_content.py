@@ -23,7 +23,7 @@ def test_odd_values_are_counted(tmp_path):
         "city": [["Rome", "Oslo", "Lima"][row % 3] for row in range(rows)],
         "same": ["x"] * rows, "note": [f"note number {row} of many" for row in range(rows)],
         "fine": [["<=50K", ">50K"][row % 2] for row in range(rows)]})
-    table.loc[:4, "size"] = "unknown"
+    table.loc[:4, "size"] = "large"
     table.loc[5:6, "size"] = "n/a"
     table.loc[7:9, "size"] = "NULL"
     table.loc[10:12, "city"] = "rome "

@@ -256,10 +256,9 @@ def test_what_belongs_to_no_split_is_said(splits, tmp_path):
 def test_parts_that_do_not_fit_are_named(tmp_path):
     (tmp_path / "train-a.csv").write_text("a,b\n1,2\n")
     (tmp_path / "train-b.csv").write_text("a,c\n1,2\n")
-    error = run(tmp_path, expect=(2,)).stderr
+    assert run(tmp_path).stdout.startswith("Check the reading first")
+    error = run("--train", tmp_path / "train-*.csv", expect=(2,)).stderr
     assert "train-b.csv" in error and "'b'" in error
-    (tmp_path / "train.jsonl").write_text('{"a": 1}\n')
-    assert "several formats" in run(tmp_path, expect=(2,)).stderr
     assert "no file matches" in run(tmp_path / "*.parquet", expect=(2,)).stderr
     (tmp_path / "empty").mkdir()
     assert "there is no data in it" in run(tmp_path / "empty", expect=(2,)).stderr

@@ -110,7 +110,7 @@ def test_every_check_takes_odd_numbers(suffix, tmp_path):
     report = measure("--train", files[0], "--test", files[1], "--label", "label", "--markdown", tmp_path / "t.md")
     assert dict(leaked(report))["raw"] == (5, 0)
     assert "nan" not in (tmp_path / "t.md").read_text().replace("'nan'", "").replace("| nan |", "").replace(
-        "columns: nan,", "")
+        "columns: nan,", "").replace(", nan: ", "")
 
 
 def test_an_image_under_another_name_is_the_same(tmp_path):

@@ -32,7 +32,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of the 12 rows in test")
-    expect(page.locator(".example-line")).to_contain_text(re.compile(f"Example text: .{TRAIN[0][1][:20]}.* → no"))
+    expect(page.locator(".example-line")).to_contain_text(re.compile(f"Example .{TRAIN[0][1][:20]}.* → no"))
     assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
     expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 32")

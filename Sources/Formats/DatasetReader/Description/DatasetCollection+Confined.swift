@@ -14,11 +14,6 @@ extension DatasetCollection {
         if description.folder != nil { description.skipped += others }
         try self.init(description, selection: selection)
         for layout in subsets {
-            // A placeholder can stand for `..`, since it matches any part of a name.
-            guard !layout.subset.utf8.split(separator: UInt8(ascii: "/")).contains(where: { $0.first == 0x2E }) else {
-                throw DatasetError(
-                    "bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")
-            }
             for path in layout.files + layout.edits.values.flatMap(\.joins).map(\.path)
             where !DataLayout.isSafeRelativePath(path) {
                 throw DatasetError.outsideUpload(path)

@@ -40,11 +40,8 @@ struct DescribedFiles {
         place(matches.filter { $0.entry.subset == nil })
         let overriding = Dictionary(grouping: matches.filter { $0.entry.subset != nil }) { $0.entry.subset! }
         for key in description.entries.compactMap(\.subset).distinct { override(key, with: overriding[key] ?? []) }
-        // Cleaning and the lists of rows make a folder of each name.
-        for (name, matches) in subsets.sorted(by: { $0.key < $1.key })
-        where !DataLayout.isSafeRelativePath(name) || name.split(separator: "/").contains(".") {
-            throw matches[0].entry.line.locating(
-                DatasetError("bad_subset", name, "a subset cannot have this name; use one that suits a folder"))
+        for (name, matches) in subsets.sorted(by: { $0.key < $1.key }) {
+            do { try DataLayout.checkSubsetName(name) } catch { throw matches[0].entry.line.locating(error) }
         }
     }
 

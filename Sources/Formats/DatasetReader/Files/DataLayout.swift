@@ -111,6 +111,13 @@ package struct DataLayout {
         }
     }
 
+    /// Cleaning and the lists of flagged rows make a folder of each subset's name.
+    static func checkSubsetName(_ name: String) throws(DatasetError) {
+        guard isSafeRelativePath(name),
+            !name.utf8.split(separator: UInt8(ascii: "/")).contains(where: { $0.elementsEqual(".".utf8) })
+        else { throw DatasetError("bad_subset", name, "a subset cannot have this name; use one that suits a folder") }
+    }
+
     /// Whether a path is relative, is not a URL, and cannot escape its base folder, even once its braces are expanded.
     package static func isSafeRelativePath(_ path: String) -> Bool {
         guard !path.contains("://"), let expanded = try? FilePattern.alternatives(path) else { return false }
@@ -137,10 +144,10 @@ package struct DataLayout {
     static func note(chosen: String, of names: [String], noun: String) -> String {
         let others = names.filter { $0 != chosen }
         let maxListed = 20
-        return
-            "only the \(noun) '\(chosen)' was measured; measure all with \(option: .subset, "'*'"), or choose another with \(option: .config): "
+        return "only the \(noun) '\(chosen)' was measured; choose another with \(option: .config): "
             + others.prefix(maxListed).joined(separator: ", ")
             + (others.count > maxListed ? " and \(others.count - maxListed) more" : "")
+            + "; \(option: .subset, "'*'") measures all"
     }
 
     /// The datasets of a folder that has a manifest or a card, and the account of its other files.

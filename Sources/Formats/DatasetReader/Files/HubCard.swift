@@ -68,16 +68,14 @@ package struct HubCard {
         }
         return configurations.map { configuration in
             var layout = DataLayout(splits: [])
+            let name = isCleaned ? configuration.folderOfFiles! : configuration.name
             do {
+                try DataLayout.checkSubsetName(name)
                 layout = try self.layout(of: configuration)
             } catch {
                 layout.failure = error as? DatasetError
             }
-            layout.subset = isCleaned ? configuration.folderOfFiles! : configuration.name
-            if !DataLayout.isSafeRelativePath(layout.subset) {
-                layout.failure = DatasetError(
-                    "bad_subset", layout.subset, "a subset cannot have this name; use one that suits a folder")
-            }
+            layout.subset = name
             return layout
         }.sorted { $0.subset < $1.subset }
     }

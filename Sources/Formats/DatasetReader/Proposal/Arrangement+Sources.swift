@@ -146,7 +146,7 @@ extension Arrangement {
 
     private func areParts(_ sources: [TableSource]) -> Bool {
         zip(sources, sources.dropFirst()).prefix(Self.maxComparedShards).allSatisfy { first, second in
-            evidence.canJoin(first, second) && !evidence.recurs(first, in: second)
+            evidence.canJoin(first, second) && evidence.mayBeParts(first, second)
         }
     }
 }

@@ -23,6 +23,8 @@ extension Arrangement {
         let anchors = anchors(among: named)
         if anchors.count > 1, !areTiny(anchors) {
             placeSubsets(anchors, among: named)
+            // Two files of one split may as well be its parts.
+            if named.count == 2, questions.isEmpty { ask(.subsets, about: named.map(\.name)) }
         } else {
             placeSplits(named)
         }
@@ -84,12 +86,12 @@ extension Arrangement {
         let read = placements.map(\.source)
         let heads = read.compactMap(evidence.head)
         let areAlike = 2 * heads.count { $0.resembles(heads[heads.count / 2]) } > heads.count
-        let areTexts =
-            read.allSatisfy { DataFile.Format(path: $0.files[0]) == nil } && heads.allSatisfy { $0.names.count == 1 }
+        let arePlain = read.allSatisfy { DataFile.Format(path: $0.files[0]) == nil }
+        let areTexts = arePlain && heads.allSatisfy { $0.names.count == 1 }
         if read.count > 1, read.count == 2 || !areAlike || areTexts,
             !questions.contains(where: { $0.topic == .variants })
         {
-            ask(areTexts ? .classes : .subsets, about: read.map(\.name))
+            ask(arePlain ? .classes : .subsets, about: read.map(\.name))
         }
     }
 

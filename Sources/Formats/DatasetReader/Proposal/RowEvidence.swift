@@ -113,6 +113,14 @@ final class RowEvidence {
         return own.isAligned(with: others) ? .version : own.canJoin(others) ? .disjoint : .otherColumns
     }
 
+    /// Whether two tables hold different examples. A short last shard may still repeat many of its rows from another.
+    func mayBeParts(_ a: TableSource, _ b: TableSource) -> Bool {
+        guard recurs(a, in: b) else { return true }
+        guard let first = summary(of: a), let overlap = summary(of: b).flatMap(first.overlap) else { return false }
+        return min(overlap.ofOwn, overlap.ofOther) <= Self.maxOverlapOfParts
+            && (Self.maxOverlapOfParts..<Self.minOverlapOfVersions).contains(overlap.larger)
+    }
+
     /// Whether two tables hold largely the same examples, at any size.
     func recurs(_ source: TableSource, in other: TableSource) -> Bool {
         if let own = summary(of: source), let others = summary(of: other) {
