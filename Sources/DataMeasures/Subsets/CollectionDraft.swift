@@ -47,8 +47,11 @@ package struct CollectionDraft {
         if hasOneLabel, let label = kinds[0].label { lines.append(SettingsDraft.line("label", [label])) }
         for kind in kinds {
             let names = columns.filter { $0.columns == kind }.map(\.subset)
-            if kinds.count > 1 { lines.append("# In \(TerminalText.plain(Wording.list(names, limit: 3))):") }
-            lines += kind.commentedLines.filter { !hasOneLabel || !$0.hasPrefix("# label") }
+            let own = kind.commentedLines.filter { !hasOneLabel || !$0.hasPrefix("# label") }
+            if kinds.count > 1, !own.isEmpty {
+                lines.append("# In \(TerminalText.plain(Wording.list(names, limit: 3))):")
+            }
+            lines += own
         }
         return lines
     }

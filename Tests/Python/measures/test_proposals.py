@@ -10,6 +10,7 @@ from support.shapes import png
 from support.subsets import QUICK, clean, folder_of, read, sizes, texts
 
 TRAIN, TEST = texts(0, 60), texts(100, 20)
+TABLES = [("cars", 500), ("loans", 400), ("seeds", 300), ("trees", 30), ("wines", 200)]
 SPLITS = {"train": 60, "test": 20}
 
 
@@ -40,6 +41,11 @@ FOLDERS = {
         },
         {"coarse": SPLITS, "fine": SPLITS},
         ["variants", "versions"],
+    ),
+    "unlike tables": (
+        {f"{name}.csv": [{name: n * n, f"{name}_age": n % 7} for n in range(count)] for name, count in TABLES},
+        {name: {"data": count} for name, count in TABLES},
+        ["subsets"],
     ),
     "tasks": (
         {f"{name}.jsonl": texts(100 * n, 30) for n, name in enumerate(["dates", "knots", "sums"])},

@@ -104,15 +104,20 @@ extension Arrangement {
         let head = evidence.head(of: main[0])!
         let typicalSize = main.map(evidence.size).sorted()[main.count / 2]
         let patterns = Set(main.count > 1 ? main.map(Self.folderAndExtension) : [])
+        func isSmall(_ source: TableSource) -> Bool {
+            Double(evidence.size(of: source)) < Self.maxSideShare * Double(typicalSize)
+        }
+        // Among many unlike tables, a small one is a dataset like the others.
+        let areUnlike = main.count == 1 && kinds.count { !$0.allSatisfy(isSmall) } > 3
         return sources.filter { source in
             guard let own = evidence.head(of: source) else {
                 // A damaged file among those of the subsets must be reported as damaged.
                 return patterns.contains(Self.folderAndExtension(source))
             }
-            let isSmall = Double(evidence.size(of: source)) < Self.maxSideShare * Double(typicalSize)
+            let isSide = isSmall(source) && !areUnlike || own.isWordList || own.rowCount == 1
             // The first line of a file of texts may have been taken for a header.
             let areTexts = [own, head].allSatisfy { $0.names.count == 1 && !$0.isWordList && $0.rowCount > 1 }
-            guard !own.resembles(head), !areTexts, isSmall || own.isWordList || own.rowCount == 1 else { return true }
+            guard !own.resembles(head), !areTexts, isSide else { return true }
             if own.isWordList || own.rowCount == 1 { leaveOut(source, as: .auxiliary) }
             return false
         }
