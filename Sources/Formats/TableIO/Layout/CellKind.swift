@@ -13,7 +13,8 @@ enum CellKind: Equatable {
     }
 
     private static func kind(of cell: UnsafeRawBufferPointer) -> CellKind {
-        if MissingMarker.matches(cell) { return .missing }
+        // Statistical tables print a run of asterisks for a withheld figure. The run is kept as text, but is no name.
+        if MissingMarker.matches(cell) || cell.allSatisfy({ $0 == UInt8(ascii: "*") }) { return .missing }
         switch NumberParser.parse(cell, readsCodes: true) {
         case .real(let value) where value.isInfinite: return .missing
         case .integer, .real: return .number
