@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// A measurement of a dataset that ends in a verdict.
 ///
@@ -17,6 +18,8 @@ protocol Check: NamedCheck {
     /// Without these the check is skipped, so `measure` can rely on them.
     var needs: [MissingInput] { get }
     var traits: Set<CheckTrait> { get }
+    /// The tier of the findings that state none.
+    var tier: Tier { get }
     /// How the rows that it finds resemble others, if they are copies or duplicates as a whole.
     var likeness: Likeness? { get }
 
@@ -104,17 +107,84 @@ struct Measurement: Codable {
     var clauses: [Clause] = []
     /// What a search has left out.
     var gaps: [SearchGap] = []
+    /// Clauses that qualify all findings and the overview, such as that only a sample was measured.
+    @Stored var caveats: [Message] = []
 
     private enum CodingKeys: CodingKey {
         case verdict, isMinor, summary, statement, details, notes, advice, problemTitle, values, examples, figures,
             extent,
-            possibleCauses, columns, isRepairable, findings, clauses, gaps
+            possibleCauses, columns, isRepairable, findings, clauses, gaps, caveats
+    }
+}
+
+extension Measurement {
+    /// - Parameters:
+    ///   - findings: Among those of one verdict, the most telling comes first.
+    ///   - overview: The summary if no finding is an alarm.
+    init(
+        findings: [Finding], overview: String, caveats: [Message] = [], notes: [String] = [],
+        problemTitle: String? = nil, values: ReportValue, examples: [ReportValue] = [], previews: [PairPreview] = [],
+        figures: [Figure] = [], extent: [Int] = [], possibleCauses: [String] = [], columns: [String] = [],
+        isRepairable: Bool = false, rows: (() -> [FlaggedRow])? = nil, ties: [[RowAddress]] = [], gaps: [SearchGap] = []
+    ) {
+        let verdict = findings.map(\.verdict).max() ?? .pass
+        self.init(
+            verdict: verdict, summary: overview, notes: notes, problemTitle: problemTitle, values: values,
+            examples: examples, previews: previews, figures: figures, extent: extent, possibleCauses: possibleCauses,
+            columns: columns, isRepairable: isRepairable, rows: rows, ties: ties, findings: findings, gaps: gaps,
+            caveats: caveats)
+    }
+
+    /// The measurement of a check that looks for several different faults, and lists them in its values.
+    ///
+    /// Each alarm becomes an entry of `values.findings`, with its `kind`, `columns`, `verdict` and own values. An own
+    /// value replaces the member of the same name.
+    ///
+    /// - Parameter addsUp: Whether findings with one identity are parts of one fault, such as stretches of a split.
+    init(
+        listing findings: [Finding], overview: String, exampleLimit: Int, addsUp: Bool = false,
+        rows: (() -> [FlaggedRow])? = nil
+    ) {
+        let alarms = findings.filter { $0.verdict == .fail } + findings.filter { $0.verdict == .warn }
+        let examples = alarms.flatMap { $0.examples.prefix(max(1, exampleLimit / alarms.count)) }
+        let all = Figure.table(title: "All findings", columns: ["Finding"], rows: alarms.map { [[$0].summary] })
+        self.init(
+            findings: addsUp ? Self.addingUp(findings) : findings, overview: overview,
+            values: ["findings": .list(alarms.map(\.entry))], examples: Array(examples.prefix(exampleLimit)),
+            figures: alarms.count > [Finding].maxNamed ? [all] : [], rows: rows)
+    }
+
+    private static func addingUp(_ parts: [Finding]) -> [Finding] {
+        var findings: [Finding] = []
+        for (position, part) in parts.enumerated() where !findings.contains(where: part.isSame) {
+            let same = parts[position...].filter(part.isSame)
+            var finding = part
+            finding.verdict = same.map(\.verdict).max()!
+            finding.size.value = same.reduce(0) { $0 + $1.size.value }
+            let omitted = same.count - [Finding].maxNamed
+            let more: [Message] = omitted > 0 ? [Message("\(count: omitted) more finding\(plural: omitted)")] : []
+            finding.statement = (same.prefix([Finding].maxNamed).map(\.statement) + more).joined(by: "; ")
+            findings.append(finding)
+        }
+        return findings
+    }
+}
+
+extension Finding {
+    fileprivate var entry: ReportValue {
+        let own = ReportValue.object(values)
+        let columns = ReportValue.list(column.map { [.text($0)] } ?? [])
+        return ReportValue(
+            [.init(name: "kind", value: own["kind"] ?? ReportValue(kind))]
+                + values.filter { $0.name != "kind" && $0.name != "columns" },
+            adding: ["columns": own["columns"] ?? columns, "verdict": .text(verdict.rawValue)])
     }
 }
 
 extension Check {
     var problemTitle: String { title }
     var needs: [MissingInput] { [] }
+    var tier: Tier { .defect }
     var likeness: Likeness? { nil }
 
     func outcome(on data: PartitionedData) throws -> CheckOutcome {
@@ -132,6 +202,9 @@ extension Check {
         result.problemTitle = problemTitle
         if case .measured(let measurement) = outcome, let own = measurement.problemTitle { result.problemTitle = own }
         result.traits = traits
+        for index in result.findings.indices where result.findings[index].tier == nil {
+            result.findings[index].tier = tier
+        }
         result.likeness = likeness
         return result
     }
@@ -144,21 +217,22 @@ extension NamedCheck {
     func plainResult(of outcome: CheckOutcome) -> CheckResult {
         switch outcome {
         case .skipped(let reason):
-            CheckResult(
+            return CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
                 examples: [], figures: [])
         case .omitted(let reason, let gap):
-            CheckResult(
+            return CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
                 examples: [], figures: [], gaps: [gap])
         case .aborted(let error):
             // It has no findings, so nothing can accept it.
-            CheckResult(
+            return CheckResult(
                 id: id, title: title, verdict: .fail, summary: "\(id) stopped with an error: \(error)",
                 advice: "Run the check again. If the error recurs, report it.", values: .object([]), examples: [],
                 figures: [], error: error)
-        case .measured(let measurement):
-            CheckResult(
+        case .measured(let original):
+            let measurement = original.derived
+            return CheckResult(
                 id: id, title: title, verdict: measurement.verdict, summary: measurement.summary,
                 advice: measurement.verdict > .pass ? measurement.advice : nil,
                 values: measurement.values,
@@ -170,5 +244,20 @@ extension NamedCheck {
                 statement: measurement.statement, details: measurement.details, notes: measurement.notes,
                 gaps: measurement.gaps)
         }
+    }
+}
+
+extension Measurement {
+    /// The measurement with the verdict, summary and advice of its findings, if those have statements.
+    var derived: Measurement {
+        var result = self
+        if !findings.isEmpty, findings.allSatisfy({ !$0.statement.text.isEmpty }) {
+            result.verdict = findings.map(\.verdict).max()!
+            let alarms = findings.completed(for: result.verdict).filter { $0.verdict > .pass }
+            if !alarms.isEmpty { (result.summary, result.advice) = (alarms.summary, alarms.advice?.text ?? advice) }
+        }
+        result.summary = ([result.summary] + caveats.map(\.text)).joined(separator: "; ")
+        result.caveats = []
+        return result
     }
 }

@@ -1,9 +1,10 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// One thing that a check found. Its check, column, splits and kind identify it in every run.
 ///
-/// Acceptances and baselines refer to findings, so accepting one of them hides no other. Nothing in a finding quotes
-/// the data.
+/// Acceptances and baselines refer to findings, so accepting one of them hides no other. A check's verdict and summary,
+/// the report's problems and the pages' sentences are all derived from findings.
 struct Finding: Codable, Equatable, Sendable {
     /// A larger size is always worse.
     struct Size: Codable, Equatable, Sendable {
@@ -41,6 +42,20 @@ struct Finding: Codable, Equatable, Sendable {
     /// Tells apart the faults that a check finds in one column.
     var kind: String?
     var size: Size
+    /// What was found, as a clause without a final period. It names the subject and the size, and needs no context.
+    @Stored var statement: Message = ""
+    /// The remedy in whole sentences, if the finding allows a more specific one than its check's advice.
+    @Stored var advice: Message?
+    /// A further clause, which a problem keeps even when it merges the statements of several checks.
+    @Stored var detail: Message?
+    /// A test statistic, such as `PSI 0.412`. The check's summary has it, and the problem does not.
+    var statistic: String?
+    /// Nil for the tier of the finding's check.
+    var tier: Tier?
+    /// The rows that show the subject. Without any, a problem quotes the examples of the check.
+    var examples: [ReportValue] = []
+    /// The finding's figures in the `findings` of its check's values; see `Measurement.init(listing:)`.
+    var values: [ReportValue.Member] = []
     /// Whether only an acceptance that names the kind applies, because the fault is unlike the check's others.
     var requiresKind = false
     /// Whether the size counts only if no finding with the same identity has one.
@@ -51,6 +66,19 @@ struct Finding: Codable, Equatable, Sendable {
 
     /// Whether it counts for the verdict and the gate.
     var isOpen: Bool { verdict > .pass && !isAccepted }
+
+    /// Returns the finding with these optional parts.
+    func with(
+        statistic: String? = nil, tier: Tier? = nil, examples: [ReportValue]? = nil,
+        values: KeyValuePairs<String, ReportValue>? = nil
+    ) -> Finding {
+        var finding = self
+        finding.statistic = statistic ?? self.statistic
+        finding.tier = tier ?? self.tier
+        finding.examples = examples ?? self.examples
+        finding.values = values.map { .init($0) } ?? self.values
+        return finding
+    }
 
     func isSame(as other: Finding) -> Bool { identity == other.identity }
 
@@ -114,23 +142,32 @@ extension Verdict {
 extension MeasurementContext {
     /// A finding about rows of the first of the splits or, without any, of all.
     func finding(
-        _ verdict: Verdict, rows: Int, in splits: [Int] = [], column: String? = nil, kind: String? = nil
+        _ verdict: Verdict, rows: Int, in splits: [Int] = [], column: String? = nil, kind: String? = nil,
+        statement: Message = "", advice: Message? = nil
     ) -> Finding {
         let total = splits.first.map { outline.tables[$0].rowCount } ?? outline.splits.reduce(0) { $0 + $1.rowCount }
-        return finding(verdict, Finding.Size(rows: rows, of: total), in: splits, column: column, kind: kind)
+        return finding(
+            verdict, Finding.Size(rows: rows, of: total), in: splits, column: column, kind: kind, statement: statement,
+            advice: advice)
     }
 
     func finding(
-        _ verdict: Verdict, _ size: Finding.Size, in splits: [Int] = [], column: String? = nil, kind: String? = nil
+        _ verdict: Verdict, _ size: Finding.Size, in splits: [Int] = [], column: String? = nil, kind: String? = nil,
+        statement: Message = "", advice: Message? = nil
     ) -> Finding {
         Finding(
-            verdict: verdict, column: column, splits: splits.map { outline.tables[$0].name }, kind: kind, size: size)
+            verdict: verdict, column: column, splits: splits.map { outline.tables[$0].name }, kind: kind, size: size,
+            statement: statement, advice: advice)
     }
 
     /// A finding about the rows of one split that match rows of another. Both directions are one finding, whose size
     /// is counted on the side that would lose the rows.
-    func finding(_ verdict: Verdict, rows: Int, from: Int, other: Int, column: String? = nil) -> Finding {
-        var finding = finding(verdict, rows: rows, in: [from, other], column: column)
+    func finding(
+        _ verdict: Verdict, rows: Int, from: Int, other: Int, column: String? = nil, statement: Message = "",
+        advice: Message? = nil
+    ) -> Finding {
+        var finding = finding(
+            verdict, rows: rows, in: [from, other], column: column, statement: statement, advice: advice)
         finding.isFallback = other < outline.splits.count && keepsSharedRows(from, over: other)
         return finding
     }

@@ -1,6 +1,6 @@
 extension Message: Codable {
     /// A line of text from which `init(stored:)` restores the message: its wording if it has no arguments, and otherwise
-    /// a JSON array in which wording and arguments alternate.
+    /// a JSON array in which wording and arguments alternate. An argument with a role is an object, `{"figure": "12"}`.
     package var stored: String { arguments.isEmpty ? text : tree.json }
 
     /// Also accepts any plain sentence, such as those that earlier releases stored.
@@ -15,11 +15,12 @@ extension Message: Codable {
 
     package func encode(to encoder: any Encoder) throws { try encoded.encode(to: encoder) }
 
-    private var tree: JSONTree {
+    package var tree: JSONTree {
         var parts = [JSONTree.string(literals[0])]
         for (argument, literal) in zip(arguments, literals.dropFirst()) {
             switch argument {
             case .text(let value): parts += [.string(value), .string(literal)]
+            case .marked(let role, let value): parts += [.object([role.rawValue: .string(value)]), .string(literal)]
             case .message(let message): parts += [message.tree, .string(literal)]
             }
         }
@@ -34,6 +35,10 @@ extension Message: Codable {
             case (.string(let literal), true): append(literal: literal)
             case (.string(let value), false): append(.text(value))
             case (_, true): return nil
+            case (.object(let members), false):
+                guard let (name, value) = members.first, let role = Role(rawValue: name), case .string(let text) = value
+                else { return nil }
+                append(.marked(role, text))
             case (_, false):
                 guard let message = Message(tree: part) else { return nil }
                 append(.message(message))

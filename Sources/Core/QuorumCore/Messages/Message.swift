@@ -6,7 +6,16 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
     enum Argument: Sendable {
         /// Never translated, because it may be a user's.
         case text(String)
+        /// A text that a page or a program treats by its role.
+        case marked(Role, String)
         case message(Message)
+    }
+
+    package enum Role: String, Sendable {
+        /// A number in English notation, such as `1,200` or `7.9 %`. Pages write it in their reader's notation.
+        case figure
+        /// The value, character or file that the message is about.
+        case subject
     }
 
     /// The wording before, between and after the arguments.
@@ -38,9 +47,26 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
         arguments.append(argument)
         literals.append("")
         switch argument {
-        case .text(let value): text += value
+        case .text(let value), .marked(_, let value): text += value
         case .message(let message): text += message.text
         }
+    }
+
+    /// The arguments with this role, including those of nested messages.
+    package func arguments(_ role: Role) -> [String] {
+        arguments.flatMap { argument -> [String] in
+            switch argument {
+            case .marked(role, let value): [value]
+            case .message(let message): message.arguments(role)
+            case .text, .marked: []
+            }
+        }
+    }
+
+    /// Whether the text starts with an argument, such as a name, whose case must not change.
+    package var startsWithArgument: Bool {
+        guard literals[0].isEmpty, let first = arguments.first else { return false }
+        return if case .message(let message) = first { message.startsWithArgument } else { true }
     }
 
     /// Replaces a text, such as a server's path, in all arguments.
@@ -49,6 +75,7 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
         for (argument, literal) in zip(arguments, literals.dropFirst()) {
             switch argument {
             case .text(let value): result.append(.text(value.replacing(old, with: new)))
+            case .marked(let role, let value): result.append(.marked(role, value.replacing(old, with: new)))
             case .message(let message): result.append(.message(message.replacing(old, with: new)))
             }
             result.append(literal: literal)
@@ -108,6 +135,8 @@ extension Message: ExpressibleByStringInterpolation {
             let nested = value as? Message ?? (value as? any Explained)?.explanation
             message.append(nested.map(Argument.message) ?? .text(String(describing: value)))
         }
+
+        package mutating func appendInterpolation(_ text: String, as role: Role) { message.append(.marked(role, text)) }
 
         /// The "s" of an English plural, which translations leave out.
         package mutating func appendInterpolation(plural count: some BinaryInteger) {

@@ -21,7 +21,7 @@ package struct Translations: Sendable {
             switch argument {
             case .message(let nested): translate(nested)
             // Unicode's isolates keep a left-to-right name from reordering the sentence around it.
-            case .text(let value): isRightToLeft ? "\u{2068}\(value)\u{2069}" : value
+            case .text(let value), .marked(_, let value): isRightToLeft ? "\u{2068}\(value)\u{2069}" : value
             }
         }
         guard let template = templates[message.id] else {
