@@ -87,10 +87,12 @@ struct BenchmarkItems {
             ? (data[maxBytes], .size) : (maxBytesInJob, .distributedJob)
     }
 
-    static func reasonForTooLarge(_ data: PartitionedData) -> String {
+    static func reasonForTooLarge(_ data: PartitionedData) -> Message {
         let (bytes, cause) = limit(data)
-        return "the reference has more than \(Wording.number(Double(bytes) / 1e6)) MB of text; "
-            + (cause == .size ? "add \(option: .thorough)" : "search for a part of it at a time")
+        let megabytes = Wording.number(Double(bytes) / 1e6)
+        return cause == .size
+            ? "the reference has more than \(megabytes, as: .figure) MB of text; add \(option: .thorough)"
+            : "the reference has more than \(megabytes, as: .figure) MB of text; search for a part of it at a time"
     }
 
     /// The number of items that consist only of runs of words which many items have, as in a template. Such an item is

@@ -159,23 +159,30 @@ final class Rewordings {
         searched.contains { search.isApproximate($0.split, in: $0.other) }
     }
 
-    /// How the rows were compared, for the end of a summary.
-    func method(of searched: [RewordedRows]) -> String {
-        let approximation = isApproximate(searched) ? "; the search is approximate, and may miss a few pairs" : ""
+    /// Says how the rows were compared, and which were left out. `cutOffStatement` is not included.
+    func caveats(of searched: [RewordedRows]) -> [Message] {
+        let approximation =
+            isApproximate(searched) ? [Message("the search is approximate, and may miss a few pairs")] : []
         guard let embeddings = data.settings.embeddings else {
             let shortened = search.shortenedRowCount
-            return ", by their words" + approximation
-                + (shortened == 0
-                    ? ""
-                    : "; only the first \(RewordingSearch.maxWords) words of \(Wording.count(shortened, "longer text")) "
-                        + "were compared")
-                + "; \(option: .embed, "MODEL") also finds freer paraphrases and translations"
+            let shortening = Message(
+                "only the first \(count: RewordingSearch.maxWords) words of \(count: shortened) longer "
+                    + "text\(plural: shortened) were compared")
+            let alternative = Message("\(option: .embed, "MODEL") also finds freer paraphrases and translations")
+            return [Message("texts were compared by their words")] + approximation
+                + (shortened == 0 ? [] : [shortening])
+                + [alternative]
         }
         let missing = tables.joined().count(where: embeddings.vectors.isMissing)
-        return ", by the vectors of \(embeddings.source)" + approximation
-            + (missing == 0 ? "" : "; \(Wording.count(missing, "row")) without a vector could not be compared")
-            + (rowsCutOff == 0
-                ? "" : "; the model cut off \(Wording.count(rowsCutOff, "text")) before they differ from another")
+        let omission = Message("\(count: missing) row\(plural: missing) without a vector could not be compared")
+        return [Message("texts were compared by the vectors of \(embeddings.source)")] + approximation
+            + (missing == 0 ? [] : [omission])
+    }
+
+    /// States `rowsCutOff`, or is nil if no row was cut off.
+    var cutOffStatement: Message? {
+        guard rowsCutOff > 0 else { return nil }
+        return "the model cut off \(count: rowsCutOff) text\(plural: rowsCutOff) before they differ from another"
     }
 
     func example(_ pair: Pair, of split: Int, in other: Int) -> ReportValue {

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TextSimilarity
 
 /// Describes the near-duplicate search for a report.
@@ -6,8 +7,11 @@ enum SimilarityMethod {
     static let threshold = 0.8
     static let containment = 0.9
 
-    /// The summary suffix for a search that did not verify every pair.
-    static let incomplete = "; the count is incomplete, because too many texts are alike to compare all pairs"
+    /// The caveat of a search that did not verify every pair.
+    static let incompleteCount: Message =
+        "the count is incomplete, because too many texts are alike to compare all pairs"
+    /// The same as a suffix of a summary.
+    static let incomplete = "; " + incompleteCount.text
 
     static func reported(hasOversizedBuckets: Bool) -> ReportValue {
         [

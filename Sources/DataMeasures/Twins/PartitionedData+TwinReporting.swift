@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -41,14 +42,13 @@ extension PartitionedData {
         }
     }
 
-    /// Returns a sentence that counts the rows outside the search's guarantee, unless there are none.
-    func sentences(onUncovered counts: [(split: Int, rows: Int, total: Int)], missing subject: String) -> [String] {
-        let phrases = counts.filter { $0.rows > 0 }.map {
-            "\(Wording.count($0.rows)) of \(Wording.count($0.total)) \(splits.count > 1 ? splits[$0.split].name + " " : "")rows"
+    /// Counts the rows outside the search's guarantee, such as `3 of 200 test rows`. Returns nil if there are none.
+    func uncoveredRows(_ counts: [(split: Int, rows: Int, total: Int)]) -> Message? {
+        let phrases = counts.filter { $0.rows > 0 }.map { split, rows, total in
+            splits.count > 1
+                ? Message("\(count: rows) of \(count: total) \(splits[split].name) rows")
+                : Message("\(count: rows) of \(count: total) rows")
         }
-        guard !phrases.isEmpty else { return [] }
-        return [
-            "\(subject) may be missed for \(Wording.series(phrases)), which have too little that sets them apart from others"
-        ]
+        return phrases.isEmpty ? nil : Message(series: phrases)
     }
 }

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// `duplicates.neighbours`: searches each split for texts or table rows that are altered copies of each other.
@@ -23,47 +24,50 @@ struct EditedDuplicates: Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if let reason = try data.reasonForNoTwins() { return .skipped(reason) }
         let splits = try TwinsWithinSplit.all(in: data)
-        guard let worst = splits.max(by: { share($0) < share($1) }) else {
+        let ranked = splits.sorted { share($0) > share($1) }
+        guard let worst = ranked.first else {
             return .skipped("it takes texts or feature columns, and \(TwinSpace.minRows) rows in a split")
         }
-        let findings = splits.map {
+        var findings = ranked.map {
             data.finding(
                 Verdict(warns: $0.copies.count > 2 && share($0) >= data[Self.warnSurplus]),
-                .init(rows: $0.copies.count, of: $0.searchedCount), in: [$0.split])
+                .init(rows: $0.copies.count, of: $0.searchedCount), in: [$0.split], statement: statement($0, data))
+        }
+        let examples = try findings.quoteRows { index in
+            let found = ranked[index]
+            return try data.examples(
+                "\(id).examples.\(found.split)", of: found.copies, in: found.split, other: found.split, found.space)
         }
         let table = table(data)
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max()!,
-                // A few variants of one row are further examples, not copies.
-                isMinor: findings.affect(lessThan: 0.05),
-                summary: ([summary(worst, data)] + coverage(splits, data)).joined(separator: "; "),
-                statement: summary(worst, data),
-                notes: coverage(splits.filter { 2 * $0.uncoveredCount > $0.searchedCount }, data),
-                values: ["splits": table.values(splits)],
-                examples: try data.examples(
-                    "\(id).examples", of: worst.copies, in: worst.split, other: worst.split, worst.space),
+                findings: findings,
+                overview: worst.copies.isEmpty
+                    ? "no edited duplicates were found within a split" : findings[0].statement.text,
+                caveats: coverage(splits, data),
+                notes: coverage(splits.filter { 2 * $0.uncoveredCount > $0.searchedCount }, data).map(\.text),
+                values: ["splits": table.values(splits)], examples: examples,
                 figures: [table.figure("Edited duplicates by split", splits)],
                 extent: data.splits.indices.map { split in splits.first { $0.split == split }?.copies.count ?? 0 },
                 possibleCauses: ["duplicates.near"],
                 rows: try data.flaggedRows { whole in splits.flatMap { flaggedRows($0, whole) } },
-                findings: findings, gaps: splits.compactMap(\.gap)))
+                gaps: splits.compactMap(\.gap)))
     }
 
     private func share(_ twins: TwinsWithinSplit) -> Double {
         Double(twins.copies.count) / Double(max(1, twins.searchedCount))
     }
 
-    private func summary(_ worst: TwinsWithinSplit, _ data: PartitionedData) -> String {
-        guard !worst.copies.isEmpty else { return "no edited duplicates were found within a split" }
-        return
-            "\(Wording.count(worst.copies.count)) of \(Wording.count(worst.searchedCount, "row")) in \(data.splits[worst.split].name) "
-            + (worst.copies.count == 1 ? "is an edited copy" : "are edited copies") + " of another"
+    private func statement(_ found: TwinsWithinSplit, _ data: PartitionedData) -> Message {
+        let (copies, total, split) = (found.copies.count, found.searchedCount, data.splits[found.split].name)
+        let rows = Message("\(count: copies) of \(count: total) row\(plural: total) in \(split)")
+        return copies == 1 ? "\(rows) is an edited copy of another" : "\(rows) are edited copies of another"
     }
 
-    private func coverage(_ splits: [TwinsWithinSplit], _ data: PartitionedData) -> [String] {
-        data.sentences(
-            onUncovered: splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited duplicates")
+    private func coverage(_ splits: [TwinsWithinSplit], _ data: PartitionedData) -> [Message] {
+        let counts = splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }
+        guard let rows = data.uncoveredRows(counts) else { return [] }
+        return ["edited duplicates may be missed for \(rows), which have too little that sets them apart from others"]
     }
 
     /// Lists every row with a twin. Only the redundant copies can be surplus.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `duplicates.exact`: finds duplicate rows within a split.
 ///
@@ -70,30 +71,49 @@ struct ExactDuplicates: Check {
         func isNotable(_ count: Count) -> Bool {
             count.share(data) >= data[Self.warnSurplus] * (count.surplus == 1 ? 2 : 1)
         }
-        let verdict = Verdict(fails: isLarge, warns: copies.contains(where: isNotable))
-        let table = Count.table(data)
-        let findings = copies.map {
-            let fails = $0.variant != .features && $0.share(data) > data[Self.maxSurplus]
-            return data.finding(Verdict(fails: fails, warns: isNotable($0)), rows: $0.surplus, in: [$0.split])
+        var findings = copies.sorted { $0.share(data) > $1.share(data) }.map { count in
+            let fails = isLarge && count.variant != .features && count.share(data) > data[Self.maxSurplus]
+            return data.finding(
+                Verdict(fails: fails, warns: isNotable(count)), rows: count.surplus, in: [count.split],
+                statement: statement(of: count.split, described, data), advice: specificAdvice(data))
         }
+        if isLarge, !findings.contains(where: { $0.verdict == .fail }) {
+            findings.append(
+                data.finding(
+                    .fail, .whole, statement: statement(of: worst.split, described, data), advice: specificAdvice(data))
+            )
+        }
+        // The check's examples are those of the worst split, even if that split has no finding.
+        let shown = worst.surplus > 0 ? worst : counts.first { $0.surplus > 0 } ?? worst
+        let others = data.splits.indices.filter { $0 != shown.split }.compactMap { split in
+            copies.first { $0.split == split && isNotable($0) }
+        }
+        let quoted = copies.isEmpty ? [] : [shown] + others
+        let examples = try quoted.mapTogether { try self.examples($0, data) }
+        for (count, rows) in zip(quoted, examples) {
+            for index in findings.indices where findings[index].splits == [data.splits[count.split].name] {
+                findings[index].examples = Array(rows.prefix(Finding.maxQuotedRows))
+            }
+        }
+        let excuse = chance.first {
+            copies.isEmpty && $0.count.split == worst.split && $0.count.variant == worst.variant
+        }
+        let overview =
+            shown.surplus > 0
+            ? statement(of: shown.split, described, data).text + (excuse.map { "; \($0.matches.explanation)" } ?? "")
+            : "no \(data.roles.textIsAnswer ? "transcript" : "row") occurs twice in a split"
+        let table = Count.table(data)
         return .measured(
             Measurement(
-                verdict: verdict,
-                summary: summary(worst, conflicting, counts, data)
-                    + (copies.isEmpty
-                        ? chance.first { $0.count.split == worst.split && $0.count.variant == worst.variant }
-                            .map { "; \($0.matches.explanation)" } ?? "" : ""),
-                advice: specificAdvice(data),
-                values: ["splits": table.values(counts)],
-                examples: copies.isEmpty ? [] : try examples(worst, counts, data),
+                findings: findings, overview: overview, values: ["splits": table.values(counts)],
+                examples: examples.first ?? [],
                 figures: [table.figure("Duplicate rows by split", counts)],
                 extent: data.splits.indices.map { split in copies.filter { $0.split == split }.map(\.surplus).max() ?? 0
                 },
                 possibleCauses: worst.surplus == 0 ? ["labels.conflicts"] : [],
                 // Cleaning keeps copies with different labels, and rows that differ in a column that is not compared.
                 isRepairable: conflicting == 0 && data.roles.text?.choice != .given && !data.roles.textIsAnswer,
-                rows: try data.flaggedRows { flaggedRows($0, onlyRecordsIn: records.map(\.split)) },
-                findings: findings))
+                rows: try data.flaggedRows { flaggedRows($0, onlyRecordsIn: records.map(\.split)) }))
     }
 
     /// Counts the duplicates that have the same identifier too, in those of `splits` that have any.
@@ -127,42 +147,43 @@ struct ExactDuplicates: Check {
         return rows.keepingFirstOfEachGroup()
     }
 
-    private func summary(_ worst: Count, _ conflicting: Int, _ counts: [Count], _ data: PartitionedData) -> String {
-        let noun = data.roles.textIsAnswer ? "transcript" : "row"
-        guard counts.contains(where: { $0.surplus > 0 }) else { return "no \(noun) occurs twice in a split" }
-        guard worst.surplus > 0 else {
-            return "no \(noun) occurs twice, but some rows differ only in their label"
-                + (conflicting > 0 ? ": \(Wording.count(conflicting, "group"))" : "")
+    /// Describes the duplicates of one split by the comparison of whole rows that finds the most.
+    private func statement(of index: Int, _ counts: [Count], _ data: PartitionedData) -> Message {
+        let (split, own) = (data.splits[index], counts.filter { $0.split == index })
+        let conflicting = own.map(\.conflicting).max() ?? 0
+        let whole = own.filter { $0.variant != .features && $0.surplus > 0 }
+        guard let worst = whole.max(by: { $0.surplus < $1.surplus }) else {
+            let groups = own.map(\.groups).max() ?? 0
+            return "some rows differ only in their label: \(count: groups) group\(plural: groups) in \(split.name)"
         }
-        let rows = data.splits[worst.split].rowCount
-        let repeats =
-            "\(Wording.count(worst.surplus)) of \(Wording.count(rows, noun)) in \(data.splits[worst.split].name) "
-            + "\(worst.surplus == 1 ? "is a duplicate" : "are duplicates")"
-        let qualifier =
+        let (surplus, total) = (worst.surplus, split.rowCount)
+        let rows =
+            data.roles.textIsAnswer
+            ? Message("\(count: surplus) of \(count: total) transcript\(plural: total) in \(split.name)")
+            : Message("\(count: surplus) of \(count: total) row\(plural: total) in \(split.name)")
+        let repeats = surplus == 1 ? Message("\(rows) is a duplicate") : Message("\(rows) are duplicates")
+        let qualified =
             switch worst.variant {
-            case .normalised: " (normalised)"
-            case .records: ", with the same '\(data.roles.recordIdentifier!)'"
-            default: ""
+            case .normalised: Message("\(repeats) (normalised)")
+            case .records: Message("\(repeats), with the same '\(data.roles.recordIdentifier!)'")
+            default: repeats
             }
-        let conflicts =
-            conflicting > 0
-            ? "; \(Wording.count(conflicting, "group")) of identical inputs \(conflicting == 1 ? "has" : "have") "
-                + "conflicting labels" : ""
-        return repeats + qualifier + conflicts
+        guard conflicting > 0 else { return qualified }
+        return "\(qualified); \(count: conflicting) group\(plural: conflicting) of identical inputs "
+            + "\(conflicting == 1 ? "has" : "have") conflicting labels"
     }
 
-    private func specificAdvice(_ data: PartitionedData) -> String {
+    private func specificAdvice(_ data: PartitionedData) -> Message {
         data.roles.textIsAnswer
             ? "Several recordings have the same transcript. Make sure that no recording was uploaded twice."
             : "Keep one row from each group. Review groups with conflicting labels before choosing."
     }
 
     /// Returns the first row of each of the largest groups.
-    private func examples(_ worst: Count, _ counts: [Count], _ data: PartitionedData) throws -> [ReportValue] {
-        let shown = worst.surplus > 0 ? worst : counts.first { $0.surplus > 0 } ?? worst
+    private func examples(_ shown: Count, _ data: PartitionedData) throws -> [ReportValue] {
         let largest = try data.duplicateGroups(shown.variant).get()[shown.split].largest.sorted
         let members = try data.firstRows(
-            "\(id).examples", shown.variant, in: shown.split, withKeys: largest.map { [$0.first.key] },
+            "\(id).examples.\(shown.split)", shown.variant, in: shown.split, withKeys: largest.map { [$0.first.key] },
             limit: Self.maxListedRows)
         return zip(largest, members).map { group, rows in
             ReportValue(

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 internal import TextSimilarity
 
@@ -53,7 +54,7 @@ struct NearDuplicates: Check {
         let similar = SimilarClasses(data, scope: data.duplicateScope)
         let counts = try counts(similar, data)
         let isOversized = try similar.hasOversizedBuckets.get()
-        let worst = counts.max { (share($0, data), $0.containedRows) < (share($1, data), $1.containedRows) }!
+        let ranked = counts.sorted { (share($0, data), $0.containedRows) > (share($1, data), $1.containedRows) }
         let isClean = counts.allSatisfy { $0.surplus == 0 && $0.containedRows == 0 }
         let stock =
             counts.contains { $0.equalSurplus > 0 } && !data.schema.comparesTargets
@@ -62,33 +63,32 @@ struct NearDuplicates: Check {
         let extent = zip(distinctive, counts).map { $0 + $1.containedRows }
         // Data about entailment has the same texts in both orders on purpose.
         let mayRepeat = data.roles.textIsAnswer || data.schema.shape == .texts
-        let findings = data.splits.indices.map { split in
+        var findings = ranked.map { count in
+            let split = count.split
             let rows = Double(data.splits[split].rowCount)
             let verdict = Verdict(
-                fails: !mayRepeat && !counts[split].areSeparateExamples
+                fails: !mayRepeat && !count.areSeparateExamples
                     && Double(distinctive[split]) > data[Self.maxSurplus] * rows,
                 warns: extent[split] > 0 && Double(extent[split]) >= data[Self.warnSurplus] * rows)
-            return data.finding(verdict, rows: extent[split], in: [split])
+            return data.finding(
+                verdict, rows: extent[split], in: [split],
+                statement: statement(count, stockPhrases: stock[split], data),
+                advice: specificAdvice(data))
         }
-        let verdict = findings.map(\.verdict).max()!
+        let examples = try findings.quoteRows {
+            isClean ? [] : try ranked[$0].similar.examples.reported("\(id).examples.\(ranked[$0].split)", similar, data)
+        }
         let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
-                verdict: verdict,
-                // A few variants of one text are further examples, not copies.
-                isMinor: zip(findings, counts).filter { !$1.areSeparateExamples }.map(\.0).affect(lessThan: 0.05),
-                summary: (isClean ? "no near duplicates within a split" : summary(worst, data))
-                    + (stock[worst.split] > 0 ? "; stock phrases account for \(Wording.count(stock[worst.split]))" : "")
-                    + (isOversized ? SimilarityMethod.incomplete : ""),
-                advice: data.roles.textIsAnswer
-                    ? "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."
-                    : "Keep one text from each cluster, or the longer text if one contains the other. Review clusters "
-                        + "with conflicting labels first.",
+                findings: findings,
+                overview: isClean ? "no near duplicates within a split" : findings[0].statement.text,
+                caveats: isOversized ? [SimilarityMethod.incompleteCount] : [],
                 values: [
                     "splits": table.values(counts),
                     "method": SimilarityMethod.reported(hasOversizedBuckets: isOversized),
                 ],
-                examples: isClean ? [] : try worst.similar.examples.reported("\(id).examples", similar, data),
+                examples: examples,
                 figures: [table.figure("Near duplicates by split", counts)],
                 // Exact duplicates are the cause if the rest would pass.
                 extent: zip(extent, data.splits).map { max(0, $0 - Int(data[Self.warnSurplus] * Double($1.rowCount))) },
@@ -97,8 +97,7 @@ struct NearDuplicates: Check {
                     let similar = whole.similarRows(whole.duplicateScope)
                     let graph = SimilarityGraph(similar, labels: nil)
                     return whole.splits.indices.flatMap { flaggedRows(similar, graph, $0) }
-                },
-                findings: findings))
+                }))
     }
 
     private func flaggedRows(_ similar: SimilarRows, _ graph: SimilarityGraph, _ split: Int) -> [FlaggedRow] {
@@ -143,20 +142,31 @@ struct NearDuplicates: Check {
         Double(count.surplus) / Double(max(1, data.splits[count.split].rowCount))
     }
 
-    private func summary(_ worst: ClusterCounts, _ data: PartitionedData) -> String {
-        let split = data.splits[worst.split]
-        let rows = "\(Wording.count(worst.surplus)) of \(Wording.count(split.rowCount, "text")) in \(split.name) "
-        let repeats = rows + (worst.surplus == 1 ? "is a near duplicate" : "are near duplicates")
-        let equal = worst.equalSurplus > 0 ? " (\(Wording.count(worst.equalSurplus)) with the same words)" : ""
-        let contained =
-            worst.containedRows > 0
-            ? "; \(Wording.count(worst.containedRows)) contained in a longer text"
-            : ""
-        let conflicts =
-            worst.conflicting > 0
-            ? "; \(Wording.count(worst.conflicting, "cluster")) with conflicting labels"
-            : ""
-        return repeats + equal + contained + conflicts
+    private func statement(_ count: ClusterCounts, stockPhrases: Int, _ data: PartitionedData) -> Message {
+        let split = data.splits[count.split]
+        let texts = Message(
+            "\(count: count.surplus) of \(count: split.rowCount) text\(plural: split.rowCount) in \(split.name)")
+        let repeats =
+            count.surplus == 1 ? Message("\(texts) is a near duplicate") : Message("\(texts) are near duplicates")
+        let equal = count.equalSurplus
+        var clauses = [equal > 0 ? Message("\(repeats) (\(count: equal) with the same words)") : repeats]
+        if count.containedRows > 0 {
+            clauses.append(Message("\(count: count.containedRows) contained in a longer text"))
+        }
+        if count.conflicting > 0 {
+            clauses.append(
+                Message("\(count: count.conflicting) cluster\(plural: count.conflicting) with conflicting labels"))
+        }
+        if stockPhrases > 0 { clauses.append(Message("stock phrases account for \(count: stockPhrases)")) }
+        return clauses.joined(by: "; ")
+    }
+
+    private func specificAdvice(_ data: PartitionedData) -> Message {
+        if data.roles.textIsAnswer {
+            return "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."
+        }
+        return "Keep one text from each cluster, or the longer text if one contains the other. Review clusters "
+            + "with conflicting labels first."
     }
 
     private func table(_ data: PartitionedData, hasAllPairs: Bool) -> FindingTable<ClusterCounts> {

@@ -34,12 +34,11 @@ struct RepeatedIdentifiers: Check {
             }
         }.get()
         let found = data.splits.indices.filter { repeats[$0].surplus > 0 }
-        let counts = found.map { "\(Wording.count(repeats[$0].surplus, "row")) of \(data.splits[$0].name)" }
         let table: FindingTable<Int> = [
             .text("split") { data.splits[$0].name }, .count("rows") { repeats[$0].surplus },
             .proportion("rows_interval") { (repeats[$0].surplus, of: data.splits[$0].rowCount) },
         ]
-        let examples: [ReportValue] = found.flatMap { split in
+        func examples(in split: Int) -> [ReportValue] {
             repeats[split].top.sorted.map {
                 [
                     "split": .text(data.splits[split].name), "column": .text(column),
@@ -47,18 +46,25 @@ struct RepeatedIdentifiers: Check {
                 ]
             }
         }
+        let findings = found.map { split in
+            let surplus = repeats[split].surplus
+            let rows = Message(
+                "the '\(column)' of an earlier row recurs in \(count: surplus) row\(plural: surplus) of "
+                    + "\(data.splits[split].name)")
+            return data.finding(
+                .warn, rows: surplus, in: [split], column: column,
+                statement: rows.naming(firstOf: repeats[split].top.sorted),
+                advice: Message(
+                    "Look for a join that gave one record several rows, or for two versions of a record. If "
+                        + "'\(column)' names a person or thing with several rows, pass it as \(option: .group).")
+            ).with(examples: Array(examples(in: split).prefix(Finding.maxQuotedRows)))
+        }
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : .warn,
-                summary: found.isEmpty
-                    ? "no split has a value of '\(column)' twice"
-                    : "the '\(column)' of an earlier row recurs in " + counts.joined(separator: " and "),
-                advice: "Look for a join that gave one record several rows, or for two versions of a record. If "
-                    + "'\(column)' names a person or thing with several rows, pass it as \(option: .group).",
+                findings: findings, overview: "no split has a value of '\(column)' twice",
                 values: ["column": .text(column), "splits": table.values(data.splits.indices)],
-                examples: Array(examples.prefix(limit)), extent: repeats.map(\.surplus),
-                possibleCauses: ["duplicates.exact"], rows: try data.flaggedRows { flaggedRows(column, $0) },
-                findings: found.map { data.finding(.warn, rows: repeats[$0].surplus, in: [$0], column: column) }))
+                examples: Array(found.flatMap(examples).prefix(limit)), extent: repeats.map(\.surplus),
+                possibleCauses: ["duplicates.exact"], rows: try data.flaggedRows { flaggedRows(column, $0) }))
     }
 
     private func flaggedRows(_ column: String, _ data: MeasuredData) -> [FlaggedRow] {

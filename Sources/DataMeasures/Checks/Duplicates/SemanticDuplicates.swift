@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import SemanticSimilarity
 
 /// `duplicates.semantic`: finds rows that the same split has in other words.
@@ -28,30 +29,33 @@ struct SemanticDuplicates: InMemoryCheck {
         let found = data.splits.indices.compactMap { split in
             rewordings.pairs(of: split, in: split).map { RewordedRows($0, of: split, in: split) }
         }
-        guard let worst = found.max(by: { share($0, data) < share($1, data) }) else {
-            return rewordings.outcomeForTooFew(of: Self.gapSubject)
-        }
+        let ranked = found.sorted { share($0, data) > share($1, data) }
+        guard let worst = ranked.first else { return rewordings.outcomeForTooFew(of: Self.gapSubject) }
         let table = table(data)
-        let findings = found.map {
+        func examples(_ rows: RewordedRows, limit: Int) -> [ReportValue] {
+            rows.pairs.prefix(min(limit, data.settings.exampleLimit)).map {
+                rewordings.example($0, of: rows.split, in: rows.split)
+            }
+        }
+        let findings = ranked.map {
             data.finding(
                 Verdict(warns: $0.pairs.count > 1 && share($0, data) >= data[Self.warnSurplus]), rows: $0.pairs.count,
-                in: [$0.split])
+                in: [$0.split], statement: statement($0, data)
+            ).with(examples: examples($0, limit: Finding.maxQuotedRows))
         }
         return .measured(
             Measurement(
-                verdict: worst.pairs.count > 1 && share(worst, data) >= data[Self.warnSurplus] ? .warn : .pass,
-                isMinor: findings.affect(lessThan: 0.1),
-                summary: summary(worst, data) + rewordings.method(of: found),
+                findings: findings,
+                overview: worst.pairs.isEmpty ? "no paraphrases were found within a split" : findings[0].statement.text,
+                caveats: rewordings.caveats(of: found) + [rewordings.cutOffStatement].compactMap(\.self),
                 values: [
                     "splits": table.values(found), "vectors": ReportValue(data.settings.embeddings?.source),
                     "is_approximate": .bool(rewordings.isApproximate(found)),
                 ],
-                examples: worst.pairs.prefix(data.settings.exampleLimit).map {
-                    rewordings.example($0, of: worst.split, in: worst.split)
-                },
+                examples: examples(worst, limit: .max),
                 figures: [table.figure("Paraphrases by split", found)],
                 rows: { found.flatMap { flaggedRows($0, data) } },
-                findings: findings, gaps: rewordings.gaps(of: Self.gapSubject, in: data.splits.indices)))
+                gaps: rewordings.gaps(of: Self.gapSubject, in: data.splits.indices)))
     }
 
     private func flaggedRows(_ found: RewordedRows, _ data: MeasuredData) -> [FlaggedRow] {
@@ -70,11 +74,10 @@ struct SemanticDuplicates: InMemoryCheck {
         Double(found.pairs.count) / Double(data.splits[found.split].rowCount)
     }
 
-    private func summary(_ worst: RewordedRows, _ data: MeasuredData) -> String {
-        guard !worst.pairs.isEmpty else { return "no paraphrases were found within a split" }
-        let split = data.splits[worst.split]
-        return "\(Wording.count(worst.pairs.count)) of \(Wording.count(split.rowCount, "row")) in \(split.name) "
-            + "\(worst.pairs.count == 1 ? "seems" : "seem") to paraphrase another"
+    private func statement(_ found: RewordedRows, _ data: MeasuredData) -> Message {
+        let (split, rows) = (data.splits[found.split], found.pairs.count)
+        return "\(count: rows) of \(count: split.rowCount) row\(plural: split.rowCount) in \(split.name) "
+            + "\(rows == 1 ? "seems" : "seem") to paraphrase another"
     }
 
     private func table(_ data: MeasuredData) -> FindingTable<RewordedRows> {

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -31,16 +32,25 @@ struct ClassTarget: TargetModel {
             return extractor.features(of: split.table[name]!, isText: name == text, isRecording: name == audio)
         }.flatMap { $0 }.sorted(by: TargetFeature.comesBefore)
         guard let best = ranked.first else { return .noColumn }
-        let leak = ranked.first(where: \.isLeak)
         let suspects = ranked.filter { $0.isSuspect(power: data[TargetLeakage.warnPower, $0.name], among: ranked) }
         let strong = ranked.filter {
             $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop, $0.name]
         }
+        // All features of a column make one finding, which describes the most telling feature.
+        let telling = suspects.filter(\.isLeak) + suspects.filter { !$0.isLeak }
+        let alarms = telling.map { feature in
+            TargetRanking.finding(
+                feature.name, power: feature.power, isLeak: feature.isLeak,
+                statement: statement(telling.first { $0.name == feature.name }!))
+        }
         return .ranked(
             TargetRanking(
-                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) }
-                    + strong.compactMap { TargetRanking.nearFinding($0.name, power: $0.power, data) },
-                summary: summary(leak ?? suspects.first ?? best, isSuspect: !suspects.isEmpty),
+                findings: alarms
+                    + strong.compactMap {
+                        TargetRanking.nearFinding($0.name, power: $0.power, statement: statement($0), data)
+                    },
+                overview: "no column leaks the label; the best, '\(best.name)', predicts "
+                    + "\(Wording.percent(best.quality.accuracy)) of the labels",
                 features: table.values(ranked.prefix(TargetLeakage.maxListed)),
                 figure: table.figure("Predictive power of each column", ranked.prefix(20)),
                 strongColumns: strong.map(\.name), strataCount: classes.count))
@@ -64,13 +74,12 @@ struct ClassTarget: TargetModel {
         return TargetFeatureExtractor(rows, validation, texts: texts)
     }
 
-    private func summary(_ worst: TargetFeature, isSuspect: Bool) -> String {
-        let accuracy = "\(Wording.decimal(worst.quality.accuracy * 100, 1)) % of the labels"
-        if !isSuspect { return "no column leaks the label; the best, '\(worst.name)', predicts \(accuracy)" }
-        return "\(worst.description) predicts \(accuracy)"
-            + (worst.quality.nearlyPerfectClasses.isEmpty
-                ? ""
-                : "; it predicts \(Wording.count(worst.quality.nearlyPerfectClasses.count, "label")) almost perfectly")
+    private func statement(_ feature: TargetFeature) -> Message {
+        let accuracy = Message("\(feature.description) predicts \(percent: feature.quality.accuracy) of the labels")
+        let labels = feature.quality.nearlyPerfectClasses.map { classes.names[$0] }
+        guard !labels.isEmpty else { return accuracy }
+        return "\(accuracy); it predicts \(count: labels.count) label\(plural: labels.count) almost perfectly: "
+            + "\(subjects: labels)"
     }
 
     private var table: FindingTable<TargetFeature> {
@@ -78,7 +87,7 @@ struct ClassTarget: TargetModel {
         return [
             .text("feature", heading: "Column") { $0.name },
             .text("kind", heading: "Feature") { $0.kind.rawValue },
-            .text("token", heading: "Token") { $0.token },
+            .text("token", heading: "Token") { $0.token?.reported },
             .number("accuracy", heading: "Accuracy") { $0.quality.accuracy },
             .number("auc", heading: "AUC") { $0.quality.auc },
             .number("nmi", heading: "Mutual information") { $0.quality.nmi },

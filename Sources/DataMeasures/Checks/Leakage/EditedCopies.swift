@@ -29,29 +29,33 @@ struct EditedCopies: Check {
                 "it takes texts or feature columns, \(TwinSpace.minRows) training rows and "
                     + "\(TwinsAcrossSplits.minHeldOutRows) others")
         }
-        let worst = search.splits.max {
-            ($0.verdict, $0.leakedCount, $0.found) < ($1.verdict, $1.leakedCount, $1.found)
-        }!
+        let ranked = search.splits.sorted {
+            ($0.verdict, $0.leakedCount, $0.found) > ($1.verdict, $1.leakedCount, $1.found)
+        }
         let leaks = search.splits.filter { $0.verdict > .pass }
         let altered = leaks.filter { $0.twins.contains { !$0.isEqual } }
-        let counts = summary(worst, data)
-        let coverage = data.sentences(
-            onUncovered: search.splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) }, missing: "edited copies"
-        )
+        var findings = ranked.map { finding(for: $0, data) }
+        let examples = try findings.quoteRows { index in
+            let leak = ranked[index]
+            return try data.examples(
+                "\(id).examples.\(leak.split)", of: leak.twins, in: leak.split, other: data.trainingSplit,
+                leak.plan.space)
+        }
+        let overview = findings[0].statement.text
+        let uncovered = data.uncoveredRows(search.splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) })
+        let coverage = [uncovered].compactMap(\.self).map {
+            Message("edited copies may be missed for \($0), which have too little that sets them apart from others")
+        }
         let flagged = try data.parts.whole.map { whole in leaks.flatMap { flaggedRows($0, whole) } }
         let lostRows = Set((flagged ?? []).lazy.filter { $0.split == data.trainingSplit }.map(\.row)).count
         let isAffordable = Double(lostRows) <= Self.maxRepairLoss * Double(data.splits[data.trainingSplit].rowCount)
         let table = table(data)
         return .measured(
             Measurement(
-                verdict: worst.verdict, summary: ([counts] + coverage).joined(separator: "; "), statement: counts,
-                details: Dictionary(
-                    uniqueKeysWithValues: altered.map { (data.splits[$0.split].name, summary($0, data)) }),
-                notes: (leaks.isEmpty && worst.found > 0 ? [counts] : []) + coverage,
-                advice: specificAdvice(worst),
+                findings: findings, overview: overview, caveats: coverage,
+                notes: (leaks.isEmpty && ranked[0].found > 0 ? [overview] : []) + coverage.map(\.text),
                 values: ["pairs": table.values(search.splits), "is_sample": .bool(!search.gaps.isEmpty)],
-                examples: try data.examples(
-                    "\(id).examples", of: worst.twins, in: worst.split, other: data.trainingSplit, worst.plan.space),
+                examples: examples,
                 figures: [table.figure("Rows with a close twin in training", search.splits)],
                 extent: data.splitPairs.map { pair in
                     leaks.first { Set([$0.split, data.trainingSplit]) == [pair.from, pair.other] }?.leakedCount ?? 0
@@ -59,11 +63,6 @@ struct EditedCopies: Check {
                 possibleCauses: ["leakage.exact_overlap", "leakage.near_overlap"],
                 isRepairable: !altered.isEmpty && isAffordable && !altered.contains(where: \.isClustered),
                 rows: flagged.map { rows in { rows } },
-                findings: search.splits.map {
-                    data.finding(
-                        $0.verdict, .init(rows: $0.leakedCount, of: $0.searchedCount),
-                        in: [$0.split, data.trainingSplit])
-                },
                 gaps: search.gaps))
     }
 
@@ -90,7 +89,7 @@ struct EditedCopies: Check {
         }
     }
 
-    private func specificAdvice(_ leak: LeakedTwins) -> String? {
+    private func specificAdvice(_ leak: LeakedTwins) -> Message? {
         if let column = editedColumn(leak) {
             return "Most of the pairs differ only in '\(column)'. If they are the same records, measure and clean with "
                 + "\(option: .ignore) for that column: all rows are then compared without it, and the files keep it."
@@ -107,12 +106,23 @@ struct EditedCopies: Check {
         return counts.first { Double($0.value.count) > needed }.map { leak.plan.space.columnNames[$0.key] }
     }
 
-    private func summary(_ twins: LeakedTwins, _ data: PartitionedData) -> String {
-        let (split, training) = (data.splits[twins.split].name, data.splits[data.trainingSplit].name)
-        return "\(Wording.count(twins.found)) of \(Wording.count(twins.searchedCount)) \(split) rows "
-            + "\(twins.found == 1 ? "has" : "have") a close twin in \(training); "
-            + "the rate within \(training) predicts \(Wording.count(Int(twins.expected.rounded())))"
-            + (twins.hasDuplicatesInTraining ? ", but only because \(training) is full of such twins itself" : "")
+    private func finding(for leak: LeakedTwins, _ data: PartitionedData) -> Finding {
+        let (split, training) = (data.splits[leak.split].name, data.splits[data.trainingSplit].name)
+        let found = Message(
+            "\(count: leak.found) of \(count: leak.searchedCount) \(split) rows "
+                + "\(leak.found == 1 ? "has" : "have") a close twin in \(training)")
+        let expected = Int(leak.expected.rounded())
+        var rate = Message("the rate within \(training) predicts \(count: expected) close twin\(plural: expected)")
+        if leak.hasDuplicatesInTraining {
+            rate = Message("\(rate), but only because \(training) is full of such twins itself")
+        }
+        // Other checks find equal rows too, and a problem that merges those findings needs no rate.
+        let isAltered = leak.twins.contains { !$0.isEqual }
+        var finding = data.finding(
+            leak.verdict, .init(rows: leak.leakedCount, of: leak.searchedCount), in: [leak.split, data.trainingSplit],
+            statement: isAltered ? found : [found, rate].joined(by: "; "), advice: specificAdvice(leak))
+        finding.detail = isAltered ? rate : nil
+        return finding
     }
 
     private func flaggedRows(_ leak: LeakedTwins, _ data: MeasuredData) -> [FlaggedRow] {

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `leakage.exact_overlap`: finds rows that appear in more than one split.
 ///
@@ -52,8 +53,8 @@ struct ExactOverlap: Check {
         case rows
     }
 
-    /// The summary suffix for a tolerance search that stopped early.
-    private static let incomplete = "; not all rows that may match within the numeric tolerance were compared"
+    /// The caveat of a tolerance search that stopped early.
+    private static let incomplete: Message = "not all rows that may match within the numeric tolerance were compared"
 
     /// An overlap, compared with what chance would produce.
     private struct Assessment {
@@ -80,18 +81,8 @@ struct ExactOverlap: Check {
             Assessment(overlap: Overlap(pair, .tolerance, matches.count), severity: severity(matches), numeric: matches)
         }
         let overlaps = exact.flatMap { $0 } + records + inexact
-        let assessment = worst(overlaps, data)
-        let worst = assessment.overlap
+        let ranked = ranked(overlaps, data)
         let isComplete = overlaps.allSatisfy { $0.numeric?.isComplete ?? true }
-        func verdict(_ severity: Severity) -> Verdict {
-            switch severity {
-            case .nothing, .chance: .pass
-            case .inconclusive, .features, .stockPhrases, .fewRows: .warn
-            // If the texts are transcripts, equal rows may still be different recordings.
-            case .rows: data.roles.textIsAnswer ? .warn : .fail
-            }
-        }
-        let examples = assessment.severity <= .chance ? [] : try examples(assessment, numeric, data)
         let nearRows = try inexact.map { try numeric!.matchingRows(from: $0.overlap.from, other: $0.overlap.other) }
         let extent = data.splitPairs.map { pair in
             overlaps.filter { ($0.overlap.from, $0.overlap.other) == pair && $0.severity > .chance }.map(\.overlap.rows)
@@ -100,14 +91,12 @@ struct ExactOverlap: Check {
         // Among the matches that chance explains, only the repeated records are known to be copies.
         let listed = overlaps.filter { records.isEmpty || $0.severity > .chance }
         let table = table(data)
-        let findings = overlaps.filter { $0.severity > .chance }.map {
-            data.finding(verdict($0.severity), rows: $0.overlap.rows, from: $0.overlap.from, other: $0.overlap.other)
-        }
+        let alarms = ranked.filter { $0.severity > .chance }
+        var findings = alarms.map { finding(for: $0, among: alarms, data) }
+        let examples = try findings.quoteRows { try self.examples(alarms[$0], numeric, data) }
         return .measured(
             Measurement(
-                verdict: verdict(assessment.severity),
-                summary: summary(assessment, data) + data.otherPairs(than: (worst.from, worst.other), rows: extent)
-                    + (isComplete ? "" : Self.incomplete), advice: specificAdvice(worst, data),
+                findings: findings, overview: overview(ranked[0], data), caveats: isComplete ? [] : [Self.incomplete],
                 values: ["pairs": table.values(overlaps)],
                 examples: examples,
                 figures: [
@@ -116,10 +105,10 @@ struct ExactOverlap: Check {
                 ], extent: extent,
                 // Cleaning neither compares within a tolerance nor separates equal transcripts, and keeps
                 // the matches that chance explains.
-                isRepairable: !data.roles.textIsAnswer && assessment.chance?.exceedsChance != false
+                isRepairable: !data.roles.textIsAnswer && ranked[0].chance?.exceedsChance != false
                     && inexact.allSatisfy { $0.severity <= .chance || $0.numeric?.inexact == 0 },
                 rows: try data.flaggedRows { flaggedRows(listed.map(\.overlap), nearRows, $0) },
-                findings: findings, gaps: numeric?.gaps ?? []))
+                gaps: numeric?.gaps ?? []))
     }
 
     /// Returns the pairs of rows of an undivided dataset that are equal by any exact comparison.
@@ -222,15 +211,15 @@ struct ExactOverlap: Check {
         return exceedsChance ? .rows : byChance > 0 ? .nothing : .inconclusive
     }
 
-    /// Picks the overlap for the summary: by severity, then whole rows before features, then overlap with training.
-    private func worst(_ overlaps: [Assessment], _ data: PartitionedData) -> Assessment {
+    /// Sorts the worst overlap first: by severity, then whole rows before features, then overlap with training.
+    private func ranked(_ overlaps: [Assessment], _ data: PartitionedData) -> [Assessment] {
         func rank(_ assessment: Assessment) -> (Severity, Int, Int, Double) {
             (
                 assessment.severity, assessment.overlap.variant == .features ? 0 : 1,
                 assessment.overlap.other == data.trainingSplit ? 1 : 0, assessment.overlap.share(data)
             )
         }
-        return overlaps.max { rank($0) < rank($1) }!
+        return overlaps.sorted { rank($0) > rank($1) }
     }
 
     private func table(_ data: PartitionedData) -> FindingTable<Assessment> {
@@ -245,57 +234,85 @@ struct ExactOverlap: Check {
         ]
     }
 
-    private func summary(_ assessment: Assessment, _ data: PartitionedData) -> String {
-        let worst = assessment.overlap
-        let noun =
-            data.roles.textIsAnswer ? "transcript" : worst.variant == .prompts ? data.schema.shape.inputNoun : "row"
-        guard assessment.severity > .nothing else { return "no \(noun) appears in more than one split" }
-        guard worst.rows > 0 else { return "no \(noun) of a split was found in another one" }
-        let from = data.splits[worst.from]
-        let rows = "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) \(noun)s "
-        let verb = worst.rows == 1 ? "is" : "are"
-        let qualifier =
-            switch worst.variant {
-            case .raw, .prompts, .records: ""
-            case .normalised: " once normalised"
-            case .features, .recordFeatures: ", ignoring the label"
-            case .tolerance: " within the tolerance of numbers"
+    /// - Parameter alarms: All overlaps that chance does not explain, the worst first.
+    private func finding(for assessment: Assessment, among alarms: [Assessment], _ data: PartitionedData) -> Finding {
+        let overlap = assessment.overlap
+        // If the texts are transcripts, equal rows may still be different recordings.
+        let verdict = Verdict(fails: assessment.severity == .rows && !data.roles.textIsAnswer, warns: true)
+        // A report lists the comparison with the most rows, but a stricter one may have decided the verdict.
+        let worst = alarms.first { ($0.overlap.from, $0.overlap.other) == (overlap.from, overlap.other) }!
+        let stated = worst.overlap.rows > 0 && worst.overlap.rows < overlap.rows ? [worst, assessment] : [assessment]
+        return data.finding(
+            verdict, rows: overlap.rows, from: overlap.from, other: overlap.other,
+            statement: stated.map { statement($0, data) }.joined(by: "; "), advice: specificAdvice(overlap, data))
+    }
+
+    private func overview(_ worst: Assessment, _ data: PartitionedData) -> String {
+        if worst.severity == .chance { return "\(statement(worst, data)); \(worst.chance!.explanation)" }
+        let inputNoun = worst.overlap.variant == .prompts ? data.schema.shape.inputNoun : "row"
+        return "no \(data.roles.textIsAnswer ? "transcript" : inputNoun) appears in more than one split"
+    }
+
+    private func statement(_ assessment: Assessment, _ data: PartitionedData) -> Message {
+        let overlap = assessment.overlap
+        let (from, other) = (data.splits[overlap.from].name, data.splits[overlap.other].name)
+        guard overlap.rows > 0 else { return "rounded copies of \(from) rows in \(other) cannot be ruled out" }
+        let rows = countedRows(overlap, data)
+        let isOne = overlap.rows == 1
+        let match: Message =
+            switch overlap.variant {
+            case .raw, .prompts, .records: Message("\(rows) \(isOne ? "is" : "are") also in \(other)")
+            case .normalised: Message("\(rows) \(isOne ? "is" : "are") also in \(other) once normalised")
+            case .features, .recordFeatures:
+                Message("\(rows) \(isOne ? "is" : "are") also in \(other), ignoring the label")
+            case .tolerance: Message("\(rows) \(isOne ? "is" : "are") also in \(other) within the tolerance of numbers")
             }
-        let conflicts =
-            worst.conflicting > 0 ? "; \(Wording.count(worst.conflicting)) of them with another label there" : ""
-        let reason =
-            switch assessment.chance {
-            case let chance? where assessment.severity == .chance: "; \(chance.explanation)"
-            case let chance? where chance.exceedsChance && chance.lacksRepeats:
-                "; chance would repeat rows as often within a split"
-            default: assessment.severity == .stockPhrases ? "; all are short stock phrases" : ""
-            }
-        return rows + "\(verb) also in \(data.splits[worst.other].name)" + qualifier + identifiers(assessment, data)
-            + conflicts
-            + reason
+        var clauses = [identifiers(assessment, data).map { [match, $0].joined(by: ", ") } ?? match]
+        if overlap.conflicting > 0 {
+            clauses.append(Message("\(count: overlap.conflicting) of them with another label there"))
+        }
+        if let chance = assessment.chance, chance.lacksRepeats {
+            clauses.append(Message("chance would repeat rows as often within a split"))
+        } else if assessment.severity == .stockPhrases {
+            clauses.append(Message("all are short stock phrases"))
+        }
+        return clauses.joined(by: "; ")
+    }
+
+    /// Counts the overlap in terms of what was compared, such as `3 of 200 test prompts`.
+    private func countedRows(_ overlap: Overlap, _ data: PartitionedData) -> Message {
+        let (rows, total, split) = (overlap.rows, data.splits[overlap.from].rowCount, data.splits[overlap.from].name)
+        if data.roles.textIsAnswer { return "\(count: rows) of \(count: total) \(split) transcripts" }
+        guard overlap.variant == .prompts else { return "\(count: rows) of \(count: total) \(split) rows" }
+        switch data.schema.shape {
+        case .completion, .chat, .preference: return "\(count: rows) of \(count: total) \(split) prompts"
+        case .translation, .tokens: return "\(count: rows) of \(count: total) \(split) sentences"
+        case .picture: return "\(count: rows) of \(count: total) \(split) images"
+        default: return "\(count: rows) of \(count: total) \(split) inputs"
+        }
     }
 
     /// Describes whether the duplicates share identifiers. Rows are compared without them, since copies often get new
     /// ones.
-    private func identifiers(_ assessment: Assessment, _ data: PartitionedData) -> String {
+    private func identifiers(_ assessment: Assessment, _ data: PartitionedData) -> Message? {
         if [.records, .recordFeatures].contains(assessment.overlap.variant) {
-            return ", with the same '\(data.roles.recordIdentifier!)'"
+            return "with the same '\(data.roles.recordIdentifier!)'"
         }
-        guard let id = data.roles.id?.column, let count = assessment.sameIdentifier else { return "" }
+        guard let id = data.roles.id?.column, let count = assessment.sameIdentifier else { return nil }
         switch count {
-        case 0: return ", each with another '\(id)'"
-        case assessment.overlap.rows: return ", with the same '\(id)'"
-        default: return ", \(Wording.count(count)) of them with the same '\(id)'"
+        case 0: return "each with another '\(id)'"
+        case assessment.overlap.rows: return "with the same '\(id)'"
+        default: return "\(count: count) of them with the same '\(id)'"
         }
     }
 
-    private func specificAdvice(_ worst: Overlap, _ data: PartitionedData) -> String {
-        let from = data.splits[worst.from].name
+    private func specificAdvice(_ overlap: Overlap, _ data: PartitionedData) -> Message {
+        let from = data.splits[overlap.from].name
         if data.roles.textIsAnswer {
             return "Different recordings in the two splits have the same transcript. If the model must transcribe "
                 + "unseen sentences, split by text as well."
         }
-        guard worst.rows > 0 else {
+        guard overlap.rows > 0 else {
             return "No single numeric column separates the rows well enough to search them. Drop near-constant "
                 + "columns, or set leakage.exact_overlap.tolerance to 0 to compare numbers exactly."
         }
@@ -333,6 +350,7 @@ struct ExactOverlap: Check {
     ) throws -> [ReportValue] {
         let overlap = assessment.overlap
         let limit = data.settings.exampleLimit
+        let name = "\(id).\(overlap.variant.rawValue).\(overlap.from).\(overlap.other)"
         let first =
             overlap.variant == .tolerance
             ? try numeric!.firstMatches(from: overlap.from, other: overlap.other, limit: limit) : assessment.first
@@ -341,8 +359,8 @@ struct ExactOverlap: Check {
         let (rows, twins) = try together(
             {
                 try data.firstRows(
-                    "\(id).examples", variant, in: overlap.from, withKeys: [first.map(\.row.key)], limit: limit)[0]
-            }, { try data.describe("\(id).twins", first.map(\.twin)) })
+                    "\(name).examples", variant, in: overlap.from, withKeys: [first.map(\.row.key)], limit: limit)[0]
+            }, { try data.describe("\(name).twins", first.map(\.twin)) })
         let twinOfKey = Dictionary(first.map { ($0.row.key, $0.twin) }) { first, _ in first }
         return rows.map { found in
             ReportValue(

@@ -47,25 +47,18 @@ struct GroupLeakage: Check {
             return overlap.groups > 0 && (overlap.column.choice == .given || !isByTime)
         }
         let isExpected = found.isEmpty && overlaps.contains { $0.groups > 0 }
-        let verdict: Verdict =
-            found.isEmpty ? .pass : found.contains { $0.column.choice == .given } ? .fail : .warn
         let table = table(data)
-        let findings = found.map {
-            let verdict = Verdict(fails: $0.column.choice == .given, warns: true)
-            return data.finding(verdict, rows: $0.rows, from: $0.from, other: $0.other, column: $0.column.column)
-        }
+        let names = columns.map { "'\($0.column)'" }.joined(separator: ", ")
         return .measured(
             Measurement(
-                verdict: verdict,
-                isMinor: data.interactionColumns.map { names in found.allSatisfy { names.contains($0.column.column) } }
-                    ?? false,
-                summary: isExpected ? "groups recur, as they do in a split by time" : summary(found, columns, data),
-                advice: specificAdvice(found),
+                findings: found.sorted { rank($0, data) > rank($1, data) }.map { finding(for: $0, data) },
+                overview: isExpected
+                    ? "groups recur, as they do in a split by time"
+                    : "no value of \(names) appears in more than one split",
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
                 isRepairable: !named.isEmpty,
-                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) },
-                findings: findings))
+                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
     }
 
     private func unnamedGroups(_ designs: [SplitDesign], _ data: PartitionedData) throws -> [ColumnRoles.Role] {
@@ -73,27 +66,31 @@ struct GroupLeakage: Check {
         return Set(followed + (try data.relatedRows()?.groups ?? [])).sorted().map { ColumnRoles.Role($0, .byValues) }
     }
 
-    private func specificAdvice(_ found: [Overlap]) -> String {
-        let columns = Wording.list(Set(found.map(\.column.column)).sorted())
-        guard found.allSatisfy({ $0.column.choice == .byValues }) else {
-            return "Split by \(columns), so that all rows of a group are in the same split."
-        }
-        return
-            "Rows with the same \(columns) seem to belong together. If the model will meet new values of it, split by "
-            + "it, and name it with \(option: .group)."
+    /// Ranks a column that the user specified highest, then overlap with training, then by rows.
+    private func rank(_ overlap: Overlap, _ data: PartitionedData) -> (Int, Int, Int) {
+        (overlap.column.choice == .given ? 1 : 0, overlap.other == data.trainingSplit ? 1 : 0, overlap.rows)
     }
 
-    private func summary(_ found: [Overlap], _ columns: [ColumnRoles.Role], _ data: PartitionedData) -> String {
-        let names = columns.map { "'\($0.column)'" }.joined(separator: ", ")
-        guard !found.isEmpty else { return "no value of \(names) appears in more than one split" }
-        let worst = found.max { a, b in
-            (a.column.choice == .given ? 1 : 0, a.other == data.trainingSplit ? 1 : 0, a.rows)
-                < (b.column.choice == .given ? 1 : 0, b.other == data.trainingSplit ? 1 : 0, b.rows)
-        }!
-        return "\(Wording.count(worst.groups, "value")) of '\(worst.column.column)' "
-            + "\(worst.groups == 1 ? "is" : "are") in both \(data.splits[worst.from].name) and "
-            + "\(data.splits[worst.other].name): \(Wording.count(worst.rows)) of "
-            + "\(Wording.count(data.splits[worst.from].rowCount)) \(data.splits[worst.from].name) rows"
+    private func finding(for overlap: Overlap, _ data: PartitionedData) -> Finding {
+        let (column, from, other) = (overlap.column.column, data.splits[overlap.from], data.splits[overlap.other].name)
+        let groups = Message(
+            "\(count: overlap.groups) value\(plural: overlap.groups) of '\(column)' "
+                + "\(overlap.groups == 1 ? "is" : "are") in both \(from.name) and \(other)")
+        let rows = Message("\(count: overlap.rows) of \(count: from.rowCount) \(from.name) rows")
+        let finding = data.finding(
+            Verdict(fails: overlap.column.choice == .given, warns: true), rows: overlap.rows, from: overlap.from,
+            other: overlap.other, column: column,
+            statement: [groups.naming(firstOf: overlap.shared.top.sorted), rows].joined(by: ": "),
+            advice: specificAdvice(overlap.column))
+        return finding.with(examples: Array(examples([overlap], data).prefix(Finding.maxQuotedRows)))
+    }
+
+    private func specificAdvice(_ role: ColumnRoles.Role) -> Message {
+        guard role.choice == .byValues else {
+            return "Split by '\(role.column)', so that all rows of a group are in the same split."
+        }
+        return "Rows with the same '\(role.column)' seem to belong together. If the model will meet new values of it, "
+            + "split by it, and name it with \(option: .group)."
     }
 
     private func table(_ data: PartitionedData) -> FindingTable<Overlap> {

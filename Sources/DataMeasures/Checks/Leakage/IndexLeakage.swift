@@ -24,6 +24,8 @@ struct IndexLeakage: Check {
         let other: Int
         let distinct: Int
         let rows: Int
+        /// The shared identifiers with the most rows.
+        let top: [FrequentValue]
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
@@ -34,44 +36,25 @@ struct IndexLeakage: Check {
         let forms = data.identifierForms(role.column)
         let order = try order(data, role.column, forms)
         let overlaps = zip(data.splitPairs, try shared.get()).map {
-            Overlap(from: $0.from, other: $0.other, distinct: $1.distinct, rows: $1.rows)
+            Overlap(from: $0.from, other: $0.other, distinct: $1.distinct, rows: $1.rows, top: $1.top.sorted)
         }
         let areRowNumbers = try forms.get().allSatisfy(\.areRowNumbers)
-        let predictsLabel = order.map { $0.p < Self.significance && $0.effect >= Self.minEffect } ?? false
-        let worst = overlaps.max { $0.rows < $1.rows }
         // Row numbers restart in each file, so they count as overlap only if the user specified the column.
-        let isShared = (worst?.rows ?? 0) > 0 && (role.choice == .given || !areRowNumbers)
-        let verdict: Verdict = isShared && role.choice == .given ? .fail : isShared || predictsLabel ? .warn : .pass
-        var parts: [String] = []
-        if isShared, let worst {
-            parts.append(
-                "\(Wording.count(worst.rows)) of \(Wording.count(data.splits[worst.from].rowCount)) "
-                    + "\(data.splits[worst.from].name) rows share their '\(role.column)' with "
-                    + data.splits[worst.other].name
-            )
-        }
-        if predictsLabel, let order {
-            parts.append(
-                "the order of '\(role.column)' predicts the label (effect size \(Wording.percent(order.effect)))"
-            )
+        let leaks = overlaps.filter { $0.rows > 0 && (role.choice == .given || !areRowNumbers) }
+        var findings = leaks.sorted { $0.rows > $1.rows }.map { finding(for: $0, role, data) }
+        if let order, order.p < Self.significance, order.effect >= Self.minEffect {
+            findings.append(
+                data.finding(
+                    .warn, .init(order.effect, unit: "effect size"), column: role.column, kind: "order",
+                    statement: Message(
+                        "the order of '\(role.column)' predicts the label: the labels explain "
+                            + "\(percent: order.effect) of the variation in rank"),
+                    advice: Self.remedy))
         }
         let table = table(role.column, data)
-        let findings =
-            overlaps.filter { isShared && $0.rows > 0 }.map {
-                data.finding(verdict, rows: $0.rows, from: $0.from, other: $0.other, column: role.column)
-            }
-            + (predictsLabel
-                ? [data.finding(.warn, .init(order!.effect, unit: "effect size"), column: role.column, kind: "order")]
-                : [])
         return .measured(
             Measurement(
-                verdict: verdict,
-                summary: parts.isEmpty
-                    ? "'\(role.column)' neither leaks between splits nor predicts the label"
-                    : parts.joined(separator: "; "),
-                advice:
-                    "Do not train on the identifier. If it identifies an entity, not a row, split by it "
-                    + "(\(option: .group)).",
+                findings: findings, overview: "'\(role.column)' neither leaks between splits nor predicts the label",
                 values: [
                     "columns": table.values(overlaps),
                     "order": order.map {
@@ -80,8 +63,21 @@ struct IndexLeakage: Check {
                 ],
                 figures: overlaps.isEmpty
                     ? [] : [table.figure("Values of \(role.column) shared between splits", overlaps)],
-                rows: try data.flaggedRows { isShared ? $0.leakedRows(sharing: [role.column]) : [] },
-                findings: findings))
+                rows: try data.flaggedRows { leaks.isEmpty ? [] : $0.leakedRows(sharing: [role.column]) }))
+    }
+
+    private static var remedy: Message {
+        "Do not train on the identifier. If it identifies an entity, not a row, split by it (\(option: .group))."
+    }
+
+    private func finding(for overlap: Overlap, _ role: ColumnRoles.Role, _ data: PartitionedData) -> Finding {
+        let (from, other) = (data.splits[overlap.from], data.splits[overlap.other].name)
+        let rows = Message(
+            "\(count: overlap.rows) of \(count: from.rowCount) \(from.name) rows share their '\(role.column)' with \(other)"
+        )
+        return data.finding(
+            role.choice == .given ? .fail : .warn, rows: overlap.rows, from: overlap.from, other: overlap.other,
+            column: role.column, statement: rows.naming(firstOf: overlap.top), advice: Self.remedy)
     }
 
     /// Tests all splits together. Returns `nil` if the identifiers are not numeric or there are no labels.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -31,7 +32,7 @@ struct InterpolatedRows {
         let queries: [[Query]]
     }
 
-    let summary: String
+    let statement: Message
     let values: ReportValue
     let examples: [ReportValue]
     let rows: [RowAddress]
@@ -59,9 +60,9 @@ struct InterpolatedRows {
             return nil
         }
         let className = Excerpt.of(classes.names[label])
-        summary =
-            "\(Wording.percent(share)) of the rows labeled '\(className)' outside training lie on the line between two "
-            + "other rows, which suggests interpolation, such as SMOTE, before the split"
+        statement = Message(
+            "\(percent: share) of the rows labeled '\(subject: classes.names[label])' outside training lie on the line "
+                + "between two other rows, which suggests interpolation, such as SMOTE, before the split")
         values = ["class": .text(className), "rows": .integer(found.count), "of_rows": .integer(size)]
         let shown = found.prefix(data.settings.exampleLimit).map(\.row)
         let described = try data.describe("\(name).examples", shown)

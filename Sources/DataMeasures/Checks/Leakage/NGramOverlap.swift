@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 internal import TextSimilarity
 
@@ -80,43 +81,36 @@ struct NGramOverlap: Check {
                 isSeen: table == data.trainingSplit || table == data.splits.count, lengths: lengths[table])
         }
         let overlaps = try corpora.whole.map { search(sides, $0, data) } ?? join(sides, column, screening, data)
-        let worst = overlaps.max { rank($0) < rank($1) }!
+        let ranked = overlaps.sorted { rank($0) > rank($1) }
+        let worst = ranked[0]
         let isClean = overlaps.allSatisfy { $0.hits.rows == 0 && $0.hits.spanRows == 0 }
         let notable = overlaps.filter { isNotable($0, data) }
-        let extent = data.splitPairs.map { pair in
-            overlaps.first { ($0.source.table, $0.other.table) == pair }?.hits.rows ?? 0
-        }
         // Different recordings of the same words are different examples.
         let isSpoken = data.roles.textIsAnswer || data.outline.hasRecordings && data.schema.hasParts
         let isSerious =
             Double(worst.hits.fullSpanRows) > data[Self.failShare] * Double(worst.source.rows) && !isSpoken
-        let findings = overlaps.map { overlap in
+        var findings = ranked.map { overlap in
             let hits = overlap.hits
             let isNotable = isNotable(overlap, data)
             let fails = isNotable && Double(hits.fullSpanRows) > data[Self.failShare] * Double(overlap.source.rows)
             let rows = overlap.other.table == data.splits.count ? hits.rows : hits.tellingRows
             return data.finding(
-                Verdict(fails: fails, warns: isNotable), rows: max(rows, hits.spanRows), from: overlap.source.table,
-                other: overlap.other.table)
+                Verdict(fails: fails && isSerious, warns: isNotable), rows: max(rows, hits.spanRows),
+                from: overlap.source.table, other: overlap.other.table, statement: statement(overlap))
         }
+        let examples = isClean ? [] : try findings.quoteRows { try self.examples(ranked[$0], column, data) }
         return .measured(
             Measurement(
-                verdict: notable.isEmpty ? .pass : isSerious ? .fail : .warn,
-                // A few texts of any field share quotations and formulas. A benchmark must share none.
-                isMinor: notable.allSatisfy { $0.other.table < data.splits.count } && findings.affect(lessThan: 0.05),
-                summary: isClean
-                    ? "no text shares a passage with another split"
-                    : summary(worst)
-                        + data.otherPairs(than: (worst.source.table, worst.other.table), rows: extent),
+                findings: findings,
+                overview: isClean ? "no text shares a passage with another split" : findings[0].statement.text,
                 values: ["pairs": table.values(overlaps), "method": method],
-                examples: isClean ? [] : try examples(worst, column, data),
+                examples: examples,
                 figures: [table.figure("Texts with shared n-grams", overlaps)],
                 extent: data.splitPairs.map { pair in
                     notable.first { ($0.source.table, $0.other.table) == pair }?.hits.tellingRows ?? 0
                 }, possibleCauses: possibleCauses(notable, data),
                 rows: try data.flaggedRows { whole in overlaps.flatMap { flaggedRows($0, whole) } },
-                ties: overlaps.filter { isSerious || $0.other.isSeen }.flatMap(ties),
-                findings: findings))
+                ties: overlaps.filter { isSerious || $0.other.isSeen }.flatMap(ties)))
     }
 
     /// Returns the sets of rows of an undivided dataset that share a long span.
@@ -207,16 +201,15 @@ struct NGramOverlap: Check {
         return (overlap.other.isSeen && hits.rows > 0 ? 1 : 0, Double(hits.spanRows) / rows, Double(hits.rows) / rows)
     }
 
-    private func summary(_ worst: Overlap) -> String {
-        let source = worst.source
-        let hits = worst.hits
-        let short =
-            "\(Wording.count(hits.rows)) of \(Wording.count(source.rows)) \(source.name) texts "
-            + "\(hits.rows == 1 ? "shares" : "share") \(source.length) consecutive words with \(worst.other.name) "
-            + "(\(Wording.percent(hits.covered, of: worst.words)) of all words)"
+    private func statement(_ overlap: Overlap) -> Message {
+        let (source, hits) = (overlap.source, overlap.hits)
+        let short = Message(
+            "\(count: hits.rows) of \(count: source.rows) \(source.name) texts \(hits.rows == 1 ? "shares" : "share") "
+                + "\(count: source.length) consecutive words with \(overlap.other.name) "
+                + "(\(percent: hits.covered, of: overlap.words) of all words)")
         guard hits.spanRows > 0 else { return short }
-        return short + "; \(Wording.count(hits.spanRows)) \(hits.spanRows == 1 ? "shares" : "share") "
-            + "\(Self.longSpan) or more, up to \(Wording.count(hits.longestSpan))"
+        return "\(short); \(count: hits.spanRows) \(hits.spanRows == 1 ? "shares" : "share") "
+            + "\(count: Self.longSpan) or more, up to \(count: hits.longestSpan)"
     }
 
     private var table: FindingTable<Overlap> {
@@ -246,14 +239,15 @@ struct NGramOverlap: Check {
         ]
     }
 
-    private func examples(_ worst: Overlap, _ column: String, _ data: PartitionedData) throws -> [ReportValue] {
-        let shown = worst.hits.examples.sorted
+    private func examples(_ overlap: Overlap, _ column: String, _ data: PartitionedData) throws -> [ReportValue] {
+        let shown = overlap.hits.examples.sorted
         let pairs = shown.map { example in
             RowPair(
-                row: RowAddress(table: worst.source.table, ordinal: example.ordinal),
-                twin: RowAddress(table: worst.other.table, ordinal: example.twin), texts: ([column], [column]))
+                row: RowAddress(table: overlap.source.table, ordinal: example.ordinal),
+                twin: RowAddress(table: overlap.other.table, ordinal: example.twin), texts: ([column], [column]))
         }
-        return zip(shown, try data.describe("ngram.examples", pairs: pairs)).map { example, members in
+        let name = "ngram.examples.\(overlap.source.table).\(overlap.other.table)"
+        return zip(shown, try data.describe(name, pairs: pairs)).map { example, members in
             ReportValue(
                 members,
                 adding: [

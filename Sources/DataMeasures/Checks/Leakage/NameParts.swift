@@ -10,8 +10,6 @@ enum NameParts {
         /// The code of each name's part. Names with too few parts share one code.
         let values: [Int32]
         let count: Int
-
-        var description: String { position > 0 ? "part \(position)" : "part \(-position) from the end" }
     }
 
     /// The number of parts examined from each end.

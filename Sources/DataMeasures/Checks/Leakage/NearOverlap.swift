@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 internal import TextSimilarity
 
@@ -40,40 +41,41 @@ struct NearOverlap: Check {
             }
         }.get()
         let isOversized = try similar.hasOversizedBuckets.get()
-        let worst = overlaps.max { rank($0, data) < rank($1, data) }!
         let isClean = overlaps.allSatisfy { $0.rows == 0 && $0.containedRows == 0 }
         let extent = overlaps.map { $0.rows + $0.containedRows }
         let stock = isClean ? extent : try data.sharedStockPhrases(nil)
-        let worstIndex = splitPairs.firstIndex { $0 == (worst.from, worst.other) }!
-        let isLarge =
-            Double(extent[worstIndex] - stock[worstIndex]) > data[Self.failShare]
-            * Double(data.splits[worst.from].rowCount)
-        let verdict: Verdict = isLarge && !data.roles.textIsAnswer ? .fail : isClean && !isOversized ? .pass : .warn
-        let table = table(data, hasAllPairs: !isOversized)
-        let findings = splitPairs.indices.filter { extent[$0] > 0 }.map { index in
-            let (from, other) = splitPairs[index]
-            let fails = Double(extent[index] - stock[index]) > data[Self.failShare] * Double(data.splits[from].rowCount)
-            return data.finding(Verdict(fails: fails, warns: true), rows: extent[index], from: from, other: other)
+        let found = overlaps.indices.filter { extent[$0] > 0 }
+            .sorted { rank(overlaps[$0], data) > rank(overlaps[$1], data) }
+        func isLarge(_ index: Int) -> Bool {
+            let rows = Double(data.splits[overlaps[index].from].rowCount)
+            return Double(extent[index] - stock[index]) > data[Self.failShare] * rows
         }
+        // The first overlap, which is with training if any is, decides whether the check fails.
+        let mayFail = found.first.map(isLarge) == true && !data.roles.textIsAnswer
+        var findings = found.map { index in
+            data.finding(
+                Verdict(fails: mayFail && isLarge(index), warns: true), rows: extent[index], from: overlaps[index].from,
+                other: overlaps[index].other, statement: statement(overlaps[index], data),
+                advice: specificAdvice(overlaps[index], data))
+        }
+        let examples = try findings.quoteRows {
+            try overlaps[found[$0]].examples.reported("\(id).examples.\(found[$0])", similar, data)
+        }
+        if isClean, isOversized { findings.append(incompleteSearch) }
+        let table = table(data, hasAllPairs: !isOversized)
         return .measured(
             Measurement(
-                verdict: verdict,
-                // Any template crowds some bands, and `leakage.neighbours` searches these texts by their rare words.
-                isMinor: isClean && isOversized,
-                summary: (isClean ? "no near duplicates across splits" : summary(worst, data))
-                    + data.otherPairs(than: (worst.from, worst.other), rows: extent)
-                    + (isOversized ? SimilarityMethod.incomplete : ""),
-                advice: specificAdvice(worst, data),
+                findings: findings, overview: "no near duplicates across splits",
+                caveats: isOversized && !isClean ? [SimilarityMethod.incompleteCount] : [],
                 values: [
                     "pairs": table.values(overlaps),
                     "method": SimilarityMethod.reported(hasOversizedBuckets: isOversized),
                 ],
-                examples: isClean ? [] : try worst.examples.reported("\(id).examples", similar, data),
+                examples: examples,
                 figures: [table.figure("Near duplicates shared between splits", overlaps)],
                 extent: extent, possibleCauses: isOversized ? [] : ["leakage.exact_overlap", "leakage.neighbours"],
                 isRepairable: !isOversized && !data.roles.textIsAnswer,
-                rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) },
-                findings: findings))
+                rows: try data.flaggedRows { flaggedRows($0, $0.similarRows!) }))
     }
 
     /// Returns the pairs of rows of an undivided dataset that are near duplicates, or of which one contains the other.
@@ -114,36 +116,40 @@ struct NearOverlap: Check {
         return (share > 0 && overlap.other == data.trainingSplit ? 1 : 0, share)
     }
 
-    private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
-        let from = data.splits[worst.from]
-        let other = data.splits[worst.other].name
-        guard worst.rows > 0 else {
-            return "\(Wording.count(worst.containedRows)) of \(Wording.count(from.rowCount)) \(from.name) texts "
-                + "\(worst.containedRows == 1 ? "is" : "are") contained in a longer text in \(other)"
-        }
-        let equal = worst.equalRows > 0 ? " (\(Wording.count(worst.equalRows)) with the same words)" : ""
-        let rows =
-            "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) texts "
-            + "\(worst.rows == 1 ? "has" : "have") a near duplicate in \(other)" + equal
-        let contained =
-            worst.containedRows > 0
-            ? "; \(Wording.count(worst.containedRows)) more contained in a longer text"
-            : ""
-        let conflicts =
-            worst.conflicting > 0 ? "; \(Wording.count(worst.conflicting)) with another label there" : ""
-        return rows + contained + conflicts
+    /// The finding of a search that found nothing, but did not compare all pairs.
+    private var incompleteSearch: Finding {
+        Finding(
+            verdict: .warn, size: .whole,
+            statement: Message("no near duplicates across splits were found, but \(SimilarityMethod.incompleteCount)"),
+            advice: Message(
+                "Many texts differ only slightly, so some near duplicates may have been missed. If they come from a "
+                    + "template, keep the rows of each template in one split."))
     }
 
-    private func specificAdvice(_ worst: Overlap, _ data: PartitionedData) -> String {
-        guard worst.rows + worst.containedRows > 0 else {
-            return "Many texts differ only slightly, so some near duplicates may have been missed. If they come from a "
-                + "template, keep the rows of each template in one split."
+    private func statement(_ overlap: Overlap, _ data: PartitionedData) -> Message {
+        let (from, other) = (data.splits[overlap.from], data.splits[overlap.other].name)
+        guard overlap.rows > 0 else {
+            return "\(count: overlap.containedRows) of \(count: from.rowCount) \(from.name) texts "
+                + "\(overlap.containedRows == 1 ? "is" : "are") contained in a longer text in \(other)"
         }
-        return data.roles.textIsAnswer
+        let near = Message(
+            "\(count: overlap.rows) of \(count: from.rowCount) \(from.name) texts "
+                + "\(overlap.rows == 1 ? "has" : "have") a near duplicate in \(other)")
+        let equal = overlap.equalRows
+        var clauses = [equal > 0 ? Message("\(near) (\(count: equal) with the same words)") : near]
+        if overlap.containedRows > 0 {
+            clauses.append(Message("\(count: overlap.containedRows) more contained in a longer text"))
+        }
+        if overlap.conflicting > 0 { clauses.append(Message("\(count: overlap.conflicting) with another label there")) }
+        return clauses.joined(by: "; ")
+    }
+
+    private func specificAdvice(_ overlap: Overlap, _ data: PartitionedData) -> Message {
+        data.roles.textIsAnswer
             ? "The two splits have nearly the same transcripts. If the model must transcribe unseen sentences, split "
                 + "by text as well."
             : "A model can memorise these texts. Split again and keep near duplicates together, or drop them from "
-                + "\(data.splits[worst.from].name)."
+                + "\(data.splits[overlap.from].name)."
     }
 
     private func table(_ data: PartitionedData, hasAllPairs: Bool) -> FindingTable<Overlap> {

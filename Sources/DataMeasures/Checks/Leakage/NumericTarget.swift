@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -45,16 +46,25 @@ struct NumericTarget: TargetModel {
         }.flatMap { $0 }.sorted(by: RegressionFeature.comesBefore)
         guard let best = ranked.first else { return .noColumn }
         let suspects = ranked.filter { $0.isLeak || ($0.power ?? 0) >= data[TargetLeakage.warnPower, $0.name] }
-        let leak = ranked.first(where: \.isLeak)
         let strong = ranked.filter {
             $0.kind == .value && ($0.power ?? 0) >= data[TargetLeakage.warnPowerDrop, $0.name]
         }
         let bins = QuantileBins(RadixSort.sorted(split.table[label]!.asNumbers(rows)!), bins: Self.strataCount)
+        // All features of a column make one finding, which describes the most telling feature.
+        let telling = suspects.filter(\.isLeak) + suspects.filter { !$0.isLeak }
+        let alarms = telling.map { feature in
+            TargetRanking.finding(
+                feature.name, power: feature.power, isLeak: feature.isLeak,
+                statement: statement(telling.first { $0.name == feature.name }!))
+        }
         return .ranked(
             TargetRanking(
-                findings: suspects.map { TargetRanking.finding($0.name, power: $0.power, isLeak: $0.isLeak) }
-                    + strong.compactMap { TargetRanking.nearFinding($0.name, power: $0.power, data) },
-                summary: summary(leak ?? suspects.first ?? best, isSuspect: !suspects.isEmpty),
+                findings: alarms
+                    + strong.compactMap {
+                        TargetRanking.nearFinding($0.name, power: $0.power, statement: statement($0), data)
+                    },
+                overview: "no column leaks the label; the best predictor, '\(best.name)', removes "
+                    + "\(Wording.decimal(best.power.map { $0 * 100 }, 1)) % of the baseline error",
                 features: table.values(ranked.prefix(TargetLeakage.maxListed)),
                 figure: table.figure("Predictive power of each column", ranked.prefix(20)),
                 strongColumns: strong.map(\.name), strataCount: bins.count, strataEdges: bins.edges))
@@ -76,18 +86,18 @@ struct NumericTarget: TargetModel {
             folds: TargetLeakage.folds(of: rows, in: split, data, group: group), foldCount: TargetLeakage.folds)
     }
 
-    private func summary(_ worst: RegressionFeature, isSuspect: Bool) -> String {
-        let error = worst.kind == .order ? "rank deviation" : "baseline error"
-        let gain = "removes \(Wording.decimal(worst.power.map { $0 * 100 }, 1)) % of the \(error)"
-        if !isSuspect { return "no column leaks the label; the best predictor, '\(worst.name)', \(gain)" }
-        return "\(worst.description) predicts '\(label)' and \(gain)"
+    private func statement(_ feature: RegressionFeature) -> Message {
+        let (name, power) = (feature.description, feature.power ?? .nan)
+        return feature.kind == .order
+            ? "\(name) predicts '\(label)' and removes \(percent: power) of the rank deviation"
+            : "\(name) predicts '\(label)' and removes \(percent: power) of the baseline error"
     }
 
     private var table: FindingTable<RegressionFeature> {
         [
             .text("feature", heading: "Column") { $0.name },
             .text("kind", heading: "Feature") { $0.kind.rawValue },
-            .text("token", heading: "Token") { $0.token },
+            .text("token", heading: "Token") { $0.token?.reported },
             .number("mae", heading: "Mean absolute error") { $0.error },
             .number("baseline_mae", heading: "Baseline error") { $0.baseline },
             .number("pps", heading: "Predictive power") { $0.power },

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `leakage.order`: tests whether row order predicts the label, as in data that was sorted or collected by class.
 ///
@@ -41,19 +42,16 @@ struct OrderLeakage: Check {
         guard !data.outline.account.rowsAreFiles else { return .skipped("the rows are files, listed by their folders") }
         let trends = try data.splits.indices.filter(data.hasLabels).mapTogether { try trend($0, labels, data) }
         let found = trends.filter { $0.isSorted || $0.isInBlocks }
-        let worst = found.max { ($0.test?.effect ?? 0) < ($1.test?.effect ?? 0) }
+        let findings = found.sorted { ($0.test?.effect ?? 0) > ($1.test?.effect ?? 0) }.map {
+            Finding(
+                // Once the data is split, its order does no harm that shuffling batches does not undo.
+                verdict: data.splits.count > 1 ? .pass : .warn, splits: [$0.split],
+                size: .init(max(0.01, $0.test?.effect ?? 0), unit: "effect size"), statement: statement($0))
+        }
         return .measured(
             Measurement(
-                // Once the data is split, its order does no harm that shuffling batches does not undo.
-                verdict: found.isEmpty || data.splits.count > 1 ? .pass : .warn,
-                isMinor: true,
-                summary: worst.map(summary) ?? "row order does not predict the label",
-                values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)],
-                findings: found.map {
-                    Finding(
-                        verdict: .warn, splits: [$0.split],
-                        size: .init(max(0.01, $0.test?.effect ?? 0), unit: "effect size"))
-                }))
+                findings: findings, overview: findings.first?.statement.text ?? "row order does not predict the label",
+                values: ["splits": table.values(trends)], figures: [table.figure("Labels by row order", trends)]))
     }
 
     private func trend(_ split: Int, _ labels: LabelBins, _ data: PartitionedData) throws -> Trend {
@@ -100,12 +98,13 @@ struct OrderLeakage: Check {
         return (equal, expected, (Double(equal) - expected) / variance.squareRoot())
     }
 
-    private func summary(_ worst: Trend) -> String {
-        if worst.isSorted, let test = worst.test {
-            return "in \(worst.split), row order predicts the label (effect size \(Wording.percent(test.effect)))"
+    private func statement(_ trend: Trend) -> Message {
+        if trend.isSorted, let test = trend.test {
+            return "in \(trend.split), row order predicts the label: the labels explain \(percent: test.effect) of "
+                + "the variation in position"
         }
-        return "in \(worst.split), labels come in blocks: \(Wording.count(worst.neighbours!.equal)) adjacent pairs "
-            + "have the same label, against \(Wording.decimal(worst.neighbours!.expected, 1)) expected by chance"
+        return "in \(trend.split), labels come in blocks: \(count: trend.neighbours!.equal) adjacent pairs "
+            + "have the same label, against \(decimal: trend.neighbours!.expected, 1) expected by chance"
     }
 
     private var table: FindingTable<Trend> {

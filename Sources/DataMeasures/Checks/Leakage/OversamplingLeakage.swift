@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 
 /// `leakage.oversampling`: detects minority classes that were oversampled before the data was split.
@@ -83,18 +84,21 @@ struct OversamplingLeakage: Check {
                 && $0.adjustedP < data[Self.significance]
         }.sorted { $0.share > $1.share }
         let table = table(classes, data)
-        let findings =
-            data.splitPairs.map { from, other in
-                let rows = found.filter { ($0.from, $0.other) == (from, other) }.reduce(0) { $0 + $1.copied }
-                return data.finding(
-                    Verdict(fails: rows > 0 && !data.inputIsText, warns: rows > 0), rows: rows, from: from, other: other
-                )
-            }
-            + (interpolated.map { [data.finding(.fail, rows: $0.rows.count, kind: "interpolated")] } ?? [])
+        let copies = Dictionary(grouping: found) { [$0.from, $0.other] }
+        var findings = found.map { [$0.from, $0.other] }.distinct.map { pair in
+            let overlaps = copies[pair]!
+            return data.finding(
+                data.inputIsText ? .warn : .fail, rows: overlaps.reduce(0) { $0 + $1.copied }, from: pair[0],
+                other: pair[1], statement: statement(overlaps[0], classes, data))
+        }
+        if let interpolated {
+            let finding = data.finding(
+                .fail, rows: interpolated.rows.count, kind: "interpolated", statement: interpolated.statement)
+            findings.insert(finding.with(examples: Array(interpolated.examples.prefix(Finding.maxQuotedRows))), at: 0)
+        }
         return .measured(
             Measurement(
-                verdict: interpolated != nil ? .fail : found.isEmpty ? .pass : data.inputIsText ? .warn : .fail,
-                summary: interpolated?.summary ?? summary(found.first, classes, data),
+                findings: findings, overview: "no minority class shows signs of oversampling before the split",
                 values: ["classes": table.values(overlaps), "interpolated": interpolated?.values ?? .null],
                 examples: interpolated?.examples ?? found.prefix(data.settings.exampleLimit).map(table.value),
                 figures: found.isEmpty ? [] : [table.figure("Cross-split duplicates by class", overlaps.prefix(50))],
@@ -104,8 +108,7 @@ struct OversamplingLeakage: Check {
                         + (interpolated?.rows ?? []).map {
                             FlaggedRow(split: $0.table, row: $0.ordinal, reason: reason)
                         }
-                },
-                findings: findings))
+                }))
     }
 
     private func flaggedRows(
@@ -142,13 +145,14 @@ struct OversamplingLeakage: Check {
         }
     }
 
-    private func summary(_ worst: ClassOverlap?, _ classes: LabelClasses, _ data: PartitionedData) -> String {
-        guard let worst else { return "no minority class shows signs of oversampling before the split" }
-        return
-            "\(Wording.percent(worst.copied, of: worst.rows)) of the rows labeled '\(classes.names[worst.label])' in "
-            + "\(data.splits[worst.from].name) are also in \(data.splits[worst.other].name), against "
-            + "\(Wording.percent(worst.otherCopied, of: worst.otherRows)) for other classes; they repeat evenly, "
-            + "which suggests oversampling before the split" + (data.inputIsText ? " or naturally common texts" : "")
+    private func statement(_ overlap: ClassOverlap, _ classes: LabelClasses, _ data: PartitionedData) -> Message {
+        let copies = Message(
+            "\(percent: overlap.copied, of: overlap.rows) of the rows labeled '\(subject: classes.names[overlap.label])' "
+                + "in \(data.splits[overlap.from].name) are also in \(data.splits[overlap.other].name), against "
+                + "\(percent: overlap.otherCopied, of: overlap.otherRows) for other classes")
+        return data.inputIsText
+            ? "\(copies); they repeat evenly, which suggests oversampling before the split or naturally common texts"
+            : "\(copies); they repeat evenly, which suggests oversampling before the split"
     }
 
     private func table(_ classes: LabelClasses, _ data: PartitionedData) -> FindingTable<ClassOverlap> {

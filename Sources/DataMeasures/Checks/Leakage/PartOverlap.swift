@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 internal import TextSimilarity
 
@@ -45,31 +46,24 @@ struct PartOverlap: Check {
             let isInTraining = overlap.count.rows > 0 && overlap.other == data.trainingSplit
             return (verdict(overlap), isInTraining ? 1 : 0, share(overlap.count.rows, overlap.from))
         }
-        let worst = overlaps.max { rank($0) < rank($1) }!
-        let matches = worst.count.first.sorted
-        let pairs = matches.map { match in
-            RowPair(
-                row: match.row, twin: match.twin,
-                texts: ([parts[Int(match.kind)].column], [parts[Int(match.twinKind)].column]))
+        let ranked = overlaps.filter { $0.count.rows > 0 }.sorted { rank($0) > rank($1) }
+        var findings = ranked.map {
+            data.finding(
+                verdict($0), rows: $0.count.rows, from: $0.from, other: $0.other, statement: statement($0, parts, data))
         }
+        let examples = try findings.quoteRows { try self.examples(ranked[$0], parts, data) }
         let table = SharedPieces.table(data, other: "Also in", rows: "Rows")
         return .measured(
             Measurement(
-                verdict: verdict(worst),
-                summary: summary(worst, parts, data)
-                    + data.otherPairs(than: (worst.from, worst.other), rows: shared.counts.map(\.rows)),
-                values: ["pairs": table.values(overlaps)],
-                examples: zip(matches, try data.describe("\(id).examples", pairs: pairs)).map { match, members in
-                    ReportValue(members, adding: ["part": .text(parts[Int(match.kind)].column)])
-                },
+                findings: findings,
+                overview: findings.first?.statement.text
+                    ?? "examples that differ share no distinctive part across splits",
+                values: ["pairs": table.values(overlaps)], examples: examples,
                 figures: [table.figure("Examples with a part in another split", overlaps)],
                 extent: shared.counts.map(\.rows),
                 // Cleaning keeps the rows of a prompt together, and only a shared prompt fails the check.
-                isRepairable: verdict(worst) == .fail,
-                rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source },
-                findings: overlaps.map {
-                    data.finding(verdict($0), rows: $0.count.rows, from: $0.from, other: $0.other)
-                }))
+                isRepairable: findings.first?.verdict == .fail,
+                rows: try shared.flaggedRows(data, kind: "part") { parts[Int($0)].source }))
     }
 
     /// Returns the sets of rows of an undivided dataset that share a part, by the verdict that dividing them can cause.
@@ -102,8 +96,25 @@ struct PartOverlap: Check {
 
         var column: String { quoted.column }
         var source: String { quoted.source }
-        var title: String { if case .text(let part) = self { part.title } else { "the first turns in '\(source)'" } }
         var isDecisive: Bool { if case .text(let part) = self { part.isDecisive } else { true } }
+
+        /// What a statement calls the part.
+        var name: Message {
+            guard case .text(let part) = self else { return "the first turns in '\(source)'" }
+            switch part.reading {
+            case .cell, .lines, .words: return "'\(source)'"
+            case .field: return "'\(column)'"
+            case .prompts: return "the user's messages in '\(source)'"
+            case .replies: return "the replies in '\(source)'"
+            case .system: return "the system message in '\(source)'"
+            case .opening: return "the first message in '\(source)'"
+            case .attachments: return "the attachments in '\(source)'"
+            case .sharedStart(let other): return "the shared start of '\(source)' and '\(other)'"
+            case .ownEnd: return "the end of '\(source)'"
+            case .pictures: return "the images in '\(source)'"
+            case .recordings: return "the recordings in '\(source)'"
+            }
+        }
     }
 
     /// Returns the parts to compare, the decisive ones first, or nil if examples have fewer than two.
@@ -153,16 +164,26 @@ struct PartOverlap: Check {
         return pieces
     }
 
-    private func summary(_ worst: Overlap, _ parts: [Part], _ data: PartitionedData) -> String {
-        guard worst.count.rows > 0 else { return "examples that differ share no distinctive part across splits" }
-        let from = data.splits[worst.from]
-        let rows = worst.count.rows
-        let kinds = worst.count.rowsByKind.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
-            .map {
-                parts[Int($0.key)].title + (worst.count.rowsByKind.count > 1 ? " (\(Wording.count($0.value)))" : "")
-            }
-        return "\(Wording.count(rows)) of \(Wording.count(from.rowCount)) \(from.name) rows "
-            + "\(rows == 1 ? "shares" : "share") a part with another example in \(data.splits[worst.other].name): "
-            + kinds.joined(separator: ", ")
+    private func statement(_ overlap: Overlap, _ parts: [Part], _ data: PartitionedData) -> Message {
+        let (from, rows) = (data.splits[overlap.from], overlap.count.rows)
+        let kinds = overlap.count.rowsByKind.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+        let names = kinds.map { kind, rows in
+            kinds.count > 1 ? Message("\(parts[Int(kind)].name) (\(count: rows))") : parts[Int(kind)].name
+        }
+        return "\(count: rows) of \(count: from.rowCount) \(from.name) rows \(rows == 1 ? "shares" : "share") a part "
+            + "with another example in \(data.splits[overlap.other].name): \(names.joined(by: ", "))"
+    }
+
+    private func examples(_ overlap: Overlap, _ parts: [Part], _ data: PartitionedData) throws -> [ReportValue] {
+        let matches = overlap.count.first.sorted
+        let pairs = matches.map { match in
+            RowPair(
+                row: match.row, twin: match.twin,
+                texts: ([parts[Int(match.kind)].column], [parts[Int(match.twinKind)].column]))
+        }
+        let described = try data.describe("\(id).examples.\(overlap.from).\(overlap.other)", pairs: pairs)
+        return zip(matches, described).map { match, members in
+            ReportValue(members, adding: ["part": .text(parts[Int(match.kind)].column)])
+        }
     }
 }

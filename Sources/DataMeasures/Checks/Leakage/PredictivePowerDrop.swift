@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// The drop in a column's predictive power from training to another split, measured on samples with the same label
 /// distribution.
@@ -74,9 +75,12 @@ struct PredictivePowerDrop: Sendable {
 
     var difference: Double { train - other }
 
-    var summary: String {
-        "'\(feature)' predicts the label much worse in \(split) (predictive power \(Wording.decimal(other, 2)), "
-            + "against \(Wording.decimal(train, 2)) in training)"
+    var finding: Finding {
+        Finding(
+            verdict: .warn, column: feature, splits: [split], kind: "drop", size: .init(difference, unit: "difference"),
+            statement: Message("'\(feature)' predicts the label much worse in \(split) than in training"),
+            advice: TargetLeakage.remedy,
+            statistic: "predictive power \(Wording.decimal(other, 2)), against \(Wording.decimal(train, 2))")
     }
 
     static var table: FindingTable<Self> {

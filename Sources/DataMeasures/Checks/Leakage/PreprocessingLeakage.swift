@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -68,18 +69,27 @@ struct PreprocessingLeakage: Check {
             }
         }
         guard measured > 0 else { return .skipped("no numeric column is in all splits") }
+        let findings = found.map {
+            data.finding(
+                $0.scaling == .standardised ? .fail : .warn, .whole, column: $0.name,
+                statement: statement($0, training: data.splits[train].name))
+        }
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : found.contains { $0.scaling == .standardised } ? .fail : .warn,
-                summary: found.isEmpty
-                    ? "no column was scaled before splitting"
-                    : "\(Wording.count(found.count, "column")) \(found.count == 1 ? "was" : "were") scaled before "
-                        + "splitting: " + found.prefix(5).map { "'\($0.name)'" }.joined(separator: ", "),
+                findings: findings, overview: "no column was scaled before splitting",
                 values: ["columns": table.values(found), "measured": .integer(measured)],
-                figures: found.isEmpty ? [] : [table.figure("Scaled columns", found)],
-                findings: found.map {
-                    data.finding($0.scaling == .standardised ? .fail : .warn, .whole, column: $0.name)
-                }))
+                figures: found.isEmpty ? [] : [table.figure("Scaled columns", found)]))
+    }
+
+    private func statement(_ column: ScaledColumn, training: String) -> Message {
+        switch column.scaling {
+        case .standardised:
+            return "'\(column.name)' was scaled before splitting: its mean and standard deviation are 0 and 1 over all "
+                + "splits, but \(decimal: column.train.mean, 4) and \(decimal: column.train.deviation, 4) in \(training)"
+        case .minmax:
+            return "'\(column.name)' was scaled before splitting: it ranges from 0 to 1 over all splits, but from "
+                + "\(decimal: column.train.min, 4) to \(decimal: column.train.max, 4) in \(training)"
+        }
     }
 
     private static func scaling(all: Moments, train: Moments) -> Scaling? {

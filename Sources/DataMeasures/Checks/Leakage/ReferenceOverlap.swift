@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `leakage.reference`: finds the items of benchmarks inside the inputs and targets of examples.
 ///
@@ -48,7 +49,9 @@ struct ReferenceOverlap: Check {
         let gap = try BenchmarkItems.gap(in: data)
         let items = try BenchmarkItems(data, omittingLastRows: gap?.rows?.count ?? 0)
         guard !items.places.isEmpty || gap != nil else {
-            return unchecked("the reference has no distinctive text of \(ReferenceItems.minWords) or more words", data)
+            return unchecked(
+                Message("the reference has no distinctive text of \(count: ReferenceItems.minWords) or more words"),
+                data)
         }
         let matches = data.parts.map { part in part.splits.indices.map { items.matches(in: $0, of: part) } }
         let counts = try data.parts.zip(matches).reduce("\(id).counts") {
@@ -63,57 +66,67 @@ struct ReferenceOverlap: Check {
         }.get()
         let found = counts.indices.filter { counts[$0].rows + counts[$0].passageRows > 0 }
             .sorted { data.keepsSharedRows($0, over: $1) }
-        let hits = Array(found.flatMap { counts[$0].best.sorted }.prefix(data.settings.exampleLimit))
+        let hits = found.flatMap { counts[$0].best.sorted }
         let pairs = hits.map { hit in
             let place = items.places[hit.item]!
             return RowPair(
                 row: hit.row, twin: RowAddress(table: data.splits.count, ordinal: place.ordinal),
                 texts: (data.trainedColumns, [reference.columnNames[place.column]]))
         }
-        let textless = reference.rowCount - items.rowCount - (gap?.rows?.count ?? 0)
-        let caveats = [
-            gap == nil ? nil : BenchmarkItems.reasonForTooLarge(data),
-            textless > 0 ? "\(Wording.count(textless, "row")) of the reference had no text to look for" : nil,
-            items.templatedCount > 0
-                ? "\(Wording.count(items.templatedCount, "item")) of a template can be found only as whole cells" : nil,
-        ].compactMap(\.self)
-        // As in `unchecked`, a benchmark that was searched for only in part must not pass.
-        let isUnchecked = gap != nil && !data.referenceIsBaseline
+        let examples = zip(hits, try data.describe("\(id).examples", pairs: pairs)).map { hit, members in
+            (split: hit.row.table, value: ReportValue(members, adding: ["share": .number(hit.share)]))
+        }
+        var findings = found.map { split in
+            data.finding(
+                Verdict(fails: split == data.trainingSplit && counts[split].rows > 0, warns: true),
+                rows: counts[split].rows + counts[split].passageRows, in: [split, data.splits.count],
+                statement: statement(counts[split], data.splits[split], items, reference),
+                advice: Message("A model that trains on these rows has seen the benchmark. Drop them.")
+            ).with(examples: examples.filter { $0.split == split }.prefix(Finding.maxQuotedRows).map(\.value))
+        }
+        var omissions: [Message] = []
+        if gap != nil, data.referenceIsBaseline {
+            omissions.append(BenchmarkItems.reasonForTooLarge(data))
+        } else if gap != nil {
+            // As in `unchecked`, a benchmark that was searched for only in part must not pass.
+            findings.append(
+                Finding(
+                    verdict: .fail, kind: "too_large", size: .whole,
+                    statement: Message("the search is incomplete: \(BenchmarkItems.reasonForTooLarge(data))"),
+                    advice: Message("Search for the whole reference.")))
+        }
+        let (textless, templated) = (
+            reference.rowCount - items.rowCount - (gap?.rows?.count ?? 0), items.templatedCount
+        )
+        if textless > 0 {
+            omissions.append(
+                Message("\(count: textless) row\(plural: textless) of the reference had no text to look for"))
+        }
+        if templated > 0 {
+            omissions.append(
+                Message("\(count: templated) item\(plural: templated) of a template can be found only as whole cells"))
+        }
         let table = table(counts, data)
-        let findings =
-            found.map {
-                let verdict = Verdict(fails: $0 == data.trainingSplit && counts[$0].rows > 0, warns: true)
-                return data.finding(
-                    verdict, rows: counts[$0].rows + counts[$0].passageRows, in: [$0, data.splits.count])
-            } + (isUnchecked ? [Finding(verdict: .fail, kind: "too_large", size: .whole)] : [])
         return .measured(
             Measurement(
-                verdict: counts[data.trainingSplit].rows > 0 || isUnchecked ? .fail : found.isEmpty ? .pass : .warn,
-                summary: (found.isEmpty
-                    ? "no row holds an item of the reference"
-                    : found.map { summary(counts[$0], data.splits[$0], items, reference) }.joined(separator: "; "))
-                    + (caveats.isEmpty ? "" : "; incomplete: " + caveats.joined(separator: "; ")),
-                advice: found.isEmpty
-                    ? "Search for the whole reference."
-                    : "A model that trains on these rows has seen the benchmark. Drop them.",
+                findings: findings, overview: "no row holds an item of the reference",
+                caveats: omissions.isEmpty ? [] : [Message("incomplete: \(omissions.joined(by: "; "))")],
                 values: ["items": .integer(items.places.count), "splits": table.values(counts.indices)],
-                examples: zip(hits, try data.describe("\(id).examples", pairs: pairs)).map { hit, members in
-                    ReportValue(members, adding: ["share": .number(hit.share)])
-                },
+                examples: examples.prefix(data.settings.exampleLimit).map(\.value),
                 figures: [table.figure("Rows with items of the reference", counts.indices)],
                 // Cleaning drops the whole items from training, and leaves the other splits as they are.
                 isRepairable: counts[data.trainingSplit].rows > 0 && gap == nil,
                 rows: try matches.whole.map { all in { flaggedRows(all) } },
-                findings: findings, gaps: gap.map { [$0] } ?? []))
+                gaps: gap.map { [$0] } ?? []))
     }
 
     /// A reference with the data's columns is still compared by other checks. Any other was given in vain.
-    private func unchecked(_ reason: String, _ data: PartitionedData) -> CheckOutcome {
-        guard !data.referenceIsBaseline else { return .skipped(reason) }
-        return .measured(
-            Measurement(
-                verdict: .fail, summary: "nothing was searched for: " + reason,
-                advice: "Pass another reference, or none.", values: [:]))
+    private func unchecked(_ reason: Message, _ data: PartitionedData) -> CheckOutcome {
+        guard !data.referenceIsBaseline else { return .skipped(reason.text) }
+        let finding = Finding(
+            verdict: .fail, size: .whole, statement: Message("nothing was searched for: \(reason)"),
+            advice: Message("Pass another reference, or none."))
+        return .measured(Measurement(findings: [finding], overview: finding.statement.text, values: [:]))
     }
 
     private func flaggedRows(_ matches: [[BenchmarkItems.Match]]) -> [FlaggedRow] {
@@ -128,21 +141,22 @@ struct ReferenceOverlap: Check {
         }
     }
 
-    private func summary(
+    private func statement(
         _ count: Count, _ split: DatasetOutline.Split, _ items: BenchmarkItems, _ reference: DatasetOutline.Split
-    ) -> String {
-        let start =
-            "\(Wording.count(count.rows > 0 ? count.rows : count.passageRows)) of \(Wording.count(split.rowCount)) \(split.name) rows"
+    ) -> Message {
         guard count.rows > 0 else {
-            return "\(start) \(count.passageRows == 1 ? "shares" : "share") a passage with the reference"
+            return "\(count: count.passageRows) of \(count: split.rowCount) \(split.name) rows "
+                + "\(count.passageRows == 1 ? "shares" : "share") a passage with the reference"
         }
         // The files of the reference follow one another.
         let ends = reference.files.reduce(into: [Int]()) { $0.append(($0.last ?? 0) + $1.rows) }
         let files = Set(count.items.compactMap { item in ends.firstIndex { $0 > items.places[item]!.ordinal } })
-        let source =
-            ends.count > 1 ? files.sorted().map { reference.files[$0].path }.joined(separator: ", ") : "the reference"
-        return "\(start) \(count.rows == 1 ? "holds" : "hold") an item of \(source)"
-            + (count.passageRows > 0 ? ", and \(Wording.count(count.passageRows)) more a passage of one" : "")
+        let paths = files.sorted().map { Message("\(reference.files[$0].path, as: .subject)") }
+        let source = ends.count > 1 ? paths.joined(by: ", ") : Message("the reference")
+        let whole = Message(
+            "\(count: count.rows) of \(count: split.rowCount) \(split.name) rows \(count.rows == 1 ? "holds" : "hold") "
+                + "an item of \(source)")
+        return count.passageRows > 0 ? "\(whole), and \(count: count.passageRows) more a passage of one" : whole
     }
 
     private func table(_ counts: [Count], _ data: PartitionedData) -> FindingTable<Int> {

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -6,8 +7,8 @@ internal import TableIO
 struct RegressionFeature: Sendable {
     let name: String
     let kind: TargetFeature.Kind
-    /// For a token feature, the description of the name part.
-    let token: String?
+    /// For a token feature, the name part.
+    let token: TargetFeature.Token?
     /// The mean absolute error, or `nil` for an order feature, which predicts only ranks.
     let error: Double?
     /// The mean absolute error of always predicting the median.
@@ -21,7 +22,7 @@ struct RegressionFeature: Sendable {
     private static let minLeakPower = 0.95
 
     init(
-        _ name: String, _ kind: TargetFeature.Kind, token: String? = nil, _ predictions: [Double],
+        _ name: String, _ kind: TargetFeature.Kind, token: TargetFeature.Token? = nil, _ predictions: [Double],
         _ validation: RegressionCrossValidation
     ) {
         self.name = name
@@ -59,7 +60,7 @@ struct RegressionFeature: Sendable {
 
     var isLeak: Bool { (interval?.low ?? 0) >= Self.minLeakPower }
 
-    var description: String { kind.description(of: name, token: token) }
+    var description: Message { kind.description(of: name, token: token) }
 
     /// Sorts the most predictive feature first.
     static func comesBefore(_ a: RegressionFeature, _ b: RegressionFeature) -> Bool {
@@ -75,7 +76,9 @@ struct RegressionFeature: Sendable {
         _ column: Column, _ rows: [Int], _ validation: RegressionCrossValidation, isText: Bool, isRecording: Bool
     ) -> [RegressionFeature] {
         guard !isText else { return [] }
-        func feature(_ kind: TargetFeature.Kind, token: String? = nil, _ predictions: [Double]) -> RegressionFeature {
+        func feature(_ kind: TargetFeature.Kind, token: TargetFeature.Token? = nil, _ predictions: [Double])
+            -> RegressionFeature
+        {
             RegressionFeature(column.name, kind, token: token, predictions, validation)
         }
         func missing(_ isMissing: [Bool]) -> [RegressionFeature] {
@@ -103,7 +106,7 @@ struct RegressionFeature: Sendable {
         }
         let parts = NameParts.of(text, fileNameOnly: isRecording).map { part in
             feature(
-                .token, token: part.description, validation.predictions(values: part.values, count: part.count))
+                .token, token: .namePart(part.position), validation.predictions(values: part.values, count: part.count))
         }
         return features + [parts.min(by: comesBefore)].compactMap { $0 }
     }

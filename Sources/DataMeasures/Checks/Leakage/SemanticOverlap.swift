@@ -37,25 +37,22 @@ struct SemanticOverlap: InMemoryCheck {
         let found = overlaps.filter { !$0.pairs.isEmpty }.sorted { share($0, data) > share($1, data) }
         let examples = found.flatMap { overlap in overlap.pairs.map { (overlap, $0) } }
         let table = table(data)
-        let isReworded = found.contains { isNotable($0, data) }
         let rows = data.input.tables.reduce(0) { $0 + $1.rowCount }
         let isIncomplete = Double(rewordings.rowsCutOff) > data[Self.warnShare] * Double(rows)
-        let findings =
-            found.map {
-                data.finding(Verdict(warns: isNotable($0, data)), rows: $0.rows.count, from: $0.split, other: $0.other)
-            }
-            + [data.finding(Verdict(warns: isIncomplete), rows: rewordings.rowsCutOff, kind: "cut_off")]
+        let findings = found.map { finding(for: $0, rewordings, data) }
+        let cutOff = [rewordings.cutOffStatement].compactMap(\.self)
+        let omissions = cutOff.map {
+            data.finding(
+                Verdict(warns: isIncomplete), rows: rewordings.rowsCutOff, kind: "cut_off", statement: $0,
+                advice: Message(
+                    "Paraphrases of the texts that were cut off cannot be found. Use a model that reads longer "
+                        + "texts, or name the part that differs with \(option: .text)."))
+        }
         return .measured(
             Measurement(
-                verdict: isReworded || isIncomplete ? .warn : .pass,
-                summary: (found.isEmpty
-                    ? "no paraphrases were found" : found.map { summary($0, data) }.joined(separator: "; "))
-                    + rewordings.method(of: overlaps),
-                advice: isIncomplete && !isReworded
-                    ? "Paraphrases of the texts that were cut off cannot be found. Use a model that reads longer "
-                        + "texts, or name the part that differs with \(option: .text)."
-                    : "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
-                        + "of each pair, or keep both in one split.",
+                findings: findings + omissions,
+                overview: found.isEmpty ? "no paraphrases were found" : findings.map(\.statement).joined(by: "; ").text,
+                caveats: rewordings.caveats(of: overlaps) + (isIncomplete ? [] : cutOff),
                 values: [
                     "pairs": table.values(overlaps), "vectors": ReportValue(data.settings.embeddings?.source),
                     "is_approximate": .bool(rewordings.isApproximate(overlaps)),
@@ -70,7 +67,7 @@ struct SemanticOverlap: InMemoryCheck {
                 isRepairable: !isIncomplete && data.settings.embeddings == nil && !data.roles.textIsAnswer
                     && found.allSatisfy { $0.other < data.splits.count },
                 rows: { flaggedRows(found, data) },
-                findings: findings, gaps: rewordings.gaps(of: Self.gapSubject, in: data.input.tables.indices)))
+                gaps: rewordings.gaps(of: Self.gapSubject, in: data.input.tables.indices)))
     }
 
     /// Leaves out the rows that `leakage.reference` reports.
@@ -108,11 +105,21 @@ struct SemanticOverlap: InMemoryCheck {
         }
     }
 
-    private func summary(_ overlap: RewordedRows, _ data: MeasuredData) -> String {
-        let split = data.splits[overlap.split]
-        let other = overlap.other < data.splits.count ? data.splits[overlap.other].name : "the reference"
-        return "\(Wording.count(overlap.rows.count)) of \(Wording.count(split.rowCount)) \(split.name) rows "
-            + "\(overlap.rows.count == 1 ? "seems" : "seem") to have a paraphrase in \(other)"
+    private func finding(for overlap: RewordedRows, _ rewordings: Rewordings, _ data: MeasuredData) -> Finding {
+        let (split, rows) = (data.splits[overlap.split], overlap.rows.count)
+        let other =
+            overlap.other < data.splits.count
+            ? Message(verbatim: data.splits[overlap.other].name) : Message("the reference")
+        let pairs = overlap.pairs.prefix(min(Finding.maxQuotedRows, data.settings.exampleLimit))
+        return data.finding(
+            Verdict(warns: isNotable(overlap, data)), rows: rows, from: overlap.split, other: overlap.other,
+            statement: Message(
+                "\(count: rows) of \(count: split.rowCount) \(split.name) rows \(rows == 1 ? "seems" : "seem") to "
+                    + "have a paraphrase in \(other)"),
+            advice: Message(
+                "Read the pairs. If they say the same, a model that has learned one knows the other: drop one "
+                    + "of each pair, or keep both in one split.")
+        ).with(examples: pairs.map { rewordings.example($0, of: overlap.split, in: overlap.other) })
     }
 
     private func table(_ data: MeasuredData) -> FindingTable<RewordedRows> {

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `leakage.interactions`: finds pairs of a user and an item that are in the training split and in another.
@@ -27,32 +28,36 @@ struct SharedInteractions: InMemoryCheck {
         let known = KeyNumbers(trained)
         let repeatShare = 1 - Double(known.count) / Double(max(1, trained.count))
         let reason = FlaggedRow.Reason("pair", otherSplit: training)
-        let symptoms = keys.indices.filter { $0 != data.trainingSplit }.compactMap { split -> Symptom? in
-            let rows = keys[split].indices.filter { keys[split][$0].flatMap { known[$0] } != nil }
+        let leaks = keys.indices.filter { $0 != data.trainingSplit }.map { split in
+            (split: split, rows: keys[split].indices.filter { keys[split][$0].flatMap { known[$0] } != nil })
+        }.filter { split, rows in
             // A new row is twice as likely to repeat a pair as the average row of training was.
-            guard Double(rows.count) > 3 + 4 * repeatShare * Double(keys[split].count) else { return nil }
-            return Symptom(
-                kind: reason.kind,
-                summary:
-                    "\(Wording.count(rows.count)) of \(Wording.count(keys[split].count)) \(data.splits[split].name) rows have "
-                    + "the same \(Wording.list(columns)) as a row of \(training)",
-                advice: advice, columns: columns,
-                examples: rows.prefix(data.settings.exampleLimit).map { row in
-                    let twin = RowDescription(
-                        data, table: data.trainingSplit, row: keys[data.trainingSplit].firstIndex(of: keys[split][row])!
-                    )
-                    return ReportValue(
-                        data.example(split: split, row: row),
-                        adding: ["in": .text(training), "twin_row": twin.location, "twin_text": .text(twin.text)])
-                },
-                rows: { rows.map { FlaggedRow(split: split, row: $0, reason: reason) } },
-                findings: [data.finding(.warn, rows: rows.count, from: split, other: data.trainingSplit)])
+            Double(rows.count) > 3 + 4 * repeatShare * Double(keys[split].count)
+        }
+        let findings = leaks.map { split, rows in
+            let examples = rows.prefix(data.settings.exampleLimit).map { row in
+                let twinRow = keys[data.trainingSplit].firstIndex(of: keys[split][row])!
+                let twin = RowDescription(data, table: data.trainingSplit, row: twinRow)
+                return ReportValue(
+                    data.example(split: split, row: row),
+                    adding: ["in": .text(training), "twin_row": twin.location, "twin_text": .text(twin.text)])
+            }
+            return data.finding(
+                .warn, rows: rows.count, from: split, other: data.trainingSplit,
+                statement: Message(
+                    "\(count: rows.count) of \(count: keys[split].count) \(data.splits[split].name) rows have the same "
+                        + "\(names: columns) as a row of \(training)")
+            ).with(
+                examples: examples, values: ["kind": .text(reason.kind), "columns": .list(columns.map { .text($0) })])
+        }
+        func flaggedRows() -> [FlaggedRow] {
+            leaks.flatMap { split, rows in rows.map { FlaggedRow(split: split, row: $0, reason: reason) } }
         }
         return .measured(
             Measurement(
-                symptoms,
-                otherwise: "pairs of \(Wording.list(columns)) recur no more between splits than within \(training)",
-                exampleLimit: data.settings.exampleLimit))
+                listing: findings,
+                overview: "pairs of \(Wording.list(columns)) recur no more between splits than within \(training)",
+                exampleLimit: data.settings.exampleLimit, rows: leaks.isEmpty ? nil : flaggedRows))
     }
 }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import Statistics
 
@@ -38,34 +39,54 @@ struct Shortcuts: Check {
     }
 
     private func measure(_ sample: ModelSample) -> CheckOutcome {
-        let symptoms = [formula(sample), echo(sample), lengthOfAnswers(sample), placeOfAnswers(sample)].compactMap {
-            $0
-        }
+        let formula = formula(sample)
+        let biases = [lengthOfAnswers(sample), placeOfAnswers(sample)].compactMap(\.self)
         var measurement = Measurement(
-            symptoms, otherwise: "no shortcut to the target was found", exampleLimit: sample.data.settings.exampleLimit)
-        if symptoms.allSatisfy({ $0.kind == "formula" && $0.columns.count == 1 || $0.kind == "echo" }) {
-            measurement.possibleCauses = ["leakage.target"]
-        }
+            listing: [formula.map { finding(for: $0, label: sample.label!.name) }, echo(sample)].compactMap(\.self)
+                + biases,
+            overview: "no shortcut to the target was found", exampleLimit: sample.data.settings.exampleLimit)
+        if biases.isEmpty, formula?.columns.count ?? 1 == 1 { measurement.possibleCauses = ["leakage.target"] }
         return .measured(measurement)
     }
 
-    private func formula(_ sample: ModelSample) -> Symptom? {
-        guard let label = sample.label, sample.data.schema.windows == nil,
-            let formula = Formula(
-                label: label, columns: sample.features, rows: sample.labeledRows(of: sample.data.trainingSplit),
-                maxResidual: sample.data[Self.maxResidual])
-        else { return nil }
-        let columns = Wording.list(formula.columns)
-        return Symptom(
-            kind: "formula", verdict: .fail,
-            summary: "'\(label.name)' is a \(formula.form == .sum ? "weighted sum" : "product or ratio") of \(columns)",
-            advice: "Find out which of \(columns) was computed from '\(label.name)' or is known only with it, and drop "
-                + "that column.",
-            columns: formula.columns,
-            values: .init(["form": .text(formula.form.rawValue), "residual": .number(formula.residual)]))
+    private func formula(_ sample: ModelSample) -> Formula? {
+        guard let label = sample.label, sample.data.schema.windows == nil else { return nil }
+        return Formula(
+            label: label, columns: sample.features, rows: sample.labeledRows(of: sample.data.trainingSplit),
+            maxResidual: sample.data[Self.maxResidual])
     }
 
-    private func echo(_ sample: ModelSample) -> Symptom? {
+    private func finding(for formula: Formula, label: String) -> Finding {
+        let columns = formula.columns
+        return Finding(
+            verdict: .fail, column: columns.isEmpty ? nil : columns.joined(separator: ", "), kind: "formula",
+            size: .whole,
+            statement: formula.form == .sum
+                ? Message("'\(label)' is a weighted sum of \(names: columns)")
+                : Message("'\(label)' is a product or ratio of \(names: columns)"),
+            advice: Message(
+                "Find out which of \(names: columns) was computed from '\(label)' or is known only with it, and drop "
+                    + "that column.")
+        ).with(values: [
+            "form": .text(formula.form.rawValue), "residual": .number(formula.residual),
+            "columns": .list(columns.map { .text($0) }),
+        ])
+    }
+
+    /// Returns a finding about some of the sampled rows.
+    private func finding(
+        _ verdict: Verdict, kind: String, columns: [String], rows: Int, of total: Int, statement: Message,
+        advice: Message
+    ) -> Finding {
+        Finding(
+            verdict: verdict, column: columns.joined(separator: ", "), kind: kind, size: .init(rows: rows, of: total),
+            statement: statement, advice: advice
+        ).with(values: [
+            "rows": .integer(rows), "of_rows": .integer(total), "columns": .list(columns.map { .text($0) }),
+        ])
+    }
+
+    private func echo(_ sample: ModelSample) -> Finding? {
         let data = sample.data
         let schema = sample.data.schema
         guard let target = data.labelColumn ?? schema.target.first?.column, !data.roles.textIsAnswer,
@@ -76,31 +97,39 @@ struct Shortcuts: Check {
         let rows = sample.training.prefix(Self.maxTexts)
         let targets = Array(sample.texts(target)[rows])
         for column in columns {
-            guard let found = EchoedTargets(inputs: Array(sample.texts(column)[rows]), targets: targets),
+            let inputs = Array(sample.texts(column)[rows])
+            guard let found = EchoedTargets(inputs: inputs, targets: targets),
                 Double(found.rows.count) >= data[Self.warnEchoShare] * Double(rows.count)
             else { continue }
-            let place =
+            let share = Double(found.rows.count) / Double(rows.count)
+            let statement =
                 switch found.place {
-                case .start: "at its start"
-                case .end: "at its end"
-                case .after(let word): "after '\(Excerpt.of(word))'"
+                case .start:
+                    Message("in \(percent: share) of the rows, '\(column)' has the row's own '\(target)' at its start")
+                case .end:
+                    Message("in \(percent: share) of the rows, '\(column)' has the row's own '\(target)' at its end")
+                case .after(let word):
+                    Message(
+                        "in \(percent: share) of the rows, '\(column)' has the row's own '\(target)' after '\(subject: word)'"
+                    )
                 }
-            return Symptom(
-                kind: "echo",
-                summary:
-                    "in \(Wording.percent(found.rows.count, of: rows.count)) of the rows, '\(column)' has the row's "
-                    + "own '\(target)' \(place)",
-                advice: "Remove the target from '\(column)', unless the model will get it there too.",
-                columns: [column],
-                values: .init(["rows": .integer(found.rows.count), "of_rows": .integer(rows.count)]),
-                examples: found.rows.prefix(data.settings.exampleLimit).map {
-                    .object(sample.example(rows.lowerBound + $0))
-                })
+            let examples = found.rows.prefix(data.settings.exampleLimit).map { row in
+                let (input, echo) = (
+                    String(decoding: inputs[row], as: UTF8.self), String(decoding: targets[row], as: UTF8.self)
+                )
+                return ReportValue(
+                    sample.example(rows.lowerBound + row),
+                    adding: ["column": .text(column), "value": .text(Excerpt.of(input, around: echo))])
+            }
+            return finding(
+                .warn, kind: "echo", columns: [column], rows: found.rows.count, of: rows.count, statement: statement,
+                advice: Message("Remove the target from '\(column)', unless the model will get it there too.")
+            ).with(examples: examples)
         }
         return nil
     }
 
-    private func lengthOfAnswers(_ sample: ModelSample) -> Symptom? {
+    private func lengthOfAnswers(_ sample: ModelSample) -> Finding? {
         guard let chosen = sample.data.schema.part(.chosen), let rejected = sample.data.schema.part(.rejected),
             sample.data.schema.shape == .preference
         else { return nil }
@@ -113,19 +142,22 @@ struct Shortcuts: Check {
         let rows = sample.training.count
         guard Double(wins) >= sample.data[Self.warnLengthShare] * Double(rows) else { return nil }
         let isCertain = ProportionInterval(successes: Double(wins), trials: rows)!.low >= Self.failAccuracy
-        return Symptom(
-            kind: "length", verdict: isCertain ? .fail : .warn,
-            summary: "'\(chosen.source)' is \(longer > shorter ? "longer" : "shorter") than '\(rejected.source)' in "
-                + "\(Wording.percent(wins, of: rows)) of the pairs",
-            advice:
+        let statement =
+            longer > shorter
+            ? Message(
+                "'\(chosen.source)' is longer than '\(rejected.source)' in \(percent: wins, of: rows) of the pairs")
+            : Message(
+                "'\(chosen.source)' is shorter than '\(rejected.source)' in \(percent: wins, of: rows) of the pairs")
+        return finding(
+            isCertain ? .fail : .warn, kind: "length", columns: [chosen.source, rejected.source], rows: wins, of: rows,
+            statement: statement,
+            advice: Message(
                 "A model will learn to prefer by length. Check whether one side was cut off, and add pairs in which "
-                + "the other length wins.",
-            columns: [chosen.source, rejected.source],
-            values: .init(["rows": .integer(wins), "of_rows": .integer(rows)]))
+                    + "the other length wins."))
     }
 
     /// Whether one choice is right half as often again as it should be.
-    private func placeOfAnswers(_ sample: ModelSample) -> Symptom? {
+    private func placeOfAnswers(_ sample: ModelSample) -> Finding? {
         guard sample.data.schema.shape == .multipleChoice, let label = sample.label, label.numbers == nil else {
             return nil
         }
@@ -135,12 +167,11 @@ struct Shortcuts: Check {
             let share = ProportionInterval(successes: Double(label.counts[commonest]), trials: rows),
             share.low >= 1.5 / Double(max(2, choices))
         else { return nil }
-        return Symptom(
-            kind: "position",
-            summary: "'\(label.name)' is '\(Excerpt.of(sample.classNames[commonest]))' in "
-                + "\(Wording.percent(label.counts[commonest], of: rows)) of the questions",
-            advice: "Shuffle the choices of each question, so that guessing one place does not pay.",
-            columns: [label.name],
-            values: .init(["rows": .integer(label.counts[commonest]), "of_rows": .integer(rows)]))
+        return finding(
+            .warn, kind: "position", columns: [label.name], rows: label.counts[commonest], of: rows,
+            statement: Message(
+                "'\(label.name)' is '\(subject: sample.classNames[commonest])' in "
+                    + "\(percent: label.counts[commonest], of: rows) of the questions"),
+            advice: Message("Shuffle the choices of each question, so that guessing one place does not pay."))
     }
 }

@@ -34,16 +34,3 @@ struct SplitOverlap<Variant: RawRepresentable<String> & Sendable>: Sendable {
         ]
     }
 }
-
-extension MeasurementContext {
-    /// A summary suffix that names the other pairs of splits with matches.
-    ///
-    /// - Parameter rows: The matches of each of `splitPairs`.
-    func otherPairs(than worst: (from: Int, other: Int), rows: [Int]) -> String {
-        let others = zip(splitPairs, rows).filter { pair, count in
-            count > 0 && Set([pair.from, pair.other]) != [worst.from, worst.other]
-                && !keepsSharedRows(pair.from, over: pair.other)
-        }.map { "\(Wording.count($1)) of \(outline.splits[$0.from].name) in \(outline.splits[$0.other].name)" }
-        return others.isEmpty ? "" : "; also " + others.joined(separator: ", ")
-    }
-}

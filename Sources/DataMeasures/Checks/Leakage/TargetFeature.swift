@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -17,12 +18,27 @@ struct TargetFeature: Sendable {
         /// A word of a text, or a part of a name.
         case token
 
-        /// Describes the feature in a summary.
-        func description(of column: String, token: String?) -> String {
+        /// Describes the feature in a statement.
+        func description(of column: String, token: Token?) -> Message {
+            switch token {
+            case .word(let word): return "the word '\(subject: word)' of '\(column)'"
+            case .namePart(let position) where position > 0: return "part \(count: position) of '\(column)'"
+            case .namePart(let position): return "part \(count: -position) from the end of '\(column)'"
+            case nil: return self == .missing ? "whether '\(column)' is missing" : "'\(column)' alone"
+            }
+        }
+    }
+
+    enum Token: Sendable {
+        case word(String)
+        /// The part of a name at a `NameParts.Part.position`.
+        case namePart(Int)
+
+        /// The token in the report's values.
+        var reported: String {
             switch self {
-            case .value, .category, .order: "'\(column)' alone"
-            case .missing: "whether '\(column)' is missing"
-            case .token: "\(token ?? "") of '\(column)'"
+            case .word(let word): "the word '\(word)'"
+            case .namePart(let position): position > 0 ? "part \(position)" : "part \(-position) from the end"
             }
         }
     }
@@ -32,8 +48,8 @@ struct TargetFeature: Sendable {
     /// Whether the feature is numeric. A measurement can legitimately predict most labels, as petal size does for iris
     /// species.
     let isMeasurement: Bool
-    /// For a token feature, the description of the word or name part.
-    let token: String?
+    /// For a token feature, the word or name part.
+    let token: Token?
     let quality: ClassificationMetrics
     let rows: Int
     /// The accuracy of always predicting the majority class.
@@ -70,7 +86,7 @@ struct TargetFeature: Sendable {
         return own >= power && Set(rivals.map(\.name)).count < 2
     }
 
-    var description: String { kind.description(of: name, token: token) }
+    var description: Message { kind.description(of: name, token: token) }
 
     /// Sorts the most predictive feature first.
     static func comesBefore(_ a: TargetFeature, _ b: TargetFeature) -> Bool {

@@ -73,7 +73,7 @@ struct TargetFeatureExtractor: Sendable {
     }
 
     private func feature(
-        _ name: String, _ kind: TargetFeature.Kind, isMeasurement: Bool = false, token: String? = nil,
+        _ name: String, _ kind: TargetFeature.Kind, isMeasurement: Bool = false, token: TargetFeature.Token? = nil,
         _ predictions: Predictions
     ) -> TargetFeature {
         TargetFeature(
@@ -90,14 +90,14 @@ struct TargetFeatureExtractor: Sendable {
         if NameParts.areNames(text) {
             found = NameParts.of(text, fileNameOnly: isRecording).map { part in
                 feature(
-                    name, .token, token: part.description,
+                    name, .token, token: .namePart(part.position),
                     validation.predictions(values: part.values, count: part.count))
             }
         } else {
             let words = PredictiveWords.of(cells, sample, labels: validation.labels, classes: validation.classes)
             found = words.map { word in
                 feature(
-                    name, .token, token: "the word '\(word.text)'", validation.predictions(numbers: word.presence))
+                    name, .token, token: .word(word.text), validation.predictions(numbers: word.presence))
             }
         }
         return found.min(by: TargetFeature.comesBefore)

@@ -44,6 +44,12 @@ struct TargetLeakage: Check {
     static let maxListed = 50
     private static let tooFewRows = "there are fewer than \(minRows) labeled rows"
 
+    /// The advice of every finding.
+    static var remedy: Message {
+        "Check when this column is filled in. Do not train on information that is unavailable at prediction time. If "
+            + "it names a person or a source with several rows, split by it (\(option: .group))."
+    }
+
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let label = data.labelColumn!
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
@@ -104,35 +110,19 @@ struct TargetLeakage: Check {
     ) throws -> Measurement {
         let drops = try PredictivePowerDrop.all(ranking, model, data, maxRows: Self.maxRows)
         let largeDrops = drops.filter { $0.difference >= data[Self.warnPowerDrop, $0.feature] }
-        let findings = largeDrops.map {
-            Finding(
-                verdict: .warn, column: $0.feature, splits: [$0.split], kind: "drop",
-                size: .init($0.difference, unit: "difference"))
-        }
-        let leaking = ranking.findings.filter { $0.verdict > .pass && $0.verdict == ranking.verdict }.compactMap(
-            \.column
-        )
-        .filter { !ranking.summary.contains("'\($0)'") }
-        let others =
-            leaking.isEmpty
-            ? "" : "; \(Wording.list(leaking)) also \(leaking.count == 1 ? "gives" : "give") the label away"
         let rows = min(labeled, Self.maxRows)
         let statesRanking = ranking.verdict > .pass || largeDrops.isEmpty
         return Measurement(
-            verdict: largeDrops.isEmpty ? ranking.verdict : max(ranking.verdict, .warn),
-            summary: ((statesRanking ? [ranking.summary + others] : []) + largeDrops.prefix(1).map(\.summary))
-                .joined(separator: "; ") + Wording.sampleSuffix(rows, of: labeled, "row"),
-            advice: "Check when this column is filled in. Do not train on information that is unavailable at "
-                + "prediction time. If it names a person or a source with several rows, split by it "
-                + "(\(option: .group)).",
+            findings: ranking.findings + largeDrops.map(\.finding), overview: ranking.overview,
+            caveats: rows < labeled
+                ? [Message("measured on a sample of \(count: rows) of \(count: labeled) rows")] : [],
             problemTitle: statesRanking ? nil : "A column that predicts the label better in training",
             values: [
                 "label_kind": .text(model.labelKind), "features": ranking.features,
                 "changes": PredictivePowerDrop.table.values(drops.prefix(Self.maxListed)),
                 "rows": .integer(rows), "of_rows": .integer(labeled), "folds": .integer(Self.folds),
                 "split": .text(data.splits[data.trainingSplit].name),
-            ], figures: [ranking.figure],
-            findings: ranking.findings + findings)
+            ], figures: [ranking.figure])
     }
 
     /// - Parameter group: The column by which the data is split. A column that only tells the groups apart predicts

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// How `leakage.target` predicts one kind of label from single columns.
 protocol TargetModel {
@@ -31,7 +32,8 @@ struct TargetRanking: Codable {
 
     /// The columns that leak the label, are suspect, or nearly so.
     let findings: [Finding]
-    let summary: String
+    /// The summary if no column raises an alarm.
+    let overview: String
     let features: ReportValue
     let figure: Figure
     /// The columns whose predictive power is high enough to drop noticeably in another split.
@@ -42,16 +44,18 @@ struct TargetRanking: Codable {
 
     var verdict: Verdict { findings.map(\.verdict).max() ?? .pass }
 
-    /// A feature's finding. One without a predictive power score, such as a word, counts as certain.
-    static func finding(_ column: String, power: Double?, isLeak: Bool) -> Finding {
-        Finding(verdict: isLeak ? .fail : .warn, column: column, size: .init(power ?? 1, unit: "predictive power"))
+    /// Returns a feature's finding. A feature without a predictive power score, such as a word, counts as certain.
+    static func finding(_ column: String, power: Double?, isLeak: Bool, statement: Message) -> Finding {
+        Finding(
+            verdict: isLeak ? .fail : .warn, column: column, size: .init(power ?? 1, unit: "predictive power"),
+            statement: statement, advice: TargetLeakage.remedy)
     }
 
     /// A passing finding for a column just below the threshold, so that a baseline can tell chance from a new leak.
-    static func nearFinding(_ column: String, power: Double?, _ data: MeasuredData) -> Finding? {
+    static func nearFinding(_ column: String, power: Double?, statement: Message, _ data: MeasuredData) -> Finding? {
         let threshold = data[TargetLeakage.warnPower, column]
         guard let power, power >= 0.75 * threshold, power < threshold else { return nil }
-        var finding = finding(column, power: power, isLeak: false)
+        var finding = finding(column, power: power, isLeak: false, statement: statement)
         (finding.verdict, finding.isFallback) = (.pass, true)
         return finding
     }

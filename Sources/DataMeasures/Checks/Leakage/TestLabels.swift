@@ -30,14 +30,21 @@ struct TestLabels: InMemoryCheck {
             return (split: split, rows: (0..<data.splits[split].rowCount).filter { sources?.text($0) == "model" })
         }.filter { !$0.rows.isEmpty }
         let verdict = Verdict(fails: !data.input.toleratesModelLabels, warns: true)
-        var findings = predicted.map { data.finding(verdict, rows: $0.rows.count, in: [$0.split], kind: "model") }
-        var parts = predicted.map { split, rows in
-            "\(Wording.count(rows.count)) of \(Wording.count(data.splits[split].rowCount)) \(data.splits[split].name) rows "
-                + "have a model's label"
+        var findings = predicted.map { split, rows in
+            let quoted = rows.prefix(min(Finding.maxQuotedRows, data.settings.exampleLimit))
+            return data.finding(
+                verdict, rows: rows.count, in: [split], kind: "model",
+                statement: Message(
+                    "\(count: rows.count) of \(count: data.splits[split].rowCount) \(data.splits[split].name) rows "
+                        + "have a model's label")
+            ).with(examples: quoted.map { .object(data.example(split: split, row: $0)) })
         }
         if origin == .chosen {
-            findings.append(Finding(verdict: .warn, kind: "not_representative", size: .whole))
-            parts.append("validation and test are not representative: they are not a random sample of all tasks")
+            findings.append(
+                Finding(
+                    verdict: .warn, kind: "not_representative", size: .whole,
+                    statement: Message(
+                        "validation and test are not representative: they are not a random sample of all tasks")))
         }
         let sound =
             origin == .sample
@@ -45,16 +52,14 @@ struct TestLabels: InMemoryCheck {
         let reason = FlaggedRow.Reason("model_label", column: Self.column)
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max() ?? .pass,
-                summary: parts.isEmpty ? sound : parts.joined(separator: "; "),
+                findings: findings, overview: sound,
                 values: [
                     "model_labels": .integer(predicted.reduce(0) { $0 + $1.rows.count }),
                     "representative": origin == .chosen ? .bool(false) : origin == .sample ? .bool(true) : .null,
                 ],
                 rows: {
                     predicted.flatMap { split, rows in rows.map { FlaggedRow(split: split, row: $0, reason: reason) } }
-                },
-                findings: findings))
+                }))
     }
 
     private func skipped(_ data: some MeasurementContext) -> CheckOutcome? {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -23,8 +24,28 @@ struct TimeLeakage: Check {
         let start: SplitStart
         /// The number of training rows after the start of the other split.
         let rows: Int
+        /// The first of those rows.
+        let examples: [ReportValue]
 
         var first: String { start.text }
+    }
+
+    /// The training rows after the start of one other split.
+    private struct LaterRows: Mergeable {
+        struct Example: Comparable, Codable {
+            let ordinal: Int
+            let value: ReportValue
+
+            static func < (a: Example, b: Example) -> Bool { a.ordinal < b.ordinal }
+        }
+
+        var count: Int
+        var first: Smallest<Example>
+
+        mutating func merge(_ other: LaterRows) {
+            count += other.count
+            first.merge(other.first)
+        }
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
@@ -44,28 +65,25 @@ struct TimeLeakage: Check {
             }
             return overlap.column == column && group == nil
         }
-        let worst = relevant.max { $0.rows < $1.rows }
-        let advice =
-            worst.flatMap { designs[split: $0.other] }?.kind.isByTime == true
-            ? "Drop the later rows from training, or move them to the other split."
-            : "If the model will predict the future, split by '\(worst?.column ?? "")': train on earlier rows, test on later ones."
-        let table = table(data)
-        let findings = relevant.filter { $0.rows > 0 }.map {
+        let findings = relevant.filter { $0.rows > 0 }.sorted { $0.rows > $1.rows }.map {
             data.finding(
-                specified != nil ? .fail : .warn, rows: $0.rows, in: [data.trainingSplit, $0.other], column: $0.column)
+                specified != nil ? .fail : .warn, rows: $0.rows, in: [data.trainingSplit, $0.other], column: $0.column,
+                statement: statement($0, data), advice: specificAdvice($0, designs[split: $0.other])
+            ).with(examples: $0.examples)
         }
+        let table = table(data)
         return .measured(
             Measurement(
-                verdict: worst?.rows ?? 0 == 0 ? .pass : specified != nil ? .fail : .warn,
-                summary: worst.map { summary($0, data) } ?? "each group's training rows precede its other rows",
-                advice: advice,
+                findings: findings,
+                overview: relevant.isEmpty
+                    ? "each group's training rows precede its other rows"
+                    : "training ends before the other splits begin",
                 values: ["columns": table.values(overlaps)],
                 figures: [table.figure("Training rows later than the start of another split", overlaps)],
                 extent: data.splitPairs.map { pair in
                     relevant.filter { pair == (data.trainingSplit, $0.other) }.map(\.rows).max() ?? 0
                 }, possibleCauses: ["leakage.exact_overlap", "leakage.neighbours"], isRepairable: specified != nil,
-                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } },
-                findings: findings))
+                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } }))
     }
 
     private func otherTimeColumns(_ data: PartitionedData) throws -> [String] {
@@ -75,12 +93,17 @@ struct TimeLeakage: Check {
         return Set(followed + (try data.relatedRows()?.times ?? [])).subtracting(data.timeColumns).sorted()
     }
 
-    private func summary(_ worst: Overlap, _ data: PartitionedData) -> String {
-        guard worst.rows > 0 else { return "training ends before the other splits begin" }
+    private func statement(_ overlap: Overlap, _ data: PartitionedData) -> Message {
         let train = data.splits[data.trainingSplit]
-        return
-            "\(Wording.count(worst.rows)) of \(Wording.count(train.rowCount)) \(train.name) rows are after the start "
-            + "of \(data.splits[worst.other].name) ('\(worst.column)' \(worst.first))"
+        // A time is no personal data, though it can look like a telephone number.
+        return "\(count: overlap.rows) of \(count: train.rowCount) \(train.name) rows are after the start of "
+            + "\(data.splits[overlap.other].name) ('\(overlap.column)' \(overlap.first, as: .subject))"
+    }
+
+    private func specificAdvice(_ overlap: Overlap, _ design: SplitDesign?) -> Message {
+        design?.kind.isByTime == true
+            ? "Drop the later rows from training, or move them to the other split."
+            : "If the model will predict the future, split by '\(overlap.column)': train on earlier rows, test on later ones."
     }
 
     private func flaggedRows(_ overlap: Overlap, _ data: MeasuredData) -> [FlaggedRow] {
@@ -107,10 +130,25 @@ struct TimeLeakage: Check {
             return (other, start)
         }
         guard !starts.isEmpty else { return [] }
-        let later = try training.reduce("\(id).later.\(name)") { cells in
-            starts.map { _, start in cells[start.format]!.count { $0 > start.time } }
+        let limit = min(Finding.maxQuotedRows, data.settings.exampleLimit)
+        let later = try data.parts.zip(training).reduce("\(id).later.\(name)") { part, cells in
+            starts.map { _, start -> LaterRows in
+                let times = cells[start.format]!
+                let examples = times.indices.lazy.filter { times[$0] > start.time }.prefix(limit).map { row in
+                    let time = part.splits[train].table.times(name).text(row).map(Excerpt.prefix)
+                    return LaterRows.Example(
+                        ordinal: part.splits[train].ordinal(row),
+                        value: ReportValue(
+                            part.example(split: train, row: row),
+                            adding: ["column": .text(name), "value": ReportValue(time)]))
+                }
+                return LaterRows(count: times.count { $0 > start.time }, first: Smallest(examples, limit: limit))
+            }
         }.get()
-        return zip(starts, later).map { Overlap(column: name, other: $0.other, start: $0.start, rows: $1) }
+        return zip(starts, later).map {
+            Overlap(
+                column: name, other: $0.other, start: $0.start, rows: $1.count, examples: $1.first.sorted.map(\.value))
+        }
     }
 
     private func table(_ data: PartitionedData) -> FindingTable<Overlap> {

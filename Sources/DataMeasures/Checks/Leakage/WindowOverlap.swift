@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `leakage.windows`: finds sliding windows whose neighbour in the series is in another split.
@@ -32,28 +33,38 @@ struct WindowOverlap: Check {
         func share(_ overlap: Overlap) -> Double {
             Double(overlap.count.rows) / Double(max(1, data.splits[overlap.from].rowCount))
         }
-        let worst = overlaps.max { share($0) < share($1) }!
-        let isShuffled = worst.count.rows > Self.maxBorders && share(worst) > data[Self.failShare]
-        let pairs = worst.count.first.sorted.map { RowPair(row: $0.row, twin: $0.twin, texts: ([], [])) }
-        let from = data.splits[worst.from]
-        let table = SharedPieces.table(data, other: "Neighbour in", rows: "Windows")
-        let findings = overlaps.map {
-            let fails = $0.count.rows > Self.maxBorders && share($0) > data[Self.failShare]
-            return data.finding(fails ? .fail : .pass, rows: $0.count.rows, from: $0.from, other: $0.other)
+        func isLarge(_ overlap: Overlap) -> Bool {
+            overlap.count.rows > Self.maxBorders && share(overlap) > data[Self.failShare]
         }
+        let ranked = overlaps.sorted { share($0) > share($1) }
+        let isShuffled = isLarge(ranked[0])
+        var findings = ranked.map { overlap in
+            let fails = isShuffled && isLarge(overlap)
+            return data.finding(
+                fails ? .fail : .pass, rows: overlap.count.rows, from: overlap.from, other: overlap.other,
+                statement: statement(overlap, isShuffled: fails, data))
+        }
+        let examples = isShuffled ? try findings.quoteRows { try self.examples(ranked[$0], data) } : []
+        let table = SharedPieces.table(data, other: "Neighbour in", rows: "Windows")
         return .measured(
             Measurement(
-                verdict: isShuffled ? .fail : .pass,
-                summary: isShuffled
-                    ? "\(Wording.count(worst.count.rows)) of \(Wording.count(from.rowCount)) \(from.name) windows overlap "
-                        + "one in \(data.splits[worst.other].name), as if they were shuffled before splitting"
-                        + data.otherPairs(than: (worst.from, worst.other), rows: shared.counts.map(\.rows))
-                    : "windows overlap those of another split at most at its borders",
-                values: ["stride": .integer(windows.stride), "pairs": table.values(overlaps)],
-                examples: isShuffled ? try data.describe("\(id).examples", pairs: pairs).map { .object($0) } : [],
+                findings: findings, overview: "windows overlap those of another split at most at its borders",
+                values: ["stride": .integer(windows.stride), "pairs": table.values(overlaps)], examples: examples,
                 figures: [table.figure("Windows with a neighbour in another split", overlaps)],
-                rows: try shared.flaggedRows(data, kind: "window") { _ in nil },
-                findings: findings))
+                rows: try shared.flaggedRows(data, kind: "window") { _ in nil }))
+    }
+
+    private func statement(_ overlap: Overlap, isShuffled: Bool, _ data: PartitionedData) -> Message {
+        let from = data.splits[overlap.from]
+        let windows = Message(
+            "\(count: overlap.count.rows) of \(count: from.rowCount) \(from.name) windows overlap one in "
+                + "\(data.splits[overlap.other].name)")
+        return isShuffled ? "\(windows), as if they were shuffled before splitting" : windows
+    }
+
+    private func examples(_ overlap: Overlap, _ data: PartitionedData) throws -> [ReportValue] {
+        let pairs = overlap.count.first.sorted.map { RowPair(row: $0.row, twin: $0.twin, texts: ([], [])) }
+        return try data.describe("\(id).examples.\(overlap.from).\(overlap.other)", pairs: pairs).map { .object($0) }
     }
 
     /// The start and the end of each window. Its end is the start of the next one.
