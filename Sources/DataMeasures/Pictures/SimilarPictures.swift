@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Foundation
 internal import PictureAnalysis
+internal import QuorumCore
 
 /// The rows whose pictures are altered copies, for `leakage.pictures` and `duplicates.pictures`.
 ///
@@ -77,12 +78,13 @@ struct SimilarPictures {
         lookAlikes.contains(pair.copy.picture) && pictures.hash(of: pair.copy)?.isPlain == true
     }
 
-    /// What may have been missed, for the end of a summary.
-    var caveats: String {
-        let alike =
-            "; only close copies are found of \(Wording.count(lookAlikes.count, "image")) with many look-alikes"
-        let partial = "; to save time, the search for copies of \(Wording.count(cutShort.count, "image")) was cut short"
-        return pictures.notCompared + (lookAlikes.isEmpty ? "" : alike) + (cutShort.isEmpty ? "" : partial)
+    /// The clauses about what may have been missed.
+    var caveats: [Message] {
+        let alike: Message =
+            "only close copies are found of \(count: lookAlikes.count) image\(plural: lookAlikes.count) with many look-alikes"
+        let partial: Message =
+            "to save time, the search for copies of \(count: cutShort.count) image\(plural: cutShort.count) was cut short"
+        return pictures.caveats + (lookAlikes.isEmpty ? [] : [alike]) + (cutShort.isEmpty ? [] : [partial])
     }
 
     /// Lists each twin once, as the row to keep.

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import PictureAnalysis
+internal import QuorumCore
 
 /// The pictures of all splits with their hashes. Those with the same bytes are decoded once.
 struct SplitPictures: Sendable {
@@ -115,18 +116,18 @@ struct SplitPictures: Sendable {
         }
     }
 
-    /// For the end of a summary.
-    var notCompared: String {
+    /// The clauses about images that have no hash.
+    var caveats: [Message] {
         let count = uses.joined().count { problem(of: $0) != nil }
-        return (count == 0 ? "" : "; \(Wording.count(count, "image")) could not be compared (see stats.pictures)")
-            + beyondLimit
+        let faulty: Message = "\(count: count) image\(plural: count) could not be compared (see stats.pictures)"
+        return (count > 0 ? [faulty] : []) + [beyondLimit].compactMap(\.self)
     }
 
-    /// The number of images beyond `pixelLimit`, for the end of a summary.
-    var beyondLimit: String {
+    /// A clause with the number of images beyond `pixelLimit`, or nil if there are none.
+    var beyondLimit: Message? {
         let count = uses.joined().count(where: isBeyondLimit)
-        return count == 0
-            ? "" : "; \(Wording.count(count, "image")) \(count == 1 ? "was" : "were") left out to save time"
+        guard count > 0 else { return nil }
+        return "\(count: count) image\(plural: count) \(count == 1 ? "was" : "were") left out to save time"
     }
 
     /// Returns the gaps of a search that needs every sound image decoded. Faulty images are findings instead.

@@ -26,6 +26,9 @@ enum PictureSearch {
                 nearest.add(.init(split: split, row: row, similarity: similarity, containment: nil))
             }
         }
-        return (method + pictures.notCompared, TopMatches.merged([nearest], limit: limit))
+        return (
+            ([method] + pictures.caveats.map(\.text)).joined(separator: "; "),
+            TopMatches.merged([nearest], limit: limit)
+        )
     }
 }

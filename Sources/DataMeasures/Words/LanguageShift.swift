@@ -1,4 +1,5 @@
 internal import Consensus
+internal import QuorumCore
 internal import Statistics
 
 /// A difference in one language's share between the training split and another split.
@@ -45,8 +46,7 @@ struct LanguageShift {
         ]
     }
 
-    var summary: String {
-        "\(Wording.decimal(after * 100, 1)) % of the texts of \(split) are in '\(language)', compared with "
-            + "\(Wording.decimal(before * 100, 1)) % in training"
+    var statement: Message {
+        "\(percent: after) of the texts of \(split) are in '\(subject: language)', compared with \(percent: before) in training"
     }
 }

@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `duplicates.audio`: finds duplicate recordings within a split, using the same matching as `leakage.audio`.
@@ -24,18 +25,14 @@ struct AudioDuplicates: InMemoryCheck {
         let counts = RecordingGroups.Variant.allCases.flatMap { variant in
             data.splits.indices.map { count(data, groups, $0, variant) }
         }
-        let worst = counts.filter { $0.variant == .fingerprint }.max { $0.share(data) < $1.share(data) }!
-        let verdict: Verdict = worst.surplus == 0 ? .pass : worst.share(data) > data[Self.maxSurplus] ? .fail : .warn
+        let ranked = counts.filter { $0.variant == .fingerprint }.sorted { $0.share(data) > $1.share(data) }
+        let worst = ranked[0]
         let largest = duplicates(groups, worst.split, worst.variant).prefix(data.settings.exampleLimit)
         let table = Count.table(data)
-        let findings = counts.filter { $0.variant == .fingerprint }.map {
-            data.finding(
-                Verdict(fails: $0.share(data) > data[Self.maxSurplus], warns: $0.surplus > 0), rows: $0.surplus,
-                in: [$0.split])
-        }
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(worst, data) + groups.caveats,
+                findings: ranked.filter { $0.surplus > 0 }.map { finding($0, groups, data) },
+                overview: "no duplicate recordings within a split", caveats: groups.caveats,
                 values: [
                     "splits": table.values(counts), "too_short": .integer(groups.tooShort),
                     "undecoded": .integer(groups.undecoded), "method": RecordingGroups.method,
@@ -43,7 +40,7 @@ struct AudioDuplicates: InMemoryCheck {
                 examples: largest.map { example($0, in: worst.split, data) },
                 figures: [table.figure("Duplicate recordings by split", counts)],
                 rows: { data.splits.indices.flatMap { flaggedRows(groups, $0) } },
-                findings: findings, gaps: groups.gaps))
+                gaps: groups.gaps))
     }
 
     private func flaggedRows(_ groups: RecordingGroups, _ split: Int) -> [FlaggedRow] {
@@ -78,12 +75,20 @@ struct AudioDuplicates: InMemoryCheck {
         return count
     }
 
-    private func summary(_ worst: Count, _ data: MeasuredData) -> String {
-        guard worst.surplus > 0 else { return "no duplicate recordings within a split" }
-        let split = data.splits[worst.split]
-        return "\(Wording.count(worst.surplus)) of \(Wording.count(split.rowCount, "recording")) in \(split.name) "
-            + (worst.surplus == 1 ? "is a duplicate" : "are duplicates")
-            + (worst.conflicting > 0 ? "; \(Wording.count(worst.conflicting, "group")) with conflicting labels" : "")
+    private func finding(_ count: Count, _ groups: RecordingGroups, _ data: MeasuredData) -> Finding {
+        let split = data.splits[count.split]
+        let statement: Message =
+            count.surplus == 1
+            ? "1 of \(count: split.rowCount) recordings in \(split.name) is a duplicate"
+            : "\(count: count.surplus) of \(count: split.rowCount) recordings in \(split.name) are duplicates"
+        var finding = data.finding(
+            Verdict(fails: count.share(data) > data[Self.maxSurplus], warns: true), rows: count.surplus,
+            in: [count.split], statement: statement)
+        if count.conflicting > 0 {
+            finding.detail = Message(
+                "\(count: count.conflicting) group\(plural: count.conflicting) with conflicting labels")
+        }
+        return finding
     }
 
     private func example(_ rows: [Int], in split: Int, _ data: MeasuredData) -> ReportValue {

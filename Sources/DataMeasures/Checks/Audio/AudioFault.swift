@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A quality problem in a recording.
 enum AudioFault: String, CaseIterable {
     case unreadable
@@ -8,31 +10,24 @@ enum AudioFault: String, CaseIterable {
     case offset = "dc_offset"
     case pace
 
-    var singularPhrase: String {
+    /// Returns a clause that says how many recordings have the fault.
+    func statement(count: Int) -> Message {
         switch self {
-        case .unreadable: "cannot be decoded, or has no sound in the specified segment"
-        case .silent: "is silent"
-        case .mostlySilent: "is mostly silent"
-        case .clipped: "is clipped"
-        case .narrow: "has no high frequencies"
-        case .offset: "has a DC offset"
-        case .pace: "has too much or too little text for its length"
+        case .unreadable:
+            "\(count: count) recording\(plural: count) cannot be decoded, or \(count == 1 ? "has" : "have") no sound in "
+                + "the specified segment"
+        case .silent: "\(count: count) recording\(plural: count) \(count == 1 ? "is" : "are") silent"
+        case .mostlySilent: "\(count: count) recording\(plural: count) \(count == 1 ? "is" : "are") mostly silent"
+        case .clipped: "\(count: count) recording\(plural: count) \(count == 1 ? "is" : "are") clipped"
+        case .narrow: "\(count: count) recording\(plural: count) \(count == 1 ? "has" : "have") no high frequencies"
+        case .offset: "\(count: count) recording\(plural: count) \(count == 1 ? "has" : "have") a DC offset"
+        case .pace:
+            "\(count: count) recording\(plural: count) \(count == 1 ? "has" : "have") too much or too little text for "
+                + "the duration"
         }
     }
 
-    var pluralPhrase: String {
-        switch self {
-        case .unreadable: "cannot be decoded, or have no sound in the specified segment"
-        case .silent: "are silent"
-        case .mostlySilent: "are mostly silent"
-        case .clipped: "are clipped"
-        case .narrow: "have no high frequencies"
-        case .offset: "have a DC offset"
-        case .pace: "have too much or too little text for their length"
-        }
-    }
-
-    var advice: String {
+    var advice: Message {
         switch self {
         case .unreadable:
             "Replace recordings that cannot be decoded and fix segments that lie past the end, or drop their rows."

@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// `leakage.audio`: finds recordings that appear in more than one split.
@@ -35,14 +36,13 @@ struct AudioOverlap: InMemoryCheck {
         func rank(_ overlap: Overlap) -> (Int, Double) {
             (overlap.other == data.trainingSplit && overlap.rows > 0 ? 1 : 0, overlap.share(data))
         }
-        let worst = overlaps.filter { $0.variant == .fingerprint }.max { rank($0) < rank($1) }!
+        let ranked = overlaps.filter { $0.variant == .fingerprint }.sorted { rank($0) > rank($1) }
+        let worst = ranked[0]
         let table = Overlap.table(data)
-        let findings = overlaps.filter { $0.rows > 0 }.map {
-            data.finding(.fail, rows: $0.rows, from: $0.from, other: $0.other)
-        }
+        let findings = ranked.filter { $0.rows > 0 }.map { finding($0, among: overlaps, data) }
         return .measured(
             Measurement(
-                verdict: worst.rows == 0 ? .pass : .fail, summary: summary(worst, overlaps, groups, data),
+                findings: findings, overview: "no recording appears in more than one split", caveats: groups.caveats,
                 values: [
                     "pairs": table.values(overlaps), "too_short": .integer(groups.tooShort),
                     "undecoded": .integer(groups.undecoded),
@@ -51,7 +51,7 @@ struct AudioOverlap: InMemoryCheck {
                 examples: rows(worst).prefix(data.settings.exampleLimit).map { example($0, worst, groups, data) },
                 figures: [table.figure("Recordings shared between splits", overlaps)],
                 rows: { data.leakedRows(overlaps, rows: rows) { FlaggedRow.Group(groups.similar[$0.from][$1]) } },
-                findings: findings, gaps: groups.gaps))
+                gaps: groups.gaps))
     }
 
     /// - Parameter groups: The group of each row, by split. A row with a negative group equals no other.
@@ -64,15 +64,16 @@ struct AudioOverlap: InMemoryCheck {
         return GroupedRows(RowGroups(keys: [keys]))
     }
 
-    private func summary(
-        _ worst: Overlap, _ overlaps: [Overlap], _ groups: RecordingGroups, _ data: MeasuredData
-    ) -> String {
-        guard worst.rows > 0 else { return "no recording appears in more than one split" + groups.caveats }
-        let equal = overlaps.first { $0.variant == .pcm && $0.from == worst.from && $0.other == worst.other }
-        let from = data.splits[worst.from]
-        return "\(Wording.count(worst.rows)) of \(Wording.count(from.rowCount)) \(from.name) recordings "
-            + "\(worst.rows == 1 ? "is" : "are") also in \(data.splits[worst.other].name), "
-            + "\(Wording.count(equal?.rows ?? 0)) of them with identical samples" + groups.caveats
+    private func finding(_ overlap: Overlap, among overlaps: [Overlap], _ data: MeasuredData) -> Finding {
+        let (from, other) = (data.splits[overlap.from], data.splits[overlap.other])
+        let identical = overlaps.first { $0.variant == .pcm && $0.from == overlap.from && $0.other == overlap.other }
+        let statement: Message =
+            "\(count: overlap.rows) of \(count: from.rowCount) \(from.name) recordings "
+            + "\(overlap.rows == 1 ? "is" : "are") also in \(other.name)"
+        var finding = data.finding(
+            .fail, rows: overlap.rows, from: overlap.from, other: overlap.other, statement: statement)
+        finding.detail = Message("\(count: identical?.rows ?? 0) of them with identical samples")
+        return finding
     }
 
     private func example(
@@ -110,14 +111,12 @@ extension MeasuredData {
 }
 
 extension RecordingGroups {
-    /// A summary suffix about recordings that were not fully compared, or an empty string if there are none.
-    var caveats: String {
-        let short =
-            tooShort == 0
-            ? "" : "; \(Wording.count(tooShort, "recording")) shorter than one second checked for exact copies only"
-        return short
-            + (undecoded == 0
-                ? "" : "; \(Wording.count(undecoded, "recording")) not compared because decoding failed")
+    /// The clauses about recordings that were not fully compared.
+    var caveats: [Message] {
+        let short: Message =
+            "\(count: tooShort) recording\(plural: tooShort) shorter than one second checked for exact copies only"
+        let failed: Message = "\(count: undecoded) recording\(plural: undecoded) not compared because decoding failed"
+        return (tooShort > 0 ? [short] : []) + (undecoded > 0 ? [failed] : [])
     }
 
     /// What the checks for duplicate recordings look for, as the subject of a gap.

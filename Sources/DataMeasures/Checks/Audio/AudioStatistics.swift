@@ -1,5 +1,6 @@
 internal import AudioAnalysis
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -47,25 +48,39 @@ struct AudioStatistics: InMemoryCheck {
             return .skipped("no row has a recording")
         }
         let summaries = data.splits.indices.map { AudioSummary(data, split: $0, recordings) }
-        let faults = AudioFault.allCases.map { fault in
-            (fault: fault, rows: summaries.reduce(0) { $0 + ($1.faults[fault]?.count ?? 0) })
-        }.filter { $0.rows > 0 }
-        let measured = summaries.reduce(0) { $0 + $1.profiles.count }
-        let rates = Set(summaries.flatMap { $0.rates.keys })
         let findings =
-            faults.map { fault, rows in
-                let isTolerated = fault == .clipped && Double(rows) <= data[Self.maxClippedShare] * Double(measured)
-                return data.finding(
-                    Verdict(fails: fault == .unreadable, warns: !isTolerated), rows: rows, kind: fault.rawValue)
-            } + (rates.count > 1 ? [data.finding(.warn, .init(Double(rates.count), unit: "rates"), kind: "rates")] : [])
-        let verdict = findings.map(\.verdict).max() ?? .pass
+            AudioFault.allCases.compactMap { finding($0, summaries, data) }
+            + [mixedRates(summaries, data)].compactMap(\.self)
+        let sizes = summaries.map { summary in
+            "\(summary.split): \(Wording.count(summary.profiles.count, "recording")), "
+                + "\(Wording.decimal(summary.seconds / 3600, 2)) h"
+        }
+        let examples = AudioFault.allCases.flatMap { self.examples($0, summaries, data) }
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(summaries, faults, rates), advice: specificAdvice(faults, rates),
-                values: ["splits": AudioSummary.table.values(summaries)], examples: examples(summaries, data),
-                figures: figures(summaries),
-                rows: { flaggedRows(summaries) },
-                findings: findings))
+                findings: findings, overview: (findings.map(\.statement.text) + sizes).joined(separator: "; "),
+                values: ["splits": AudioSummary.table.values(summaries)],
+                examples: Array(examples.prefix(data.settings.exampleLimit)), figures: figures(summaries),
+                rows: { flaggedRows(summaries) }))
+    }
+
+    private func finding(_ fault: AudioFault, _ summaries: [AudioSummary], _ data: MeasuredData) -> Finding? {
+        let rows = summaries.reduce(0) { $0 + ($1.faults[fault]?.count ?? 0) }
+        guard rows > 0 else { return nil }
+        let measured = summaries.reduce(0) { $0 + $1.profiles.count }
+        let isTolerated = fault == .clipped && Double(rows) <= data[Self.maxClippedShare] * Double(measured)
+        return data.finding(
+            Verdict(fails: fault == .unreadable, warns: !isTolerated), rows: rows, kind: fault.rawValue,
+            statement: fault.statement(count: rows), advice: fault.advice)
+    }
+
+    private func mixedRates(_ summaries: [AudioSummary], _ data: MeasuredData) -> Finding? {
+        let rates = Set(summaries.flatMap(\.rates.keys)).sorted().map(String.init)
+        guard rates.count > 1 else { return nil }
+        return data.finding(
+            .warn, .init(Double(rates.count), unit: "rates"), kind: "rates",
+            statement: Message("there are \(count: rates.count) sample rates: \(rates.joined(separator: ", ")) Hz"),
+            advice: Message("Resample all recordings to one rate."))
     }
 
     private func flaggedRows(_ summaries: [AudioSummary]) -> [FlaggedRow] {
@@ -77,42 +92,14 @@ struct AudioStatistics: InMemoryCheck {
         }
     }
 
-    private func summary(
-        _ summaries: [AudioSummary], _ faults: [(fault: AudioFault, rows: Int)], _ rates: Set<Int>
-    ) -> String {
-        var notes = faults.map {
-            "\(Wording.count($0.rows, "recording")) \($0.rows == 1 ? $0.fault.singularPhrase : $0.fault.pluralPhrase)"
-        }
-        if rates.count > 1 {
-            notes.append(
-                "there are \(rates.count) sample rates: \(rates.sorted().map { "\($0)" }.joined(separator: ", ")) Hz")
-        }
-        let overview = summaries.map { summary in
-            "\(summary.split): \(Wording.count(summary.profiles.count, "recording")), "
-                + "\(Wording.decimal(summary.seconds / 3600, 2)) h"
-        }
-        return (notes + overview).joined(separator: "; ")
-    }
-
-    private func specificAdvice(_ faults: [(fault: AudioFault, rows: Int)], _ rates: Set<Int>) -> String? {
-        let sentences = faults.map(\.fault.advice) + (rates.count > 1 ? ["Resample all recordings to one rate."] : [])
-        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-    }
-
-    /// Returns up to three rows per fault and split.
-    private func examples(_ summaries: [AudioSummary], _ data: MeasuredData) -> [ReportValue] {
-        let found = AudioFault.allCases.flatMap { fault in
-            summaries.indices.flatMap { split in
-                (summaries[split].faults[fault] ?? []).prefix(3).map { (fault: fault, split: split, row: $0) }
+    /// Returns up to three rows with the fault from each split.
+    private func examples(_ fault: AudioFault, _ summaries: [AudioSummary], _ data: MeasuredData) -> [ReportValue] {
+        summaries.enumerated().flatMap { split, summary in
+            summary.faults[fault, default: []].prefix(3).map { row in
+                ReportValue(
+                    data.example(split: split, row: row),
+                    adding: ["what": .text(fault.rawValue), "recording": ReportValue(summary.descriptions[row])])
             }
-        }
-        return found.prefix(data.settings.exampleLimit).map { entry in
-            ReportValue(
-                data.example(split: entry.split, row: entry.row),
-                adding: [
-                    "what": .text(entry.fault.rawValue),
-                    "recording": ReportValue(summaries[entry.split].descriptions[entry.row]),
-                ])
         }
     }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import Statistics
 
@@ -56,8 +57,9 @@ struct ColumnDrift: Check {
                 Comparison(pair: column.pair, design: designs[column.pair], drift: $0.judged(by: designs[column.pair]))
             }
         }
-        let broken = designs.flatMap { breaks($0, data) } + absentColumns(data)
-        guard !comparisons.isEmpty || !broken.isEmpty else {
+        let broken = designs.flatMap { breaks($0, data) }
+        let absent = absentColumns(data)
+        guard !comparisons.isEmpty || !broken.isEmpty || !absent.isEmpty else {
             return .skipped("the splits share no numeric or categorical column")
         }
         let adjusted = BenjaminiHochberg.adjusted(comparisons.map(\.drift.p))
@@ -66,27 +68,25 @@ struct ColumnDrift: Check {
         let drifted = comparisons.filter {
             verdict($0, data) > .pass
         }
-        let shifted = drifted.filter { $0.design?.breaks[$0.drift.name] == nil }
-        var measurement = Measurement(
-            broken + (shifted.isEmpty ? [] : [symptom(shifted, data)]), otherwise: summaryWithoutDrift(comparisons),
-            exampleLimit: 0)
-        measurement.columns = broken.flatMap(\.columns) + drifted.map(\.drift.name)
-        measurement.values = ["columns": table.values(comparisons), "findings": measurement.values["findings"]!]
-        // A column that is broken has one finding, which says by how much it has drifted.
+        var findings = broken + absent.joined()
+        var shifts: [Finding] = []
         for comparison in comparisons
         where comparison.drift.stabilityIndex >= data[Self.warnPSI, comparison.drift.name] / 2 {
-            let found = data.finding(
-                verdict(comparison, data), .init(comparison.drift.stabilityIndex, unit: "PSI"),
-                in: comparison.pair.tables,
-                column: comparison.drift.name)
-            if let index = measurement.findings.firstIndex(where: {
-                $0.column == found.column && $0.splits == found.splits
-            }) {
-                measurement.findings[index].size = found.size
+            let shift = finding(comparison, data)
+            // A column that is broken has one finding, which says by how much it has drifted.
+            if let index = findings.firstIndex(where: { $0.column == shift.column && $0.splits == shift.splits }) {
+                findings[index].size = shift.size
             } else {
-                measurement.findings.append(found)
+                shifts.append(shift)
             }
         }
+        var measurement = Measurement(
+            listing: findings + shifts, overview: summaryWithoutDrift(comparisons), exampleLimit: 0)
+        measurement.columns = findings.compactMap(\.column) + drifted.map(\.drift.name)
+        measurement.values = [
+            "columns": table.values(comparisons),
+            "findings": entries(broken.map { [$0] } + absent + [shifts.filter { $0.verdict > .pass }]),
+        ]
         measurement.examples = examples(drifted, data)
         measurement.figures +=
             [table.figure("Drift by column", comparisons)]
@@ -109,29 +109,36 @@ struct ColumnDrift: Check {
             + (design.map { ", beyond what a split \($0.description) explains" } ?? "")
     }
 
-    /// - Parameter shifted: The largest shift first.
-    private func symptom(_ shifted: [Comparison], _ data: PartitionedData) -> Symptom {
-        var names: [String] = []
-        for name in shifted.map(\.drift.name) where !names.contains(name) { names.append(name) }
-        let worst = shifted[0]
-        return Symptom(
-            kind: "drift", verdict: shifted.map { verdict($0, data) }.max()!,
-            summary:
-                "\(Wording.count(names.count, "column")) drifted; the largest shift is in '\(worst.drift.name)' from "
-                + "\(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
-                + (names.count > 1 ? ", followed by " + Wording.list(Array(names.dropFirst())) : ""),
-            advice: "Check \(Wording.list(names, limit: 3)) for a change of source, period or unit. "
-                + worst.design.adviceOnShift,
-            columns: names, findings: [])
+    private func finding(_ comparison: Comparison, _ data: PartitionedData) -> Finding {
+        let drift = comparison.drift
+        return data.finding(
+            verdict(comparison, data), .init(drift.stabilityIndex, unit: "PSI"), in: comparison.pair.tables,
+            column: drift.name, statement: drift.statement(comparison.pair),
+            advice: Message("Look for a change of source, period or unit. \(comparison.design.adviceOnShift)")
+        ).with(statistic: drift.statistic)
     }
 
-    private func breaks(_ design: SplitDesign, _ data: PartitionedData) -> [Symptom] {
+    /// Returns the `findings` of the check's values, with one entry for each group of alarms and the failures first.
+    private func entries(_ groups: [[Finding]]) -> ReportValue {
+        let entries = [Verdict.fail, .warn].flatMap { verdict in
+            groups.filter { $0.map(\.verdict).max() == verdict }.map { group -> ReportValue in
+                [
+                    "kind": .text(group[0].kind ?? "drift"),
+                    "columns": .list(group.compactMap(\.column).distinct.map { .text($0) }),
+                    "verdict": .text(verdict.rawValue),
+                ]
+            }
+        }
+        return .list(entries)
+    }
+
+    private func breaks(_ design: SplitDesign, _ data: PartitionedData) -> [Finding] {
         design.breaks.filter { $0.key != data.labelColumn }.sorted { $0.key < $1.key }
-            .map { $1.symptom(of: $0, in: design.split, data) }
+            .map { $1.finding(of: $0, in: design.split, data) }
     }
 
-    /// The inputs that a labeled split lacks. An unlabeled one may also withhold other targets.
-    private func absentColumns(_ data: PartitionedData) -> [Symptom] {
+    /// Returns the findings of each labeled split that lacks inputs. An unlabeled one may also withhold other targets.
+    private func absentColumns(_ data: PartitionedData) -> [[Finding]] {
         guard !data.schema.hasParts, data.roles.input.isEmpty else { return [] }
         let training = data.splits[data.trainingSplit]
         return data.splits.indices.filter(data.hasLabels).compactMap { split in
@@ -140,16 +147,14 @@ struct ColumnDrift: Check {
                     && !data.roles.isProbability(name)
             }
             guard !absent.isEmpty else { return nil }
-            return Symptom(
-                kind: "absent",
-                summary: "\(data.splits[split].name) lacks \(Wording.list(absent)), which \(training.name) has",
-                advice: "A model cannot score rows that lack its inputs. Add the columns, or do not train on them.",
-                columns: absent,
-                findings: absent.map {
-                    Finding(
-                        verdict: .warn, column: $0, splits: [training.name, data.splits[split].name], kind: "absent",
-                        size: .whole, requiresKind: true)
-                })
+            let name = data.splits[split].name
+            return absent.map {
+                Finding(
+                    verdict: .warn, column: $0, splits: [training.name, name], kind: "absent", size: .whole,
+                    statement: "\(name) lacks '\($0)', which \(training.name) has",
+                    advice: "A model cannot score rows that lack its inputs. Add the columns, or do not train on them.",
+                    requiresKind: true)
+            }
         }
     }
 

@@ -27,6 +27,8 @@ struct FeatureDrift: Sendable {
     let name: String
     /// A bin is a numeric range, a category, or the missing values.
     let bins: BinShift
+    /// Nil for categories, and for numbers whose median has hardly moved.
+    private(set) var shiftedMedians: NumericShift.Medians?
     private let test: Test
     /// For a numeric column with missing values, this is twice the smaller p-value of its two tests (Bonferroni).
     private(set) var p: Double
@@ -44,6 +46,7 @@ struct FeatureDrift: Sendable {
         bins = BinShift(base: numbers.base, other: numbers.other, missing: missing, rows: rows, maxListed: maxListed) {
             .range(index: $0, label: labels[$0])
         }
+        shiftedMedians = numbers.shiftedMedians
         let missingP = missing == (0, 0) ? nil : ChiSquare.independence([[missing.base, n], [missing.other, m]]).p
         let numbersP = numbers.statistic.map { KolmogorovSmirnov.p(statistic: $0, sizes: (n, m)) }
         let pValues = [numbersP, missingP].compactMap { $0 }

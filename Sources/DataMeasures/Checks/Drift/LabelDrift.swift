@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import Statistics
 
@@ -49,39 +50,40 @@ struct LabelDrift: Check {
         guard !found.isEmpty else { return .skipped("the splits have no comparable labels") }
         let adjusted = BenjaminiHochberg.adjusted(found.map(\.drift.p))
         for (index, p) in adjusted.enumerated() { found[index].drift.adjustedP = p }
-        let drifted = found.filter {
-            $0.drift.stabilityIndex >= data[Self.warnPSI] && $0.drift.adjustedP < data[Self.significance]
-        }
-        let worst = (drifted.isEmpty ? found : drifted).max { $0.drift.stabilityIndex < $1.drift.stabilityIndex }!
-        let findings = found.map { pair, drift in
-            let isDrifted = drifted.contains { $0.pair.tables == pair.tables }
-            let verdict = Verdict(fails: isDrifted && drift.stabilityIndex >= data[Self.failPSI], warns: isDrifted)
-            return data.finding(
-                designs[pair].limiting(verdict), .init(drift.stabilityIndex, unit: "PSI"), in: pair.tables,
-                column: label)
-        }
-        let design = designs[worst.pair].flatMap { $0.kind == .random ? nil : $0 }
+        let ranked = found.sorted { $0.drift.stabilityIndex > $1.drift.stabilityIndex }
+        let shifts = ranked.map { finding($0.drift, between: $0.pair, designs[$0.pair], data) }
         // Partly labeled splits are common, so only another scale counts.
-        let scaled = designs.lazy.compactMap { design in
-            design.breaks[label].flatMap { $0 == .empty ? nil : $0.symptom(of: label, in: design.split, data) }
-        }.first
-        let sound = design.map { "no more label drift than a split \($0.description) explains," } ?? "no label drift"
-        let advice =
-            design == nil
-            ? "Check that '\(label)' has the same unit and meaning in both splits. If so, use a stratified split, or "
-                + "reweight and calibrate the model for the expected distribution."
-            : design.adviceOnShift
-        let detail =
-            "from \(worst.pair.base) to \(worst.pair.other) (PSI \(Wording.decimal(worst.drift.stabilityIndex)))"
+        let scaled = designs.compactMap { design in
+            design.breaks[label].flatMap { $0 == .empty ? nil : $0.finding(of: label, in: design.split, data) }
+        }.prefix(1)
         return .measured(
             Measurement(
-                verdict: scaled?.verdict ?? findings.map(\.verdict).max()!,
-                summary: scaled?.summary
-                    ?? (drifted.isEmpty ? "\(sound) \(detail)" : "the label distribution shifts \(detail)"),
-                advice: scaled?.advice ?? advice,
+                findings: scaled + shifts,
+                overview: overview(ranked[0].drift, between: ranked[0].pair, designs[ranked[0].pair]),
                 values: ["column": .text(label), "pairs": table.values(found)],
-                figures: found.map { $0.drift.chart($0.pair) },
-                findings: (scaled?.findings ?? []) + findings))
+                figures: found.map { $0.drift.chart($0.pair) }))
+    }
+
+    private func finding(
+        _ drift: FeatureDrift, between pair: DriftPair, _ design: SplitDesign?, _ data: PartitionedData
+    ) -> Finding {
+        let isDrifted = drift.stabilityIndex >= data[Self.warnPSI] && drift.adjustedP < data[Self.significance]
+        let verdict = Verdict(fails: isDrifted && drift.stabilityIndex >= data[Self.failPSI], warns: isDrifted)
+        let adviceIfRandom: Message =
+            "Check that '\(drift.name)' has the same unit and meaning in both splits. If so, use a stratified split, or "
+            + "reweight and calibrate the model for the expected distribution."
+        return data.finding(
+            design.limiting(verdict), .init(drift.stabilityIndex, unit: "PSI"), in: pair.tables, column: drift.name,
+            statement: drift.statement(pair),
+            advice: design?.kind ?? .random == .random ? adviceIfRandom : design.adviceOnShift
+        ).with(statistic: drift.statistic)
+    }
+
+    private func overview(_ drift: FeatureDrift, between pair: DriftPair, _ design: SplitDesign?) -> String {
+        let excuse = design.flatMap {
+            $0.kind == .random ? nil : "no more label drift than a split \($0.description) explains,"
+        }
+        return "\(excuse ?? "no label drift") from \(pair.base) to \(pair.other) (\(drift.statistic))"
     }
 
     private var table: FindingTable<(pair: DriftPair, drift: FeatureDrift)> {

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import Statistics
 internal import TableIO
@@ -59,25 +60,34 @@ struct MultivariateDrift: Check {
         guard let worst = (judged.isEmpty ? comparisons : judged).max(by: { $0.auc.low < $1.auc.low }) else {
             return .skipped("a split has fewer than \(Self.minRows) rows, or there are no usable feature columns")
         }
-        func verdict(_ auc: ROCAUC) -> Verdict {
-            Verdict(fails: auc.low >= data[Self.failAUC], warns: auc.low >= data[Self.warnAUC])
-        }
-        let size = verdict(worst.auc)
+        let caveat: Message = "measured on a sample of \(count: worst.rows) of \(count: worst.totalRows) rows"
         return .measured(
             Measurement(
-                verdict: judged.isEmpty ? .pass : size,
-                // Below the limit for failing, this names no column that a user could act on.
-                isMinor: true,
-                summary: summary(worst, size)
-                    + (judged.isEmpty && size > .pass ? ", as is usual in a split by time" : "")
-                    + Wording.sampleSuffix(worst.rows, of: worst.totalRows, "row"),
-                advice: "Compare \(Wording.list(worst.top.prefix(3).map(\.name))) between the splits. "
-                    + designs[worst.pair].adviceOnShift,
+                findings: judged.sorted { $0.auc.low > $1.auc.low }.map { finding($0, designs[$0.pair], data) },
+                overview: [finding(worst, nil, data)].summary
+                    + (verdict(worst.auc, data) > .pass ? ", as is usual in a split by time" : ""),
+                caveats: worst.rows < worst.totalRows ? [caveat] : [],
                 values: ["pairs": table.values(comparisons), "folds": .integer(Self.folds)],
-                figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"],
-                findings: judged.map {
-                    data.finding(verdict($0.auc), .init($0.auc.value, unit: "AUC"), in: $0.pair.tables)
-                }))
+                figures: comparisons.map(chart), possibleCauses: ["drift.columns", "drift.vocabulary"]))
+    }
+
+    private func verdict(_ auc: ROCAUC, _ data: PartitionedData) -> Verdict {
+        Verdict(fails: auc.low >= data[Self.failAUC], warns: auc.low >= data[Self.warnAUC])
+    }
+
+    private func finding(_ comparison: Comparison, _ design: SplitDesign?, _ data: PartitionedData) -> Finding {
+        let (pair, auc, verdict) = (comparison.pair, comparison.auc, verdict(comparison.auc, data))
+        let features = comparison.top.prefix(3).map(\.name)
+        let statement: Message =
+            verdict == .pass
+            ? "a classifier cannot distinguish \(pair.other) from \(pair.base)"
+            : "a classifier can distinguish \(pair.other) from \(pair.base) in \(percent: auc.value) of pairs of rows, "
+                + "mainly by \(names: features)"
+        let interval = "\(Wording.decimal(auc.low)) – \(Wording.decimal(auc.high))"
+        return data.finding(
+            verdict, .init(auc.value, unit: "AUC"), in: pair.tables, statement: statement,
+            advice: Message("Compare these columns between the splits. \(design.adviceOnShift)")
+        ).with(statistic: "AUC \(Wording.decimal(auc.value)), \(interval)")
     }
 
     private func comparison(_ pair: DriftPair, _ kind: SplitKind?, _ data: PartitionedData) throws -> Comparison? {
@@ -170,17 +180,6 @@ struct MultivariateDrift: Check {
             ("\(name) (words)", BinnedFeatures.binned(shapes.map(\.words))),
             ("\(name) (bytes a word)", BinnedFeatures.binned(shapes.map { $0.bytes / max(1, $0.words) })),
         ]
-    }
-
-    private func summary(_ worst: Comparison, _ verdict: Verdict) -> String {
-        let auc =
-            "AUC \(Wording.decimal(worst.auc.value)) (\(Wording.decimal(worst.auc.low)) – "
-            + "\(Wording.decimal(worst.auc.high)))"
-        guard verdict != .pass else {
-            return "a classifier cannot distinguish \(worst.pair.other) from \(worst.pair.base): \(auc)"
-        }
-        return "a classifier can distinguish \(worst.pair.other) from \(worst.pair.base): \(auc), mainly by "
-            + worst.top.prefix(3).map { "'\($0.name)'" }.joined(separator: ", ")
     }
 
     private var table: FindingTable<Comparison> {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -44,19 +45,14 @@ struct NovelValues: Check {
         var p: Double { unseen.p }
     }
 
-    private struct LabelTable: Mergeable {
-        var sum: PearsonSum
-
-        mutating func merge(_ other: LabelTable) { sum.merge(other.sum) }
-    }
-
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let train = data.trainingSplit
         guard data.splits[train].rowCount > 0 else { return .skipped("the training split is empty") }
-        let (novelties, labelTest) = try together(
+        let (novelties, mix) = try together(
             { try data.splits[train].columnNames.mapTogether { try self.novelties($0, data) }.flatMap { $0 } },
-            { try testLabelDistribution(data) })
+            { try labelMix(data) })
+        let labelTest = mix?.pearson.test
         let designs = try data.splitDesigns()
         // The tests count rows, so a split by group or time must not explain the column's difference.
         func isSignificant(_ p: Double, _ column: String, in split: Int) -> Bool {
@@ -71,24 +67,16 @@ struct NovelValues: Check {
                     }
             } ?? false
         let newLabels = found.filter(\.isLabel)
-        let verdict: Verdict =
-            newLabels.contains { $0.p < data[Self.significance] } ? .fail : found.isEmpty && !isShifted ? .pass : .warn
         let table = table(data)
-        let findings =
-            found.map {
-                data.finding(
-                    Verdict(fails: $0.isLabel && $0.p < data[Self.significance], warns: true), rows: $0.rows,
-                    in: [$0.split], column: $0.column)
-            }
-            + (isShifted
-                ? [
-                    data.finding(
-                        .warn, .init(labelTest!.cramersV!, unit: "Cramér's V"), column: data.labelColumn,
-                        kind: "label_mix")
-                ] : [])
+        var findings = found.sorted { ($0.isLabel ? 1 : 0, $0.rows) > ($1.isLabel ? 1 : 0, $1.rows) }.map {
+            finding($0, data)
+        }
+        if isShifted, let change = mix?.largestChange {
+            findings.append(finding(change, cramersV: labelTest?.cramersV ?? 0, data))
+        }
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary(found, newLabels, isShifted, data),
+                findings: findings, overview: "no unseen labels, and no more unseen categories than expected by chance",
                 values: [
                     "columns": table.values(novelties), "sizes": sizes(data, train),
                     "label_mix": labelTest.map {
@@ -103,8 +91,47 @@ struct NovelValues: Check {
                 possibleCauses: found.isEmpty
                     ? ["drift.labels"] : newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
                 columns: found.map(\.column),
-                rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } },
-                findings: findings))
+                rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
+    }
+
+    private func finding(_ novelty: Novelty, _ data: PartitionedData) -> Finding {
+        let (split, train) = (data.splits[novelty.split].name, data.splits[data.trainingSplit].name)
+        let (count, rows, values) = (novelty.distinct, novelty.rows, novelty.unseen.top.sorted.map(\.value))
+        var finding = data.finding(
+            Verdict(fails: novelty.isLabel && novelty.p < data[Self.significance], warns: true), rows: rows,
+            in: [novelty.split], column: novelty.column
+        ).with(examples: Array(examples([novelty], data).prefix(2)))
+        guard novelty.isLabel else {
+            finding.statement =
+                "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") new: "
+                + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
+            finding.advice = "Spell the values as in \(train), or make sure that the model can handle unknown ones."
+            return finding
+        }
+        finding.statement =
+            "\(count: count) label\(plural: count) in \(split) \(count == 1 ? "is" : "are") missing from \(train): "
+            + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
+        finding.advice = "Split again so that training has every label, or drop the rows with unseen labels."
+        let renamed = novelty.unseen.possiblyRenamed
+        if !renamed.isEmpty {
+            finding.statement = "\(finding.statement), while \(split) lacks \(subjects: Array(renamed.prefix(3)))"
+            finding.advice =
+                "If these are two names for one label, use one name in all splits. Otherwise split again, so that "
+                + "training has every label."
+        }
+        return finding
+    }
+
+    private func finding(_ change: LabelMix.Change, cramersV: Double, _ data: PartitionedData) -> Finding {
+        let (split, train) = (data.splits[change.split].name, data.splits[data.trainingSplit].name)
+        let statement: Message =
+            "the label distribution differs between splits: '\(subject: change.label)' has \(percent: change.after) of "
+            + "\(split), against \(percent: change.before) of \(train)"
+        return data.finding(
+            .warn, .init(cramersV, unit: "Cramér's V"), column: data.labelColumn, kind: "label_mix",
+            statement: statement,
+            advice: Message("Use a stratified split, or judge a model on each label separately.")
+        ).with(statistic: "Cramér's V \(Wording.decimal(cramersV))")
     }
 
     private func flaggedRows(_ unseen: Novelty, _ data: MeasuredData) -> [FlaggedRow] {
@@ -143,18 +170,14 @@ struct NovelValues: Check {
         return zip(splits, unseen).map { Novelty(column: name, isLabel: isLabel, split: $0, unseen: $1) }
     }
 
-    private func testLabelDistribution(
-        _ data: PartitionedData
-    ) throws -> (statistic: Double, freedom: Int, p: Double, cramersV: Double?)? {
+    private func labelMix(_ data: PartitionedData) throws -> LabelMix? {
         let labeled = data.splits.indices.filter(data.hasLabels)
         guard labeled.count > 1, let label = data.labelColumn, try hasClasses(data) else { return nil }
         let totals = try data.valueTotals(label).get()
-        return try data.valueCounts(label).reduce("\(id).label_mix") { values -> LabelTable in
-            // Sort the labels so that floating-point sums do not depend on row order.
-            let codes = values.codesInByteOrder
-            let table = labeled.map { split in codes.map { values.counts[split][Int($0)] } }
-            return LabelTable(sum: PearsonSum(table, rowTotals: labeled.map { totals.rows[$0] }))
-        }.get().sum.test
+        let train = data.trainingSplit
+        return try data.valueCounts(label).reduce("\(id).label_mix") {
+            LabelMix($0, splits: labeled, train: train, totals: totals)
+        }.get()
     }
 
     private func sizes(_ data: PartitionedData, _ train: Int) -> ReportValue {
@@ -166,28 +189,6 @@ struct NovelValues: Check {
                         ? .null : .number(Double(split.rowCount) / Double(data.splits[train].rowCount)),
                 ]
             })
-    }
-
-    private func summary(
-        _ found: [Novelty], _ newLabels: [Novelty], _ isShifted: Bool, _ data: PartitionedData
-    ) -> String {
-        var parts: [String] = []
-        let train = data.splits[data.trainingSplit].name
-        if let worst = newLabels.max(by: { $0.rows < $1.rows }) {
-            parts.append(
-                "\(Wording.count(worst.distinct, "label")) in \(data.splits[worst.split].name) "
-                    + "\(worst.distinct == 1 ? "is" : "are") missing from \(train): \(Wording.count(worst.rows, "row"))"
-            )
-        }
-        if let worst = found.filter({ !$0.isLabel }).max(by: { $0.rows < $1.rows }) {
-            parts.append(
-                "\(Wording.count(worst.distinct, "value")) of '\(worst.column)' in \(data.splits[worst.split].name) "
-                    + "\(worst.distinct == 1 ? "is" : "are") new")
-        }
-        if isShifted { parts.append("the label distribution differs between splits") }
-        return parts.isEmpty
-            ? "no unseen labels, and no more unseen categories than expected by chance"
-            : parts.joined(separator: "; ")
     }
 
     private func table(_ data: PartitionedData) -> FindingTable<Novelty> {

@@ -5,6 +5,11 @@ internal import Statistics
 
 /// The difference between the numbers of two tables, from the second of two passes over them.
 struct NumericShift: Mergeable, Sendable {
+    struct Medians: Codable {
+        let base: Double
+        let other: Double
+    }
+
     private static let levels = (1..<10).map { Double($0) / 10 }
 
     /// The lower bound of every bin but the first.
@@ -17,6 +22,8 @@ struct NumericShift: Mergeable, Sendable {
     private var area = 0.0
     /// The distance from the smallest number of both tables to the largest. Nil if a table has no numbers.
     private var width: Double?
+    /// Nil unless the other table's median lies outside the middle fifth of the baseline's numbers.
+    private(set) var shiftedMedians: Medians?
 
     /// The first pass, for each table.
     static func firstPass(_ range: KeyRange) -> [OrderStatistics] {
@@ -30,6 +37,10 @@ struct NumericShift: Mergeable, Sendable {
         self.base = Self.histogram(range.tables[base], edges)
         self.other = Self.histogram(range.tables[other], edges)
         guard order[base].count > 0, order[other].count > 0 else { return }
+        let median = Self.decile(0.5, of: order[other])
+        if median < Self.decile(0.4, of: order[base]) || median > Self.decile(0.6, of: order[base]) {
+            shiftedMedians = Medians(base: Self.decile(0.5, of: order[base]), other: median)
+        }
         let (low, high) = (min(order[base].min, order[other].min), max(order[base].max, order[other].max))
         width = SortKey.real(high) - SortKey.real(low)
         let (start, end) = (max(low, range.limits.lower), min(high, range.limits.upper))
@@ -78,13 +89,18 @@ struct NumericShift: Mergeable, Sendable {
         area += gap * (SortKey.real(end) - last)
     }
 
+    /// - Precondition: `level` is one of `levels`, and there are numbers.
+    private static func decile(_ level: Double, of order: OrderStatistics) -> Double {
+        Quantile.of(count: order.count, level) { SortKey.real(order[$0]) }
+    }
+
     /// Returns the distinct inner deciles, using linear interpolation. If they are all one value, as in a column of
     /// mostly zeros, that value gets its own bin so that a shift to larger values shows.
     private static func edges(_ order: OrderStatistics) -> [Double] {
         guard order.count > 0 else { return [] }
         var edges: [Double] = []
         for level in levels {
-            let edge = Quantile.of(count: order.count, level) { SortKey.real(order[$0]) }
+            let edge = decile(level, of: order)
             if edge != edges.last { edges.append(edge) }
         }
         return edges.count == 1 ? [edges[0], edges[0].nextUp] : edges

@@ -92,20 +92,24 @@ struct VocabularyDrift: Check {
         let verdict: Verdict =
             significant.isEmpty || worst.excess < data[Self.warnExcess]
             ? .pass : worst.excess >= data[Self.failExcess] && isRandom ? .fail : .warn
-        let findings = significant.map {
-            let verdict = Verdict(fails: $0.excess >= data[Self.failExcess], warns: $0.excess >= data[Self.warnExcess])
-            return data.finding(verdict, .init($0.excess, unit: "distance"), in: pairs[$0.pair].tables, column: name)
+        let findings = significant.sorted { $0.excess > $1.excess }.map {
+            let own = Verdict(fails: $0.excess >= data[Self.failExcess], warns: $0.excess >= data[Self.warnExcess])
+            return data.finding(
+                min(own, verdict), .init($0.excess, unit: "distance"), in: pairs[$0.pair].tables, column: name,
+                statement: statement($0, pairs[$0.pair], differs: min(own, verdict) > .pass)
+            ).with(
+                statistic:
+                    "distance \(Wording.decimal($0.distance)), expected by chance \(Wording.decimal($0.byChance))")
         }
+        let (sampled, total) = (worst.texts.reduce(0, +), worst.totalTexts.reduce(0, +))
         return .measured(
             Measurement(
-                verdict: verdict,
-                isMinor: !data.hasOwnThresholds(for: self) && 2 * worst.excess < data[Self.failExcess] || !isRandom,
-                summary: summary(worst, pairs[worst.pair], verdict)
-                    + Wording.sampleSuffix(worst.texts.reduce(0, +), of: worst.totalTexts.reduce(0, +), "text"),
+                findings: findings, overview: statement(worst, pairs[worst.pair], differs: false).text,
+                caveats: sampled < total
+                    ? [Message("measured on a sample of \(count: sampled) of \(count: total) texts")] : [],
                 values: ["column": .text(name), "pairs": table(pairs).values(comparisons)],
                 examples: verdict == .pass ? [] : examples(worst, pairs[worst.pair], data),
-                figures: comparisons.map { figure($0, pairs[$0.pair]) },
-                findings: findings))
+                figures: comparisons.map { figure($0, pairs[$0.pair]) }))
     }
 
     private func comparison(_ sample: TextSample, pair: Int, threads: Int) -> Comparison? {
@@ -150,13 +154,15 @@ struct VocabularyDrift: Check {
         }
     }
 
-    private func summary(_ worst: Comparison, _ pair: DriftPair, _ verdict: Verdict) -> String {
-        let sides = "\(pair.other) and \(pair.base)"
-        let share = Wording.percent(worst.newWords, of: worst.words)
-        return verdict == .pass
-            ? "\(sides) have similar vocabularies (\(share) of the words in \(pair.other) are new)"
-            : "\(sides) have different vocabularies: distance \(Wording.decimal(worst.distance)), expected by chance "
-                + "\(Wording.decimal(worst.byChance)); \(share) of the words in \(pair.other) are new"
+    private func statement(_ comparison: Comparison, _ pair: DriftPair, differs: Bool) -> Message {
+        let (new, all) = (comparison.newWords, comparison.words)
+        guard differs else {
+            return "\(pair.other) and \(pair.base) have similar vocabularies (\(percent: new, of: all) of the words in "
+                + "\(pair.other) are new)"
+        }
+        let moved = comparison.shifts.prefix(3).map(\.word)
+        return "\(pair.other) and \(pair.base) have different vocabularies: \(percent: new, of: all) of the words in "
+            + "\(pair.other) are new, and the largest changes are in \(subjects: moved)"
     }
 
     private func table(_ pairs: [DriftPair]) -> FindingTable<Comparison> {

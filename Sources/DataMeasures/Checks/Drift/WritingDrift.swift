@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import RowAnalysis
 
 /// `drift.writing`: finds texts that were preprocessed differently in two splits, such as lowercased in only one.
@@ -13,37 +14,34 @@ struct WritingDrift: InMemoryCheck {
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let base = data.traitSample(data.trainingSplit)
         guard base.columns.contains(where: \.isText) else { return .missingInput(.texts) }
-        let symptoms = data.splits.indices.filter { $0 != base.split }.map(data.traitSample).flatMap { other in
-            other.sources.indices.compactMap { symptom(of: $0, in: other, base: base, data) }
+        let findings = data.splits.indices.filter { $0 != base.split }.map(data.traitSample).flatMap { other in
+            other.sources.indices.compactMap { finding(of: $0, in: other, base: base, data) }
         }
         return .measured(
             Measurement(
-                symptoms, otherwise: "the texts of all splits are written alike",
+                listing: findings, overview: "the texts of all splits are written alike",
                 exampleLimit: data.settings.exampleLimit))
     }
 
-    private func symptom(of column: Int, in other: TraitSample, base: TraitSample, _ data: MeasuredData) -> Symptom? {
+    private func finding(of column: Int, in other: TraitSample, base: TraitSample, _ data: MeasuredData) -> Finding? {
         let source = other.sources[column]
         guard source.isUsed, !source.isList, let own = base.sources.firstIndex(where: { $0.title == source.title }),
             case let gaps = TraitGap.between(base.columns[own], other.columns[column]), let widest = gaps.first
         else { return nil }
         let names = [base, other].map { data.splits[$0.split].name }
-        let phrases = gaps.prefix(2).map {
-            "\(Wording.percent($0.shares.base)) of \(names[0]) and \(Wording.percent($0.shares.other)) of \(names[1]) \($0.trait.phrase)"
+        let clauses = gaps.prefix(2).map {
+            Message(
+                "in \(source.title), \(percent: $0.shares.base) of \(names[0]) and \(percent: $0.shares.other) of "
+                    + "\(names[1]) \($0.trait.phrase)")
         }
         let difference = widest.shares.other - widest.shares.base
-        return Symptom(
-            kind: "writing", summary: "in \(source.title), " + phrases.joined(separator: ", and "), advice: advice,
-            columns: [source.name],
-            examples: [
-                other.example(
-                    other.columns[column].firstCell(widest.trait, isPresent: difference > 0), of: column, data),
-                base.example(base.columns[own].firstCell(widest.trait, isPresent: difference < 0), of: own, data),
-            ],
-            findings: [
-                data.finding(
-                    .warn, .init(abs(difference), unit: "difference in share"), in: [other.split, base.split],
-                    column: source.name)
-            ])
+        let examples = [
+            other.example(other.columns[column].firstCell(widest.trait, isPresent: difference > 0), of: column, data),
+            base.example(base.columns[own].firstCell(widest.trait, isPresent: difference < 0), of: own, data),
+        ]
+        return data.finding(
+            .warn, .init(abs(difference), unit: "difference in share"), in: [other.split, base.split],
+            column: source.name, statement: clauses.joined(by: "; ")
+        ).with(examples: examples, values: ["kind": "writing"])
     }
 }

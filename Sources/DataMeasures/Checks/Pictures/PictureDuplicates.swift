@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// `duplicates.pictures`: finds altered copies of pictures within a split, by the same matching as `leakage.pictures`.
 struct PictureDuplicates: InMemoryCheck {
@@ -27,27 +28,27 @@ struct PictureDuplicates: InMemoryCheck {
         let splits: [Copies] = data.splits.enumerated().map { ($1, similar.pairs(of: $0, in: $0)) }
         let found = splits.filter { !$0.pairs.isEmpty }.sorted { share($0) > share($1) }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
-        let findings = splits.enumerated().map {
-            data.finding(
-                Verdict(warns: !$1.pairs.isEmpty && share($1) >= data[Self.warnSurplus]), rows: $1.pairs.count, in: [$0]
-            )
+        let findings = found.map { copies in
+            Finding(
+                verdict: Verdict(warns: share(copies) >= data[Self.warnSurplus]), splits: [copies.split.name],
+                size: .init(rows: copies.pairs.count, of: copies.split.rowCount), statement: statement(copies))
         }
         return .measured(
             Measurement(
-                verdict: found.contains { share($0) >= data[Self.warnSurplus] } ? .warn : .pass,
-                summary: (found.first.map(summary) ?? "no altered copies of images were found within a split")
-                    + similar.caveats,
+                findings: findings,
+                overview: findings.first?.statement.text ?? "no altered copies of images were found within a split",
+                caveats: similar.caveats,
                 values: ["splits": table.values(splits), "look_alikes": .integer(similar.lookAlikeCount)],
                 examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar images by split", splits)],
                 rows: { splits.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
-                findings: findings, gaps: similar.gaps))
+                gaps: similar.gaps))
     }
 
     private func share(_ copies: Copies) -> Double { Double(copies.pairs.count) / Double(copies.split.rowCount) }
 
-    private func summary(_ copies: Copies) -> String {
-        "\(Wording.count(copies.pairs.count)) of \(Wording.count(copies.split.rowCount, "row")) in \(copies.split.name) "
+    private func statement(_ copies: Copies) -> Message {
+        "\(count: copies.pairs.count) of \(count: copies.split.rowCount) rows in \(copies.split.name) "
             + "\(copies.pairs.count == 1 ? "has" : "have") an altered copy of another row's image"
     }
 

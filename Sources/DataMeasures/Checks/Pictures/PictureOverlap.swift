@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// `leakage.pictures`: finds pictures that another split has resized, recompressed, mirrored, turned or slightly cropped.
 struct PictureOverlap: InMemoryCheck {
@@ -40,25 +41,25 @@ struct PictureOverlap: InMemoryCheck {
                 verdict: Verdict(
                     fails: weight > data[Self.failShare] * Double(from.rowCount),
                     warns: share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)),
-                splits: [from.name, other.name], size: .init(rows: pairs.count, of: from.rowCount))
+                splits: [from.name, other.name], size: .init(rows: pairs.count, of: from.rowCount),
+                statement: statement((from, other, pairs)))
         }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max() ?? .pass,
-                summary: (found.isEmpty
-                    ? "no altered copies of images were found" : found.map(summary).joined(separator: "; "))
-                    + similar.caveats,
+                findings: findings,
+                overview: found.isEmpty ? "no altered copies of images were found" : findings.summary,
+                caveats: similar.caveats,
                 values: ["pairs": table.values(overlaps), "look_alikes": .integer(similar.lookAlikeCount)],
                 examples: shown.map { similar.example($0, in: data) },
                 previews: similar.previews(shown), figures: [table.figure("Similar images between splits", overlaps)],
                 isRepairable: true,
                 rows: { found.enumerated().flatMap { similar.flagged($1.pairs, scope: $0, in: data) } },
-                findings: findings, gaps: similar.gaps))
+                gaps: similar.gaps))
     }
 
-    private func summary(_ overlap: Overlap) -> String {
-        "\(Wording.count(overlap.pairs.count)) of \(Wording.count(overlap.from.rowCount)) \(overlap.from.name) rows "
+    private func statement(_ overlap: Overlap) -> Message {
+        "\(count: overlap.pairs.count) of \(count: overlap.from.rowCount) \(overlap.from.name) rows "
             + "\(overlap.pairs.count == 1 ? "has" : "have") an altered copy of an image in \(overlap.other.name)"
     }
 

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import PictureAnalysis
+internal import QuorumCore
 
 /// `stats.pictures`: finds missing, unreadable and blank pictures, and counts those that are not decoded.
 struct PictureStatistics: InMemoryCheck {
@@ -17,17 +18,15 @@ struct PictureStatistics: InMemoryCheck {
     private static let subject = "faulty images"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        let outcome = decodedPictures(data)
-        let empty = splitsWithoutPictures(data)
-        guard !empty.isEmpty else { return outcome }
-        var measurement = Measurement(verdict: .fail, summary: "", values: .object([]))
-        if case .measured(let decoded) = outcome { measurement = decoded }
-        let problem = "no image of \(empty.map { data.splits[$0].name }.joined(separator: " or ")) exists"
-        measurement.verdict = .fail
-        measurement.summary = problem + (measurement.summary.isEmpty ? "" : "; " + measurement.summary)
-        measurement.advice = "Get the images, or correct their paths, which start at the folder of the table."
-        measurement.findings += empty.map { data.finding(.fail, .whole, in: [$0], kind: "all_absent") }
-        return .measured(measurement)
+        let absent = splitsWithoutPictures(data).map {
+            data.finding(
+                .fail, .whole, in: [$0], kind: "all_absent",
+                statement: Message("no image of \(data.splits[$0].name) exists"),
+                advice: Message("Get the images, or correct their paths, which start at the folder of the table."))
+        }
+        let outcome = decodedPictures(data, adding: absent)
+        if case .measured = outcome { return outcome }
+        return absent.isEmpty ? outcome : .measured(Measurement(findings: absent, overview: "", values: .object([])))
     }
 
     /// The splits that name image files of which none exists. Addresses are never fetched, so they do not count.
@@ -43,7 +42,7 @@ struct PictureStatistics: InMemoryCheck {
         }
     }
 
-    private func decodedPictures(_ data: MeasuredData) -> CheckOutcome {
+    private func decodedPictures(_ data: MeasuredData, adding others: [Finding]) -> CheckOutcome {
         guard let pictures = data.pictures else {
             return data.outcomeWithoutPictures(data.reasonForNoSimilarPictures, subject: Self.subject)
         }
@@ -52,16 +51,26 @@ struct PictureStatistics: InMemoryCheck {
         let found: [Affected] = PictureProblem.allCases.compactMap { kind in byProblem[kind].map { (kind, $0) } }
         let faults = found.filter(\.problem.isFault)
         let total = opened.count
-        let summary = summary(found, of: total) + pictures.beyondLimit
+        let caveats =
+            found.filter { !$0.problem.isFault }.map { statement($0, of: total) }
+            + [pictures.beyondLimit].compactMap(\.self)
         guard byProblem[nil] != nil || !faults.isEmpty else {
-            return data.outcomeWithoutPictures(summary, subject: Self.subject)
+            let reason = caveats.isEmpty ? "no row has an image" : caveats.joined(by: "; ").text
+            return data.outcomeWithoutPictures(reason, subject: Self.subject)
+        }
+        let findings = faults.map {
+            data.finding(
+                .warn, .init(rows: $0.uses.count, of: total), kind: $0.problem.rawValue,
+                statement: statement($0, of: total))
         }
         // Each kind of problem is shown before any is shown twice.
         let shown = found.flatMap { kind in kind.uses.enumerated().map { (rank: $0, use: $1, problem: kind.problem) } }
             .sorted { $0.rank < $1.rank }.prefix(data.settings.exampleLimit)
         return .measured(
             Measurement(
-                verdict: faults.isEmpty ? .pass : .warn, summary: summary,
+                findings: others + findings,
+                overview: "of \(Wording.count(total, "image")), none is unreadable or blank",
+                caveats: caveats,
                 values: ["pictures": .integer(total), "problems": table.values(found)],
                 examples: shown.map { _, use, problem in
                     .object(
@@ -78,15 +87,26 @@ struct PictureStatistics: InMemoryCheck {
                         }
                     }
                 },
-                findings: faults.map {
-                    data.finding(.warn, .init(rows: $0.uses.count, of: total), kind: $0.problem.rawValue)
-                }, gaps: pictures.gaps(subject: Self.subject)))
+                gaps: pictures.gaps(subject: Self.subject)))
     }
 
-    private func summary(_ found: [Affected], of total: Int) -> String {
-        let counts = found.map { "\(Wording.count($1.count)) \($1.count == 1 ? "is" : "are") \($0.phrase)" }
-        return "of \(Wording.count(total, "image")), "
-            + (found.isEmpty ? "none is unreadable or blank" : counts.joined(separator: ", "))
+    private func statement(_ affected: Affected, of total: Int) -> Message {
+        let count = affected.uses.count
+        switch affected.problem {
+        case .absent:
+            return "of \(count: total) image\(plural: total), \(count: count) \(count == 1 ? "is" : "are") not found"
+        case .unreadable:
+            return "of \(count: total) image\(plural: total), \(count: count) \(count == 1 ? "is" : "are") unreadable"
+        case .blank:
+            return "of \(count: total) image\(plural: total), \(count: count) \(count == 1 ? "is" : "are") blank"
+        case .unsupported:
+            return "\(count: count) image\(plural: count) \(count == 1 ? "is" : "are") in a format that is not decoded"
+        case .elsewhere:
+            return "\(count: count) image\(plural: count) \(count == 1 ? "is" : "are") known only by name or URL"
+        case .tooLarge:
+            return "\(count: count) image\(plural: count) \(count == 1 ? "is" : "are") larger than "
+                + "\(count: PictureProblem.maxPixels / 1_000_000) megapixels or \(count: PictureProblem.maxBytes / 1_000_000) MB"
+        }
     }
 
     private var table: FindingTable<Affected> {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// How one split was separated from training, and which of its differences from training that explains.
@@ -83,7 +84,7 @@ extension SplitDesign? {
     func limiting(_ verdict: Verdict) -> Verdict { self?.kind.isByTime == true ? Swift.min(verdict, .warn) : verdict }
 
     /// What to do about a shift between the splits.
-    var adviceOnShift: String {
+    var adviceOnShift: Message {
         switch self?.kind {
         case .byTime: "If the world has changed, so will the model's scores: watch them over time, and retrain often."
         case .byGroup: "If the groups were not dealt out at random, deal them out again, or break scores down by group."
@@ -93,31 +94,34 @@ extension SplitDesign? {
 }
 
 extension ColumnBreak {
-    func symptom(of column: String, in split: Int, _ data: PartitionedData) -> Symptom {
+    /// Returns the failure of a column that has this break between training and a split.
+    func finding(of column: String, in split: Int, _ data: PartitionedData) -> Finding {
         let (own, training) = (data.splits[split].name, data.splits[data.trainingSplit].name)
         guard case .scale(let factor) = self else {
-            return Symptom(
-                kind: "empty", verdict: .fail,
-                summary: "'\(column)' is nearly empty in \(own), but filled in \(training)",
+            return Finding(
+                verdict: .fail, column: column, splits: [training, own], kind: "empty", size: .whole,
+                statement: "'\(column)' is nearly empty in \(own), but filled in \(training)",
                 advice:
                     "Find out where \(own) lost '\(column)'. If it is unknown when the model predicts, do not train on it.",
-                columns: [column],
-                findings: [
-                    Finding(
-                        verdict: .fail, column: column, splits: [training, own], kind: "empty", size: .whole,
-                        requiresKind: true)
-                ])
+                requiresKind: true)
         }
-        let size = factor.flatMap {
-            $0 >= 1.5
-                ? "\(Wording.decimal($0, 1)) times as large"
-                : $0 <= 1 / 1.5 ? "\(Wording.decimal(1 / $0, 1)) times smaller" : nil
+        return Finding(
+            verdict: .fail, column: column, splits: [training, own], kind: "scale", size: .whole,
+            statement: Self.statement(of: column, scaledBy: factor ?? 1, in: own, from: training),
+            advice: "Check whether '\(column)' has the same unit and meaning in both.")
+    }
+
+    private static func statement(of column: String, scaledBy factor: Double, in split: String, from training: String)
+        -> Message
+    {
+        if factor >= 1.5 {
+            return
+                "'\(column)' is on another scale in \(split) than in \(training): about \(decimal: factor, 1) times as large"
         }
-        return Symptom(
-            kind: "scale", verdict: .fail,
-            summary: "'\(column)' is on another scale in \(own) than in \(training)"
-                + (size.map { ": about " + $0 } ?? ""),
-            advice: "Check whether '\(column)' has the same unit and meaning in both.", columns: [column],
-            findings: [Finding(verdict: .fail, column: column, splits: [training, own], kind: "scale", size: .whole)])
+        if factor <= 1 / 1.5 {
+            return
+                "'\(column)' is on another scale in \(split) than in \(training): about \(decimal: 1 / factor, 1) times smaller"
+        }
+        return "'\(column)' is on another scale in \(split) than in \(training)"
     }
 }

@@ -29,8 +29,8 @@ struct SplitKinds: Check {
         }
         return .measured(
             Measurement(
-                verdict: .pass,
-                summary: special.isEmpty
+                findings: [],
+                overview: special.isEmpty
                     ? "nothing shows a split by group or by time" : summary.joined(separator: "; "),
                 values: ["random": .bool(special.isEmpty), "splits": table.values(rows)]))
     }

@@ -8,7 +8,8 @@ struct ClassSizes: Mergeable {
     private(set) var top: Smallest<FrequentValue>
     /// The Shannon entropy in bits.
     private(set) var entropy: Double
-    private var smallest: Int
+    /// The smallest class, or the first by name of several. Nil if there are no classes.
+    private(set) var rarest: FrequentValue?
     private var largest: Int
 
     /// - Parameters:
@@ -21,7 +22,7 @@ struct ClassSizes: Mergeable {
         count = sizes.count
         top = labels.top(labels.counts[split], limit: limit)
         entropy = max(0, sizes.reduce(0.0) { $0 - Double($1) / total * log2(Double($1) / total) })
-        smallest = sizes.first ?? .max
+        rarest = labels.top(labels.counts[split].map { $0 == sizes.first ? $0 : 0 }, limit: 1).sorted.first
         largest = sizes.last ?? 0
     }
 
@@ -29,10 +30,10 @@ struct ClassSizes: Mergeable {
         count += other.count
         top.merge(other.top)
         entropy += other.entropy
-        smallest = min(smallest, other.smallest)
+        rarest = [rarest, other.rarest].compactMap(\.self).min { ($0.rows, $0.value) < ($1.rows, $1.value) }
         largest = max(largest, other.largest)
     }
 
     /// The ratio of the largest class to the smallest, or nil if there are none.
-    var imbalance: Double? { count == 0 ? nil : Double(largest) / Double(smallest) }
+    var imbalance: Double? { rarest.map { Double(largest) / Double($0.rows) } }
 }

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -27,28 +28,24 @@ struct ColumnStatistics: Check {
 
         var notes: [String] = []
         var findings = [Finding]()
-        var nearMisses = [Finding]()
         for (split, profiles) in zip(splits, bySplit) where split.rowCount > 1 {
             let empty = profiles.filter { $0.kind == .empty }
             let sparse = profiles.filter {
                 $0.kind != .empty && Double($0.missing) > data[Self.maxMissing, $0.name] * Double(split.rowCount)
             }
-            // A column near the limit may cross it by chance in the next version.
-            nearMisses += profiles.filter {
-                2 * Double($0.missing) > data[Self.maxMissing, $0.name] * Double(split.rowCount)
+            let needed = Set((empty + sparse).map(\.name).filter { isNeeded($0, data) })
+            // A column near the limit may cross it by chance in the next version, so it gets a finding that passes.
+            findings += profiles.filter {
+                needed.contains($0.name)
+                    || 2 * Double($0.missing) > data[Self.maxMissing, $0.name] * Double(split.rowCount)
             }.map {
                 Finding(
-                    verdict: .pass, column: $0.name, splits: [split.name],
-                    size: .init(rows: $0.missing, of: split.rowCount))
+                    verdict: Verdict(warns: needed.contains($0.name)), column: $0.name, splits: [split.name],
+                    size: .init(rows: $0.missing, of: split.rowCount), statement: statement($0, in: split))
             }
             for (columns, problem) in [
                 (empty, "no values"), (sparse, "mostly missing values"),
             ] where !columns.isEmpty {
-                findings += columns.filter { isNeeded($0.name, data) }.map {
-                    Finding(
-                        verdict: .warn, column: $0.name, splits: [split.name],
-                        size: .init(rows: $0.missing, of: split.rowCount))
-                }
                 let names = columns.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
                 notes.append(
                     "in \(split.name), \(names)\(columns.count > 5 ? " and \(columns.count - 5) more" : "") "
@@ -57,8 +54,8 @@ struct ColumnStatistics: Check {
         }
         return .measured(
             Measurement(
-                verdict: findings.isEmpty ? .pass : .warn,
-                summary: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
+                findings: findings,
+                overview: notes.isEmpty ? overview(data) : notes.joined(separator: "; "),
                 values: [
                     "splits": .list(
                         zip(splits, bySplit).map { split, profiles in
@@ -69,9 +66,14 @@ struct ColumnStatistics: Check {
                         })
                 ],
                 figures: zip(splits, bySplit).flatMap { figures($0.name, $1) },
-                possibleCauses: ["drift.columns"], columns: findings.compactMap(\.column),
-                rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } },
-                findings: findings + nearMisses))
+                possibleCauses: ["drift.columns"], columns: findings.filter { $0.verdict > .pass }.compactMap(\.column),
+                rows: try data.flaggedRows { whole in splits.indices.flatMap { flaggedRows($0, whole) } }))
+    }
+
+    private func statement(_ profile: ColumnProfile, in split: DatasetOutline.Split) -> Message {
+        profile.kind == .empty
+            ? "in \(split.name), '\(profile.name)' has no values"
+            : "'\(profile.name)' is empty in \(percent: profile.missing, of: split.rowCount) of \(split.name)"
     }
 
     /// Examples with parts may lack a context and what is only about the row. `integrity.examples` checks their targets.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 
 /// `stats.labels`: reports the label distribution and class imbalance.
 struct LabelStatistics: Check {
@@ -37,8 +38,6 @@ struct LabelStatistics: Check {
         }
         var splits: [ReportValue] = []
         var figures: [Figure] = []
-        var notes: [String] = []
-        var remedies: Set<String> = []
         var findings: [Finding] = []
         for (split, classes) in try sizes.get().enumerated() where data.hasLabels(split) {
             let name = data.splits[split].name
@@ -50,28 +49,10 @@ struct LabelStatistics: Check {
                 "imbalance_ratio": ReportValue(classes.imbalance),
             ])
             figures.append(.bars(title: "Labels in \(name)", top.prefix(30).map { (label: $0.value, count: $0.rows) }))
-            let imbalance = classes.imbalance.flatMap { 2 * $0 > data[Self.maxImbalance] ? $0 : nil } ?? 0
-            findings +=
-                [
-                    data.finding(
-                        Verdict(warns: missing > 0), rows: missing, in: [split], column: label, kind: "missing"),
-                    data.finding(
-                        Verdict(warns: imbalance > data[Self.maxImbalance]), .init(imbalance, unit: "ratio"),
-                        in: [split], column: label, kind: "imbalance"),
-                ]
-                + (classes.count == 1 ? [data.finding(.warn, .whole, in: [split], column: label, kind: "single")] : [])
-            if missing > 0 {
-                notes.append("\(Wording.count(missing, "unlabeled row")) in \(name)")
-                remedies.insert("Label the unlabeled rows, or drop them.")
-            }
-            if classes.count == 1 {
-                notes.append("\(name) has only one label")
-                remedies.insert("Check that '\(label)' is the label, and shuffle the rows before splitting.")
-            }
-            if classes.imbalance != nil, imbalance > data[Self.maxImbalance] {
-                notes.append("\(name) has a class imbalance of \(Wording.decimal(imbalance, 0)) to 1")
-                remedies.insert("For rare classes, collect more data or use class weights, and check per-class scores.")
-            }
+            findings += [
+                unlabeledRows(missing, in: split, data), singleLabel(classes, in: split, data),
+                imbalance(classes, in: split, data),
+            ].compactMap(\.self)
         }
         let values: ReportValue = [
             "column": .text(label), "splits": .list(splits),
@@ -79,13 +60,39 @@ struct LabelStatistics: Check {
         ]
         return .measured(
             Measurement(
-                verdict: notes.isEmpty ? .pass : .warn,
-                summary: notes.isEmpty
-                    ? "\(Wording.count(totals.distinct, "label")) in '\(label)'" : notes.joined(separator: "; "),
-                advice: remedies.sorted().joined(separator: " "),
-                values: values, figures: figures,
-                rows: try data.flaggedRows { flaggedRows(label, $0) },
-                findings: findings))
+                findings: findings, overview: "\(Wording.count(totals.distinct, "label")) in '\(label)'",
+                values: values, figures: figures, rows: try data.flaggedRows { flaggedRows(label, $0) }))
+    }
+
+    private func unlabeledRows(_ rows: Int, in split: Int, _ data: PartitionedData) -> Finding? {
+        guard rows > 0, let column = data.labelColumn else { return nil }
+        return data.finding(
+            .warn, rows: rows, in: [split], column: column, kind: "missing",
+            statement: Message(
+                "\(count: rows) unlabeled row\(plural: rows) in \(data.splits[split].name): '\(column)' is empty"),
+            advice: Message("Label the unlabeled rows, or drop them."))
+    }
+
+    private func singleLabel(_ classes: ClassSizes, in split: Int, _ data: PartitionedData) -> Finding? {
+        guard classes.count == 1, let label = classes.rarest?.value, let column = data.labelColumn else { return nil }
+        return data.finding(
+            .warn, .whole, in: [split], column: column, kind: "single",
+            statement: Message("\(data.splits[split].name) has only one label, '\(subject: label)'"),
+            advice: Message("Check that '\(column)' is the label, and shuffle the rows before splitting."))
+    }
+
+    /// Returns a finding from half the limit upwards, so that a baseline shows how much the imbalance grows.
+    private func imbalance(_ classes: ClassSizes, in split: Int, _ data: PartitionedData) -> Finding? {
+        guard let ratio = classes.imbalance, 2 * ratio > data[Self.maxImbalance], let rarest = classes.rarest,
+            let largest = classes.top.sorted.first
+        else { return nil }
+        let statement: Message =
+            "\(data.splits[split].name) has a class imbalance of \(decimal: ratio, 0) to 1: '\(subject: rarest.value)' has "
+            + "\(count: rarest.rows) row\(plural: rarest.rows), and '\(subject: largest.value)' has \(count: largest.rows)"
+        return data.finding(
+            Verdict(warns: ratio > data[Self.maxImbalance]), .init(ratio, unit: "ratio"), in: [split],
+            column: data.labelColumn, kind: "imbalance", statement: statement,
+            advice: Message("For rare classes, collect more data or use class weights, and check per-class scores."))
     }
 
     private func flaggedRows(_ column: String, _ data: MeasuredData) -> [FlaggedRow] {

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Glibc
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -72,11 +73,22 @@ struct Perplexity: Check {
                 + "(median \(median))"
                 + (alarming.count < outliers.count
                     ? "; \(Wording.count(alarming.count)) with mostly unknown words" : "")
+        let examples = (alarming.isEmpty ? outliers : alarming).prefix(data.settings.exampleLimit).map {
+            example(sample.texts[$0], scores[$0], data)
+        }
+        let finding = data.finding(
+            Verdict(warns: share >= data[Self.warnShare]),
+            .init(rows: alarming.count, of: sample.texts.count), column: name,
+            statement: statement(outliers: alarming.count, in: name, example: examples.first)
+        ).with(
+            statistic: "perplexity above \(Wording.decimal(exp(limit), 0)), median \(median)",
+            examples: Array(examples.prefix(2)))
+        let (sampled, total) = (sample.texts.count, sample.available.reduce(0, +))
+        let caveat: Message = "measured on a sample of \(count: sampled) of \(count: total) distinct texts"
         return .measured(
             Measurement(
-                verdict: alarming.isEmpty || share < data[Self.warnShare] ? .pass : .warn,
-                summary: summary
-                    + Wording.sampleSuffix(sample.texts.count, of: sample.available.reduce(0, +), "distinct text"),
+                findings: alarming.isEmpty ? [] : [finding], overview: summary,
+                caveats: sampled < total ? [caveat] : [],
                 values: [
                     "column": .text(name), "texts": .integer(sample.texts.count),
                     "of_texts": .integer(sample.available.reduce(0, +)),
@@ -85,21 +97,20 @@ struct Perplexity: Check {
                     "odd_interval": WilsonInterval.of(outliers.count, in: sample.texts.count),
                     "splits": .list(data.splits.indices.map { split in self.split(split, scores, sample, data) }),
                 ],
-                examples: (alarming.isEmpty ? outliers : alarming).prefix(data.settings.exampleLimit).map {
-                    example(sample.texts[$0], scores[$0], data)
-                },
+                examples: examples,
                 figures: [histogram(scores.map { log10($0) })],
                 rows: {
                     let rows = models.rows(
                         of: data.splits.map { $0.table[name]! }, above: limit, minWords: Self.minWords,
                         outliers: outliers, alarming: alarming)
                     return flagged(rows, column: name)
-                },
-                findings: [
-                    data.finding(
-                        Verdict(warns: !alarming.isEmpty), .init(rows: alarming.count, of: sample.texts.count),
-                        column: name)
-                ]))
+                }))
+    }
+
+    private func statement(outliers count: Int, in column: String, example: ReportValue?) -> Message {
+        let statement: Message = "\(count: count) outlier\(plural: count) in '\(column)' may be gibberish"
+        guard let text = example?["text"]?.stringValue else { return statement }
+        return count == 1 ? "\(statement): '\(subject: text)'" : "\(statement), such as '\(subject: text)'"
     }
 
     /// Lists rows with the highest perplexity first.

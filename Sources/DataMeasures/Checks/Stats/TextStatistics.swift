@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -34,7 +35,6 @@ struct TextStatistics: Check {
         let mixes = detectorError == nil ? allMixes : nil
         var splits: [ReportValue] = []
         var figures: [Figure] = []
-        var notes: [String] = []
         var overview: [String] = []
         var findings: [Finding] = []
         for (index, split) in data.splits.enumerated() {
@@ -43,38 +43,33 @@ struct TextStatistics: Check {
             splits.append(value(split, name, profile, mix))
             figures += self.figures(split.name, profile) + (mix.map { languages(split.name, $0) } ?? [])
             let empty = profile.totals.empty + split.rowCount - profile.totals.texts
-            findings.append(data.finding(Verdict(warns: empty > 0), rows: empty, in: [index], column: name))
-            if empty > 0 { notes.append("\(Wording.count(empty, "row")) in \(split.name) without text") }
+            findings.append(
+                data.finding(
+                    Verdict(warns: empty > 0), rows: empty, in: [index], column: name,
+                    statement: Message(
+                        "\(count: empty) row\(plural: empty) in \(split.name) without text in '\(name)'"),
+                    advice: Message("Drop the rows without text, or find out where it was lost.")))
             overview.append(
                 "\(split.name): \(Wording.count(profile.totals.words, "word")), "
                     + "\(Wording.count(profile.vocabulary.size)) distinct\(mix.map(mainLanguage) ?? "")")
         }
-        var advice = notes.isEmpty ? [] : ["Drop the rows without text, or find out where it was lost."]
         // Language detection is unreliable on names, so only prose is compared.
         let shifts = isProse ? mixes.map { self.shifts(data, $0) } ?? [] : []
-        let largeShifts = shifts.filter { $0.minDifference >= data[Self.warnLanguageShift] }
-        if !largeShifts.isEmpty {
-            notes += largeShifts.map(\.summary)
-            findings += largeShifts.map {
-                Finding(
-                    verdict: .warn, column: name, splits: [$0.split], kind: "language",
-                    size: .init(abs($0.after - $0.before), unit: "change in share"))
-            }
-            advice.append("Stratify the splits by language, or evaluate each language separately.")
+        findings += shifts.filter { $0.minDifference >= data[Self.warnLanguageShift] }.map {
+            Finding(
+                verdict: .warn, column: name, splits: [$0.split], kind: "language",
+                size: .init(abs($0.after - $0.before), unit: "change in share"), statement: $0.statement,
+                advice: "Stratify the splits by language, or evaluate each language separately.")
         }
-        if let detectorError {
-            overview.append("no language detection: CLD2 (libcld2-0) is not installed: \(detectorError)")
-        }
+        let caveat = detectorError.map { Message("no language detection: CLD2 (libcld2-0) is not installed: \($0)") }
         return .measured(
             Measurement(
-                verdict: notes.isEmpty ? .pass : .warn, summary: (notes + overview).joined(separator: "; "),
-                statement: notes.joined(separator: "; "), advice: advice.joined(separator: " "),
+                findings: findings, overview: overview.joined(separator: "; "), caveats: [caveat].compactMap(\.self),
                 values: [
                     "column": .text(name), "language_detector": ReportValue(mixes?.first?.detector),
                     "splits": .list(splits), "language_shifts": .list(shifts.map(\.reported)),
                 ], figures: figures,
-                rows: try data.flaggedRows { flaggedRows(name, profiles.map(\.emptyRows), $0) },
-                findings: findings))
+                rows: try data.flaggedRows { flaggedRows(name, profiles.map(\.emptyRows), $0) }))
     }
 
     private func flaggedRows(_ name: String, _ emptyRows: [[Int]], _ data: MeasuredData) -> [FlaggedRow] {

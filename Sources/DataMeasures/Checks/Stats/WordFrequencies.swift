@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Glibc
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -59,21 +60,18 @@ struct WordFrequencies: Check {
             return .skipped("no split has \(Wording.count(Self.minWords)) distinct words")
         }
         let isUnnatural = worst.law.alpha < data[Self.minExponent] || worst.law.alpha > data[Self.maxExponent]
+        let law: Message =
+            "word frequencies in \(worst.split) follow a power law with exponent \(decimal: worst.law.alpha, 2)"
+        let finding = data.finding(
+            Verdict(warns: isUnnatural), .init(abs(worst.law.alpha - 2), unit: "distance of the exponent from 2"),
+            column: name, statement: isUnnatural ? Message("\(law), so '\(name)' is unlike natural text") : law
+        ).with(statistic: "xmin \(Wording.count(worst.law.xmin))")
+        let sample: Message = "measured on a sample of \(count: worst.texts) of \(count: worst.totalTexts) texts"
         return .measured(
             Measurement(
-                verdict: isUnnatural ? .warn : .pass,
-                isMinor: !data.hasOwnThresholds(for: self),
-                summary:
-                    "word frequencies in \(worst.split) follow a power law with exponent "
-                    + "\(Wording.decimal(worst.law.alpha, 2)) (xmin \(Wording.count(worst.law.xmin)))"
-                    + (isUnnatural ? ", unlike natural text" : "")
-                    + Wording.sampleSuffix(worst.texts, of: worst.totalTexts, "text"),
-                values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart),
-                findings: [
-                    data.finding(
-                        Verdict(warns: isUnnatural),
-                        .init(abs(worst.law.alpha - 2), unit: "distance of the exponent from 2"), column: name)
-                ]))
+                findings: [finding], overview: [finding].summary,
+                caveats: worst.texts < worst.totalTexts ? [sample] : [],
+                values: ["column": .text(name), "splits": table.values(fits)], figures: fits.map(chart)))
     }
 
     private func fit(_ sample: TextSample, split: String, threads: Int) -> Fit? {

@@ -30,7 +30,15 @@ struct TranscriptFit: InMemoryCheck {
     private static let spareSeconds = 5.0
 
     private typealias Shift = (rows: [TranscribedRow], offset: Int, p: Double)
-    private typealias Suspect = (row: TranscribedRow, kind: String, score: Double?)
+    private typealias Suspect = (row: TranscribedRow, fault: Fault, score: Double?)
+
+    /// What is wrong with a row. The most telling fault comes first.
+    private enum Fault: String, CaseIterable {
+        case shifted
+        case heardOtherwise = "heard_otherwise"
+        case tooFast = "too_fast"
+        case tooSlow = "too_slow"
+    }
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let heard = data.settings.heard ?? (data.outline.hasRecordings ? HeardTexts(foundIn: data.input) : nil)
@@ -45,44 +53,40 @@ struct TranscriptFit: InMemoryCheck {
         let (shifts, unsearched) = shifts(in: files, maxP: data[Self.maxShiftP])
         let paces = rows.compactMap { impossiblePace($0, data) }
         let errors = RecogniserErrors(rows, margin: data[Self.errorMargin])
-        let differing: [Suspect] = errors?.outliers.map { ($0.row, "heard_otherwise", $0.rate) } ?? []
-        let shifted: [Suspect] = shifts.flatMap { shift in shift.rows.map { ($0, "shifted", Double(shift.offset)) } }
+        let differing: [Suspect] = errors?.outliers.map { ($0.row, .heardOtherwise, $0.rate) } ?? []
+        let shifted: [Suspect] = shifts.flatMap { shift in shift.rows.map { ($0, .shifted, Double(shift.offset)) } }
         var seen: Set<[Int]> = []
         let suspects = (differing + shifted + paces).filter { seen.insert([$0.row.split, $0.row.row]).inserted }
 
-        var sentences = shifts.prefix(3).map { describe($0, data) }
-        if shifts.count > 3 { sentences.append("\(shifts.count) stretches are shifted in all") }
+        var findings = Fault.allCases.compactMap { fault in
+            finding(fault, suspects.filter { $0.fault == fault }, of: rows.count, errors: errors, data)
+        }
+        // The first finding has the shifted rows, even if the ASR model has heard all of them otherwise.
+        if !shifts.isEmpty {
+            findings[0].detail = describe(shifts, data)
+            findings[0].advice =
+                "Listen at both ends of each stretch for a lost or added line, and move the transcripts back."
+        }
         let unrelated = shifts.isEmpty && errors == nil ? files.filter(LengthCorrelation.isMissing).joined().count : 0
         if unrelated > 0 {
-            sentences.append(
-                "in \(Wording.count(unrelated, "row")), longer texts do not have longer recordings, as after a bad join"
-            )
+            let statement: Message =
+                "in \(count: unrelated) rows, longer texts in '\(text)' do not have longer recordings, as after a bad join"
+            findings.append(data.finding(.warn, rows: unrelated, kind: "unrelated", statement: statement))
         }
-        if !paces.isEmpty { sentences.append("the pace is impossible in \(Wording.count(paces.count, "row"))") }
-        if let errors, let heard { sentences.append(describe(errors, of: heard.origin, rows: rows.count)) }
-        if sentences.isEmpty {
-            sentences = [
-                "no shift or impossible pace in \(Wording.count(rows.count, "row"))",
-                "comparing the words takes \(option: .heard)",
-            ]
+        if let errors, !errors.canJudge {
+            let statement: Message =
+                "what the ASR model heard usually differs from '\(text)' in \(percent: errors.usualRate) of the characters: "
+                + "most transcripts are wrong, or the model is too weak to judge them"
+            findings.append(data.finding(.warn, .whole, kind: "recogniser", statement: statement))
         }
-        if unsearched > 0 { sentences.append("lengths cannot show a shift in \(Wording.count(unsearched, "row"))") }
+        let unheard = rows.count - (errors?.ranked.count ?? rows.count)
         let shiftTable = shiftTable(data)
         let errorTable = errorTable(data)
         let worst = errors?.ranked.prefix(data.settings.exampleLimit).filter { $0.rate > 0 } ?? []
-        let findings =
-            Dictionary(grouping: suspects, by: \.kind).sorted { $0.key < $1.key }.map {
-                data.finding(.warn, .init(rows: $1.count, of: rows.count), kind: $0)
-            }
-            + (unrelated > 0 ? [data.finding(.warn, rows: unrelated, kind: "unrelated")] : [])
-            + (errors?.canJudge == false ? [data.finding(.warn, .whole, kind: "recogniser")] : [])
         return .measured(
             Measurement(
-                verdict: suspects.isEmpty && unrelated == 0 && errors?.canJudge != false ? .pass : .warn,
-                summary: sentences.joined(separator: "; "),
-                advice: shifts.isEmpty
-                    ? "Listen to the listed recordings, and correct their transcripts or drop the rows."
-                    : "Listen at both ends of each stretch for a lost or added line, and move the transcripts back.",
+                findings: findings, overview: overview(rows: rows.count, errors: errors, origin: heard?.origin),
+                caveats: caveats(unheard: unheard, unsearched: unsearched),
                 values: [
                     "compared": .integer(rows.count), "rows": .integer(suspects.count),
                     "shifts": shiftTable.values(shifts), "impossible_paces": .integer(paces.count),
@@ -94,15 +98,14 @@ struct TranscriptFit: InMemoryCheck {
                         ]
                     } ?? .null,
                 ],
-                examples: suspects.prefix(data.settings.exampleLimit).map { row, kind, _ in
-                    ReportValue(data.example(split: row.split, row: row.row), adding: ["what": .text(kind)])
-                },
+                examples: suspects.prefix(data.settings.exampleLimit).map { example($0, data) },
                 figures: (shifts.isEmpty ? [] : [shiftTable.figure("Shifted stretches", shifts)])
                     + (worst.isEmpty ? [] : [errorTable.figure("Furthest from what was heard", worst)]),
                 rows: {
-                    suspects.map { FlaggedRow(split: $0.split, row: $0.row, reason: FlaggedRow.Reason($1), score: $2) }
-                },
-                findings: findings))
+                    suspects.map {
+                        FlaggedRow(split: $0.split, row: $0.row, reason: FlaggedRow.Reason($1.rawValue), score: $2)
+                    }
+                }))
     }
 
     private func shifts(in files: [[TranscribedRow]], maxP: Double) -> (found: [Shift], unsearchedRows: Int) {
@@ -119,26 +122,69 @@ struct TranscriptFit: InMemoryCheck {
     private func impossiblePace(_ row: TranscribedRow, _ data: MeasuredData) -> Suspect? {
         guard let spoken = row.spoken, let seconds = row.seconds else { return nil }
         let pace = spoken.letters / seconds.all
-        if spoken.letters - Self.spareLetters > data[Self.maxPace] * seconds.all { return (row, "too_fast", pace) }
+        if spoken.letters - Self.spareLetters > data[Self.maxPace] * seconds.all { return (row, .tooFast, pace) }
         // A tag may stand for any length of sound.
         let isSlow = !spoken.hasTags && spoken.letters < data[Self.minPace] * (seconds.sounding - Self.spareSeconds)
-        return isSlow ? (row, "too_slow", pace) : nil
+        return isSlow ? (row, .tooSlow, pace) : nil
     }
 
-    private func describe(_ shift: Shift, _ data: MeasuredData) -> String {
-        let ends = [shift.rows.first, shift.rows.last].compactMap { $0.map { place(of: $0, data) } }
-        return "from \(ends.joined(separator: " to ")), each recording fits the transcript "
-            + "\(Wording.count(abs(shift.offset), "row")) \(shift.offset > 0 ? "below" : "above")"
+    private func finding(
+        _ fault: Fault, _ suspects: [Suspect], of total: Int, errors: RecogniserErrors?, _ data: MeasuredData
+    ) -> Finding? {
+        guard !suspects.isEmpty else { return nil }
+        return data.finding(
+            .warn, .init(rows: suspects.count, of: total), kind: fault.rawValue,
+            statement: statement(fault, count: suspects.count, usualErrorRate: errors?.usualRate ?? 0),
+            advice: Message("Listen to the listed recordings, and correct their transcripts or drop the rows."))
     }
 
-    private func describe(_ errors: RecogniserErrors, of origin: String, rows: Int) -> String {
-        let usual = "usually differs in \(Wording.percent(errors.usualRate)) of the characters"
-        let unheard = rows - errors.ranked.count
-        let finding =
-            errors.canJudge
-            ? "\(origin) \(usual), and far more in \(Wording.count(errors.outliers.count, "row"))"
-            : "\(origin) \(usual): most transcripts are wrong, or the ASR model is too weak to judge them"
-        return finding + (unheard > 0 ? "; it has nothing for \(Wording.count(unheard, "row"))" : "")
+    private func statement(_ fault: Fault, count: Int, usualErrorRate: Double) -> Message {
+        switch fault {
+        case .shifted:
+            "\(count: count) recording\(plural: count) \(count == 1 ? "has" : "have") the transcript of another row"
+        case .heardOtherwise:
+            "what the ASR model heard usually differs in \(percent: usualErrorRate) of the characters, and far more in "
+                + "\(count: count) row\(plural: count)"
+        case .tooFast: "the pace is impossibly fast in \(count: count) row\(plural: count)"
+        case .tooSlow: "the pace is impossibly slow in \(count: count) row\(plural: count)"
+        }
+    }
+
+    private func describe(_ shifts: [Shift], _ data: MeasuredData) -> Message {
+        let total: Message = "\(count: shifts.count) stretches are shifted in all"
+        return (shifts.prefix(3).map { describe($0, data) } + (shifts.count > 3 ? [total] : [])).joined(by: "; ")
+    }
+
+    private func describe(_ shift: Shift, _ data: MeasuredData) -> Message {
+        let ends = [shift.rows[0], shift.rows[shift.rows.count - 1]].map { end in
+            let split = data.splits[end.split]
+            return Message("\(split.file(end.row) ?? split.name) row \(split.fileRow(end.row) + 1)")
+        }
+        let distance = abs(shift.offset)
+        return shift.offset > 0
+            ? "from \(ends[0]) to \(ends[1]), each recording fits the transcript \(count: distance) row\(plural: distance) below"
+            : "from \(ends[0]) to \(ends[1]), each recording fits the transcript \(count: distance) row\(plural: distance) above"
+    }
+
+    private func overview(rows: Int, errors: RecogniserErrors?, origin: String?) -> String {
+        guard let errors, let origin else {
+            return
+                "no shift or impossible pace in \(Wording.count(rows, "row")); comparing the words takes \(option: .heard)"
+        }
+        return
+            "\(origin) usually differs in \(Wording.percent(errors.usualRate)) of the characters, and far more in no row"
+    }
+
+    private func caveats(unheard: Int, unsearched: Int) -> [Message] {
+        let notHeard: Message = "the ASR model has nothing for \(count: unheard) row\(plural: unheard)"
+        let notSearched: Message = "lengths cannot show a shift in \(count: unsearched) row\(plural: unsearched)"
+        return (unheard > 0 ? [notHeard] : []) + (unsearched > 0 ? [notSearched] : [])
+    }
+
+    private func example(_ suspect: Suspect, _ data: MeasuredData) -> ReportValue {
+        ReportValue(
+            data.example(split: suspect.row.split, row: suspect.row.row),
+            adding: ["what": .text(suspect.fault.rawValue)])
     }
 
     private func place(of row: TranscribedRow, _ data: MeasuredData) -> String {
