@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 internal import TextSimilarity
@@ -50,6 +51,11 @@ final class ModelSample {
         guard label == nil else { return .object(example(row)) }
         let text = data.splits[place(row).split].table[target]?.text(place(row).row)
         return ReportValue(example(row), adding: ["target": ReportValue(text.map(Excerpt.of))])
+    }
+
+    /// Returns the caveat that only some rows were measured, or no caveat if all were.
+    static func caveats(rows: Int, of total: Int) -> [Message] {
+        rows < total ? [Message("measured on a sample of \(count: rows) of \(count: total) rows")] : []
     }
 
     func flagged(_ rows: [Int], _ reason: FlaggedRow.Reason, areSurplus: Bool = true) -> [FlaggedRow] {

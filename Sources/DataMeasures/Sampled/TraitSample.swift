@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -11,7 +12,7 @@ struct TraitSample {
         /// The file's column.
         let name: String
         /// What a sentence calls it.
-        let title: String
+        let title: Message
         /// Who says it, if the column holds chats.
         var speaker: ChatTurn.Speaker?
         /// Whether a model reads it or learns it. The others can only explain a finding.
@@ -69,19 +70,19 @@ struct TraitSample {
             let isLabel = source.column == data.labelColumn
             let isText = base?.column(like: source)?.isText
             if let speaker = source.speaker {
-                return TraitColumn(source.title, texts: exchanges.map { $0[speaker] }, isText: isText)
+                return TraitColumn(source.title.text, texts: exchanges.map { $0[speaker] }, isText: isText)
             }
             let column = table[source.column]!
             if isText != true, let numbers = column.asNumbers(rows) {
                 return TraitColumn(
-                    source.title, numbers: numbers, maxCategories: isLabel ? BlockSearch.maxClasses : nil)
+                    source.title.text, numbers: numbers, maxCategories: isLabel ? BlockSearch.maxClasses : nil)
             }
             let texts = column.rows(rows).asText().withCells { cells in rows.indices.map { Array(cells[$0]) } }
-            return TraitColumn(source.title, texts: texts, isText: isText)
+            return TraitColumn(source.title.text, texts: texts, isText: isText)
         }
     }
 
-    func column(like source: Source) -> TraitColumn? { columns.first { $0.name == source.title } }
+    func column(like source: Source) -> TraitColumn? { columns.first { $0.name == source.title.text } }
 
     /// The rows of the whole split with a text that meets a condition, and the first of those texts.
     func rows(of source: Source, quoting limit: Int, where isIncluded: ([UInt8]) -> Bool) -> (
@@ -108,12 +109,16 @@ struct TraitSample {
         return example(text, of: source, row: rows[cell], data)
     }
 
-    func example(_ text: [UInt8], of source: Source, row: Int, _ data: MeasuredData) -> ReportValue {
+    /// - Parameter marks: The quote is cut around the first of these that the text has.
+    func example(_ text: [UInt8], around marks: [[UInt8]] = [], of source: Source, row: Int, _ data: MeasuredData)
+        -> ReportValue
+    {
         let members = data.example(split: split, row: row)
         guard source.column != data.labelColumn else { return .object(members) }
-        return ReportValue(
-            members,
-            adding: ["column": .text(source.name), "value": .text(Excerpt.of(String(decoding: text, as: UTF8.self)))])
+        let whole = String(decoding: text, as: UTF8.self)
+        let mark = marks.first { text.contains($0) }.map { String(decoding: $0, as: UTF8.self) }
+        let quote = mark.map { Excerpt.of(whole, around: $0) } ?? Excerpt.of(whole)
+        return ReportValue(members, adding: ["column": .text(source.name), "value": .text(quote)])
     }
 
     /// One row from each of equal stretches. Its place varies, so that a fault in every tenth row is not missed.
@@ -135,7 +140,7 @@ struct TraitSample {
                 part.source != chat
                 ? nil : part.reading == .prompts ? .user : part.reading == .replies ? .assistant : nil
             return Source(
-                column: speaker == nil ? part.column : part.source, name: part.source, title: part.title,
+                column: speaker == nil ? part.column : part.source, name: part.source, title: "\(part.title)",
                 speaker: speaker,
                 isUsed: part.role != .system, role: part.role,
                 isList: speaker == nil && part.role != .tokens && data.schema.shape != .translation
@@ -202,18 +207,25 @@ extension Range<Int> {
 
 extension Trait {
     /// What several cells do, such as `contain a capital`.
-    var phrase: String {
+    var phrase: Message {
         switch self {
         case .empty: "are empty"
         case .wholeNumber: "are whole numbers"
-        case .number(let value): "are " + Excerpt.of(Wording.number(value))
-        case .equals(let text): "are " + Excerpt.quoted(text)
-        case .begins(let text): "begin with " + Excerpt.quoted(text)
-        case .ends(let text): "end with " + Excerpt.quoted(text)
-        case .contains(let one): "contain " + one.phrase
+        case .number(let value): "are \(subject: Wording.number(value))"
+        case .equals(let text): "are \(quoting: text)"
+        case .begins(let text): "begin with \(quoting: text)"
+        case .ends(let text): "end with \(quoting: text)"
+        case .contains(let one): "contain \(one.phrase)"
         case .pair(let one, let next): "contain \(one.phrase) followed by \(next.phrase)"
-        case .first(let one): "begin with " + one.phrase
-        case .last(let one): "end with " + one.phrase
+        case .first(let one): "begin with \(one.phrase)"
+        case .last(let one): "end with \(one.phrase)"
         }
+    }
+}
+
+extension Message.StringInterpolation {
+    /// A text from the data as a subject in double quotation marks, because sentences often contain apostrophes.
+    mutating func appendInterpolation(quoting text: [UInt8]) {
+        appendInterpolation(Message("\"\(subject: String(decoding: text, as: UTF8.self))\""))
     }
 }

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// A way in which a cell differs from the rest of its column.
@@ -10,21 +11,24 @@ enum Anomaly: String, CaseIterable, Codable, Sendable {
     case damaged
     case length
 
-    var phrase: String {
-        switch self {
-        case .mixedTypes: "of a different type from the rest"
-        case .punctuation: "with only punctuation"
-        case .damaged: "with garbled or invisible characters"
-        case .length: "of an unusual length"
-        }
+    /// - Parameter instances: Some of the cells, or of their garbled characters.
+    func statement(column: String, cells: Int, instances: [String]) -> Message {
+        let fault: Message =
+            switch self {
+            case .mixedTypes: "'\(column)' has \(count: cells) cell\(plural: cells) of a different type from the rest"
+            case .punctuation: "'\(column)' has \(count: cells) cell\(plural: cells) with only punctuation"
+            case .damaged: "'\(column)' has \(count: cells) cell\(plural: cells) with garbled or invisible characters"
+            case .length: "'\(column)' has \(count: cells) cell\(plural: cells) of an unusual length"
+            }
+        return "\(fault), such as \(subjects: instances)"
     }
 
-    /// The start of a sentence that ends with a column.
-    var advice: String {
+    func advice(column: String) -> Message {
         switch self {
-        case .mixedTypes, .punctuation: "Correct the odd cells, or mark them as missing, in"
-        case .damaged: "Read the source again in its true encoding, or remove the invisible characters, for"
-        case .length: "Read the shortest and longest cells of"
+        case .mixedTypes, .punctuation: "Correct the odd cells, or mark them as missing, in '\(column)'."
+        case .damaged:
+            "Read the source again in its true encoding, or remove the invisible characters, for '\(column)'."
+        case .length: "Read the shortest and longest cells of '\(column)'."
         }
     }
 }
@@ -63,7 +67,29 @@ struct AnomalousCells: Mergeable, Sendable {
         let address: RowAddress
         let kind: Anomaly
         let location: [ReportValue.Member]
-        let excerpt: String?
+        /// The start of the cell.
+        let excerpt: String
+        /// The part of the cell that shows the anomaly.
+        let quote: String
+        /// The garbled characters, or else the start of the cell.
+        let subject: String
+
+        init(_ text: String, kind: Anomaly, address: RowAddress, location: [ReportValue.Member]) {
+            let garbled = kind == .damaged ? GarbledText(text) : nil
+            (self.address, self.kind, self.location) = (address, kind, location)
+            excerpt = Excerpt.of(text)
+            quote = garbled?.quote ?? excerpt
+            subject = garbled?.characters ?? excerpt
+        }
+
+        func reported(column: String) -> ReportValue {
+            ReportValue(
+                location,
+                adding: [
+                    "column": .text(column), "what": .text(kind.rawValue), "text": .text(excerpt),
+                    "value": .text(quote),
+                ])
+        }
 
         private var rank: Int { Anomaly.allCases.firstIndex(of: kind)! }
 
@@ -95,9 +121,9 @@ struct AnomalousCells: Mergeable, Sendable {
                     wanted[kind] = remaining > 1 ? remaining - 1 : nil
                     first[kind, default: Smallest(limit: Self.maxExamplesPerKind)].insert(
                         Example(
-                            address: RowAddress(table: table, ordinal: split.ordinal(row)), kind: kind,
-                            location: split.qualifiedLocation(of: row),
-                            excerpt: split.original(values.name)?.text(row).map(Excerpt.of)))
+                            values.codes!.value(code), kind: kind,
+                            address: RowAddress(table: table, ordinal: split.ordinal(row)),
+                            location: split.qualifiedLocation(of: row)))
                 }
             }
         }

@@ -28,7 +28,10 @@ enum CellText {
 
     /// Whether the cell contains control characters, the replacement character, zero-width characters or mojibake
     /// (UTF-8 decoded as Latin-1, such as `Ã©` for `é`).
-    static func isGarbled(_ cell: UnsafeRawBufferPointer) -> Bool {
+    static func isGarbled(_ cell: UnsafeRawBufferPointer) -> Bool { firstGarbledRange(in: cell) != nil }
+
+    /// Returns the bytes of the first garbled or invisible character. Mojibake has two or three characters.
+    static func firstGarbledRange(in cell: UnsafeRawBufferPointer) -> Range<Int>? {
         var position: Int = 0
         var previous: UInt32 = 0
         while position < cell.count {
@@ -37,17 +40,21 @@ enum CellText {
                 previous = 0
                 continue
             }
+            let start = position
             let scalar = cell.nextScalar(at: &position).value
+            // The first character of mojibake has two bytes.
             switch scalar {
             case 0x09, 0x0A, 0x0D: break
-            case ..<0x20, 0x7F..<0xA0, 0xFFFD, 0xFEFF, 0x200B, 0x2060, 0xAD: return true
-            case 0xA0..<0xC0 where previous == 0xC3 || previous == 0xC2: return true
-            case 0x20AC where previous == 0xE2: return true
+            case 0x80..<0xC0 where previous == 0xC3 || previous == 0xC2: return start - 2..<position
+            case 0x20AC where previous == 0xE2:
+                if position < cell.count, cell[position] >= 0x80 { _ = cell.nextScalar(at: &position) }
+                return start - 2..<position
+            case ..<0x20, 0x7F..<0xA0, 0xFFFD, 0xFEFF, 0x200B, 0x2060, 0xAD: return start..<position
             default: break
             }
             previous = scalar
         }
-        return false
+        return nil
     }
 
     /// Counts the Unicode scalars in a cell, which must be valid UTF-8.

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// The inconsistent values in one column, across all splits.
@@ -53,7 +54,7 @@ struct ColumnAnomalies: Sendable {
     var isHarmless: Bool {
         let strays = cells.examples.filter { $0.kind == .mixedTypes }
         let areOpenClasses =
-            !strays.isEmpty && strays.allSatisfy { $0.excerpt?.wholeMatch(of: #/\d+\+|[<>]=?\d+/#) != nil }
+            !strays.isEmpty && strays.allSatisfy { $0.excerpt.wholeMatch(of: #/\d+\+|[<>]=?\d+/#) != nil }
         return (cells.rows[.mixedTypes] == nil || areOpenClasses) && cells.rows[.damaged] == nil
             && !variants.divideCategories && (!isFreeText || cells.rows[.punctuation] == nil)
     }
@@ -83,39 +84,48 @@ struct ColumnAnomalies: Sendable {
         }
     }
 
-    /// Each problem found, with the number of its cells or values. A constant column has none to count.
-    var faults: [(kind: String, rows: Int?)] {
-        let counts =
-            Anomaly.allCases.map { ($0.rawValue, cells.rows[$0] ?? 0) }
-            + [("null_spelling", nullSpellings.reduce(0) { $0 + $1.rows }), ("variant", variants.count)]
-        return counts.filter { $0.1 > 0 }.map { ($0, $1) } + (isConstant ? [("constant", nil)] : [])
-    }
-
-    /// One phrase per problem found.
-    var phrases: [String] {
-        var phrases = Anomaly.allCases.compactMap { kind in
-            cells.rows[kind].map { "\(Wording.count($0, "cell")) \(kind.phrase)" }
+    /// Returns one finding for each kind of inconsistency, with garbled characters first.
+    func findings(_ verdict: Verdict, _ data: some MeasurementContext) -> [Finding] {
+        var findings = [Anomaly.damaged, .mixedTypes, .punctuation, .length].compactMap { kind -> Finding? in
+            guard let rows = cells.rows[kind] else { return nil }
+            let examples = cells.examples.filter { $0.kind == kind }
+            let instances = examples.prefix(kind == .length ? 1 : examples.count).map(\.subject).distinct
+            return data.finding(
+                verdict, rows: rows, column: name, kind: kind.rawValue,
+                statement: kind.statement(column: name, cells: rows, instances: instances),
+                advice: kind.advice(column: name)
+            ).with(examples: examples.prefix(min(2, data.settings.exampleLimit)).map { $0.reported(column: name) })
+        }
+        let oneSpelling: Message = "Use one spelling for each value in '\(name)'."
+        if let first = variants.listed.first {
+            // The size counts values, although its released unit is rows.
+            findings.append(
+                data.finding(
+                    verdict, rows: variants.count, column: name, kind: "variant",
+                    statement:
+                        "'\(name)' has \(count: variants.count) value\(plural: variants.count) spelled several ways, "
+                        + "such as \(subjects: first.spellings.prefix(3).map(\.value))",
+                    advice: oneSpelling))
         }
         if !nullSpellings.isEmpty {
-            phrases.append("missing values spelled " + nullSpellings.map { "'\($0.spelling)'" }.joined(separator: ", "))
+            let rows = nullSpellings.reduce(0) { $0 + $1.rows }
+            findings.append(
+                data.finding(
+                    verdict, rows: rows, column: name, kind: "null_spelling",
+                    statement:
+                        "'\(name)' has \(count: rows) missing values spelled \(subjects: nullSpellings.map(\.spelling), limit: 5)",
+                    advice: oneSpelling))
         }
-        if let first = variants.listed.first {
-            phrases.append(
-                "\(Wording.count(variants.count, "value")) spelled several ways, such as "
-                    + first.spellings.prefix(3).map { "'\(Excerpt.of($0.value))'" }.joined(separator: ", "))
+        if isConstant {
+            findings.append(
+                data.finding(
+                    verdict, rows: data.outline.splits.reduce(0) { $0 + $1.rowCount }, column: name, kind: "constant",
+                    statement: "'\(name)' has a constant value", advice: "Drop the constant column '\(name)'."))
         }
-        if isConstant { phrases.append("constant value") }
-        return phrases
+        return findings
     }
 
-    /// What to do about each problem, as the start of a sentence that ends with the column.
-    var advice: [String] {
-        Anomaly.allCases.filter { cells.rows[$0] != nil }.map(\.advice)
-            + (nullSpellings.isEmpty && variants.count == 0 ? [] : ["Use one spelling for each value in"])
-            + (isConstant ? ["Drop the constant column"] : [])
-    }
-
-    static var table: FindingTable<Self> {
+    static func table(_ data: some MeasurementContext) -> FindingTable<Self> {
         let counts = FindingTable<[Anomaly: Int]>(
             columns: Anomaly.allCases.map { kind in .count(kind.rawValue) { $0[kind] ?? 0 } })
         let spellings: FindingTable<(spelling: String, rows: Int)> = [
@@ -130,7 +140,7 @@ struct ColumnAnomalies: Sendable {
             .json("null_spellings") { spellings.values($0.nullSpellings) },
             .json("single_value") { .bool($0.isConstant) },
             .json("variants") { .list($0.variants.listed.map { variants.values($0.spellings) }) },
-            .text(heading: "Problems") { $0.phrases.joined(separator: "; ") },
+            .text(heading: "Problems") { $0.findings(.pass, data).map(\.statement.text).joined(separator: "; ") },
         ]
     }
 }

@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -25,6 +26,18 @@ struct DamagedTexts: Check {
     private static let minAnswerBytes = 20
     private static let minAnswerRows = 5
     private static let maxComparedInputs = 100
+    /// The number of characters at the end of a cut text by which a quote finds that end.
+    private static let quotedEndLength = 40
+
+    /// A fault in some of a column's texts.
+    private struct Damage {
+        let kind: String
+        let isFaulty: (ArraySlice<UInt8>) -> Bool
+        let statement: (_ share: Double) -> Message
+        let advice: Message
+        let values: [ReportValue.Member]
+        var quote: (String) -> String = Excerpt.of
+    }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard !columns(data).isEmpty else { return .skipped(data.reasonForNoTexts) }
@@ -41,33 +54,44 @@ struct DamagedTexts: Check {
     }
 
     private func measure(_ sample: ModelSample) -> CheckOutcome {
-        let symptoms = columns(sample.data).flatMap { column, name, isAnswer in
+        var findings: [Finding] = []
+        var rowLists: [() -> [FlaggedRow]] = []
+        for (column, name, isAnswer) in columns(sample.data) {
             let texts = sample.texts(column)
-            return [cut(texts, column, name, sample), isAnswer ? repeated(texts, column, name, sample) : nil].compactMap
-            { $0 }
+            for case let damage? in [cut(texts, name, sample), isAnswer ? repeated(texts, name, sample) : nil] {
+                findings.append(finding(damage, texts, name, sample))
+                // On one machine, the sample's data has all rows.
+                rowLists.append { [splits = sample.data.splits] in Self.flaggedRows(damage, column, name, in: splits) }
+            }
         }
         var measurement = Measurement(
-            symptoms, otherwise: "no length and no answer is suspiciously common",
-            exampleLimit: sample.data.settings.exampleLimit)
-        measurement.summary += Wording.sampleSuffix(
-            sample.ranges.last!.upperBound, of: sample.available.reduce(0, +), "row")
+            listing: findings, overview: "no length and no answer is suspiciously common",
+            exampleLimit: sample.data.settings.exampleLimit, addsUp: true,
+            rows: findings.isEmpty ? nil : { rowLists.flatMap { $0() } })
+        measurement.caveats = ModelSample.caveats(
+            rows: sample.ranges.last!.upperBound, of: sample.available.reduce(0, +))
         return .measured(measurement)
     }
 
-    private func cut(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
+    private func cut(_ texts: [[UInt8]], _ name: String, _ sample: ModelSample) -> Damage? {
         guard let cut = CutLength(Set(texts.map(ByteKey.init)).map(\.bytes), minShare: sample.data[Self.warnCutShare])
         else { return nil }
-        return symptom(
-            "cut", texts, column, name, sample, where: { cut.unit.length(of: $0) == cut.length },
-            summary: {
-                "\($0) of the texts in '\(name)' end after exactly \(Wording.count(cut.length)) \(cut.unit.rawValue)"
+        return Damage(
+            kind: "cut", isFaulty: { cut.unit.length(of: $0) == cut.length },
+            statement: { share in
+                cut.unit == .bytes
+                    ? Message(
+                        "\(percent: share) of the texts in '\(name)' end after exactly \(count: cut.length) bytes")
+                    : Message(
+                        "\(percent: share) of the texts in '\(name)' end after exactly \(count: cut.length) characters")
             },
             advice: "Look for a limit on length in the export, the database or the model that wrote '\(name)', and get "
                 + "the whole texts.",
-            values: ["length": .integer(cut.length), "unit": .text(cut.unit.rawValue)])
+            values: .init(["length": .integer(cut.length), "unit": .text(cut.unit.rawValue)]),
+            quote: { Excerpt.of($0, around: String($0.suffix(Self.quotedEndLength))) })
     }
 
-    private func repeated(_ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample) -> Symptom? {
+    private func repeated(_ texts: [[UInt8]], _ name: String, _ sample: ModelSample) -> Damage? {
         let rowsByAnswer = Dictionary(grouping: texts.indices.filter { !texts[$0].isEmpty }) { ByteKey(texts[$0]) }
         let minRows = max(Self.minAnswerRows, Int(sample.data[Self.warnRepeatShare] * Double(texts.count)))
         let common = rowsByAnswer.filter { $0.key.bytes.count >= Self.minAnswerBytes && $0.value.count >= minRows }
@@ -84,39 +108,36 @@ struct DamagedTexts: Check {
                 && words.cohesion(of: Array(distinct.prefix(Self.maxComparedInputs))) < 2 * usual
         }
         guard let answer = found?.key.bytes else { return nil }
-        let excerpt = Excerpt.of(String(decoding: answer, as: UTF8.self))
-        return symptom(
-            "repeated", texts, column, name, sample, where: { $0.elementsEqual(answer) },
-            summary: { "\($0) of the rows have the same '\(name)' for unrelated inputs: \"\(excerpt)\"" },
+        return Damage(
+            kind: "repeated", isFaulty: { $0.elementsEqual(answer) },
+            statement: {
+                "\(percent: $0) of the rows have the same '\(name)' for unrelated inputs: \(quoting: answer)"
+            },
             advice: "If it is an error message or a placeholder, generate these answers again or drop the rows.",
-            values: ["text": .text(excerpt)])
+            values: .init(["text": .text(Excerpt.of(String(decoding: answer, as: UTF8.self)))]))
     }
 
-    private func symptom(
-        _ kind: String, _ texts: [[UInt8]], _ column: String, _ name: String, _ sample: ModelSample,
-        where isFaulty: @escaping (ArraySlice<UInt8>) -> Bool, summary: (_ share: String) -> String, advice: String,
-        values: KeyValuePairs<String, ReportValue>
-    ) -> Symptom {
-        let found = texts.indices.filter { isFaulty(texts[$0][...]) }
-        let reason = FlaggedRow.Reason(kind, column: name)
-        return Symptom(
-            kind: kind, summary: summary(Wording.percent(found.count, of: texts.count)), advice: advice,
-            columns: [name],
-            values: .init(values) + .init(["rows": .integer(found.count), "of_rows": .integer(texts.count)]),
-            examples: found.prefix(sample.data.settings.exampleLimit).map {
-                ReportValue(
-                    sample.example($0),
-                    adding: [
-                        "column": .text(name), "value": .text(Excerpt.of(String(decoding: texts[$0], as: UTF8.self))),
-                    ])
-            },
-            // On one machine, the sample's data has all rows.
-            rows: { [splits = sample.data.splits] in
-                splits.indices.flatMap { split -> [FlaggedRow] in
-                    guard let cells = splits[split].table[column]?.asText() else { return [] }
-                    return (0..<cells.count).filter { isFaulty(cells.cell($0)) }
-                        .map { FlaggedRow(split: split, row: $0, reason: reason) }
-                }
-            })
+    private func finding(_ damage: Damage, _ texts: [[UInt8]], _ name: String, _ sample: ModelSample) -> Finding {
+        let found = texts.indices.filter { damage.isFaulty(texts[$0][...]) }
+        var finding = sample.data.finding(
+            .warn, .init(rows: found.count, of: texts.count), column: name, kind: damage.kind,
+            statement: damage.statement(Double(found.count) / Double(texts.count)), advice: damage.advice)
+        finding.values = damage.values + .init(["rows": .integer(found.count), "of_rows": .integer(texts.count)])
+        finding.examples = found.prefix(sample.data.settings.exampleLimit).map {
+            let quote = damage.quote(String(decoding: texts[$0], as: UTF8.self))
+            return ReportValue(sample.example($0), adding: ["column": .text(name), "value": .text(quote)])
+        }
+        return finding
+    }
+
+    private static func flaggedRows(_ damage: Damage, _ column: String, _ name: String, in splits: [Dataset.Split])
+        -> [FlaggedRow]
+    {
+        let reason = FlaggedRow.Reason(damage.kind, column: name)
+        return splits.indices.flatMap { split -> [FlaggedRow] in
+            guard let cells = splits[split].table[column]?.asText() else { return [] }
+            return (0..<cells.count).filter { damage.isFaulty(cells.cell($0)) }
+                .map { FlaggedRow(split: split, row: $0, reason: reason) }
+        }
     }
 }

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 internal import TextSimilarity
 
@@ -28,7 +29,7 @@ enum ExampleFault: String, CaseIterable, Codable, Sendable {
     var onlyWarns: Bool { self == .standsStill || self == .callWithoutResult }
 
     /// What follows a number of rows.
-    var phrase: String {
+    var phrase: Message {
         switch self {
         case .noTarget: "without a reply or other target"
         case .noChat: "that cannot be read as a chat"

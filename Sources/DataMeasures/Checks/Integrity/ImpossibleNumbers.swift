@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -62,23 +63,27 @@ struct ImpossibleNumbers: Check {
             Fault.allCases.compactMap { fault in counts[fault].map { (limits: limits, fault: fault, count: $0) } }
         }.sorted { $0.count.rows > $1.count.rows }
         let described = try data.describe("\(id).examples", found.flatMap { $0.count.first.sorted.map(\.row) })
-        let symptoms = try found.map { limits, fault, count in
-            var symptom = symptom(fault, count, limits)
-            symptom.examples = count.first.sorted.map {
-                ReportValue(
-                    described[$0.row]!.example, adding: ["column": .text(limits.column), "value": .text($0.text)])
-            }
-            symptom.findings = [data.finding(.warn, rows: count.rows, column: limits.column, kind: fault.rawValue)]
-            let reason = FlaggedRow.Reason(fault.rawValue, column: limits.column)
-            symptom.rows = try data.flaggedRows { whole in
-                Self.faults(limits, in: whole).filter { $0.fault == fault }
+        let findings = found.map { limits, fault, count in
+            let cells = count.first.sorted
+            return data.finding(
+                .warn, rows: count.rows, column: limits.column, kind: fault.rawValue,
+                statement: statement(fault, rows: count.rows, first: cells[0].text, limits), advice: advice(for: fault)
+            ).with(
+                examples: cells.map {
+                    ReportValue(
+                        described[$0.row]!.example, adding: ["column": .text(limits.column), "value": .text($0.text)])
+                }, values: ["rows": .integer(count.rows)])
+        }
+        let rows = try data.flaggedRows { whole in
+            found.flatMap { limits, fault, _ in
+                let reason = FlaggedRow.Reason(fault.rawValue, column: limits.column)
+                return Self.faults(limits, in: whole).filter { $0.fault == fault }
                     .map { FlaggedRow(split: $0.split, row: $0.row, reason: reason) }
             }
-            return symptom
         }
         var measurement = Measurement(
-            symptoms, otherwise: "no impossible numbers in \(Wording.count(all.count, "column"))",
-            exampleLimit: data.settings.exampleLimit)
+            listing: findings, overview: "no impossible numbers in \(Wording.count(all.count, "column"))",
+            exampleLimit: data.settings.exampleLimit, rows: found.isEmpty ? nil : rows)
         measurement.columns = found.map(\.limits.column)
         measurement.possibleCauses = ["drift.columns"]
         return .measured(measurement)
@@ -97,25 +102,25 @@ struct ImpossibleNumbers: Check {
         }
     }
 
-    private func symptom(_ fault: Fault, _ count: Count, _ limits: Limits) -> Symptom {
-        let cells = Wording.count(count.rows, "cell")
-        let first = count.first.sorted[0].text
-        let usual =
-            limits.range.usual.map { ", while most are from \(Float($0.lowerBound)) to \(Float($0.upperBound))" } ?? ""
-        let (summary, advice) =
+    private func statement(_ fault: Fault, rows: Int, first: String, _ limits: Limits) -> Message {
+        let name = limits.column
+        let cells: Message =
             switch fault {
             case .infinite:
-                ("with an infinite number", "Look for a division by zero, and mark the infinite cells as missing.")
-            case .sentinel:
-                ("with \(first)\(usual)", "If such a number means \"unknown\", mark its cells as missing.")
-            case .far:
-                (
-                    "with a number such as \(first)\(usual)",
-                    "Look for a lost decimal point, another unit or a faulty sensor."
-                )
+                "'\(name)' has \(count: rows) cell\(plural: rows) with an infinite number: \(subject: first)"
+            case .sentinel: "'\(name)' has \(count: rows) cell\(plural: rows) with \(subject: first)"
+            case .far: "'\(name)' has \(count: rows) cell\(plural: rows) with a number such as \(subject: first)"
             }
-        return Symptom(
-            kind: fault.rawValue, summary: "'\(limits.column)' has \(cells) \(summary)", advice: advice,
-            columns: [limits.column], values: .init(["rows": .integer(count.rows)]))
+        guard fault != .infinite, let usual = limits.range.usual else { return cells }
+        let (low, high) = (Float(usual.lowerBound).description, Float(usual.upperBound).description)
+        return "\(cells), while most are from \(low, as: .figure) to \(high, as: .figure)"
+    }
+
+    private func advice(for fault: Fault) -> Message {
+        switch fault {
+        case .infinite: "Look for a division by zero, and mark the infinite cells as missing."
+        case .sentinel: "If such a number means \"unknown\", mark its cells as missing."
+        case .far: "Look for a lost decimal point, another unit or a faulty sensor."
+        }
     }
 }

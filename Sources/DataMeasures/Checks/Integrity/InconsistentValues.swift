@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `integrity.values`: finds values that are inconsistent with the rest of their column.
@@ -49,25 +50,20 @@ struct InconsistentValues: Check {
                     || odd > 0 && odd >= data[Self.warnTextShare, column.name] * Double(data.rowCount))
         }.sorted { !$0.isHarmless && $1.isHarmless }
         let ordered = notable + found.filter { column in !notable.contains { $0.name == column.name } }
-        let table = ColumnAnomalies.table
-        let findings = found.flatMap { column in
-            let verdict = Verdict(warns: notable.contains { $0.name == column.name })
-            return column.faults.map {
-                data.finding(verdict, rows: $0.rows ?? data.rowCount, column: column.name, kind: $0.kind)
-            }
+        let table = ColumnAnomalies.table(data)
+        let findings = ordered.flatMap { column in
+            column.findings(Verdict(warns: notable.contains { $0.name == column.name }), data)
         }
+        let examples = ordered.flatMap { column in column.cells.examples.map { $0.reported(column: column.name) } }
         return .measured(
             Measurement(
-                verdict: notable.isEmpty ? .pass : .warn,
-                isMinor: notable.allSatisfy(\.isHarmless) && 2 * notable.count(where: \.isConstant) < names.count,
-                summary: summary(notable.isEmpty ? found : notable, names.count),
-                statement: statement(notable.isEmpty ? found : notable),
-                advice: specificAdvice(notable),
+                findings: findings,
+                overview: found.isEmpty
+                    ? "no inconsistent values in \(Wording.count(names.count, "column"))" : findings.summary,
                 values: ["columns": table.values(found)],
-                examples: examples(ordered, limit: data.settings.exampleLimit),
+                examples: Array(examples.prefix(data.settings.exampleLimit)),
                 figures: found.isEmpty ? [] : [table.figure("Columns with inconsistent values", found)],
-                rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } },
-                findings: findings))
+                rows: try data.flaggedRows { whole in found.flatMap { $0.flaggedRows(in: whole) } }))
     }
 
     private func inspect(_ names: [String], _ data: PartitionedData) throws -> [ColumnAnomalies] {
@@ -87,45 +83,5 @@ struct InconsistentValues: Check {
             return Result { try ColumnAnomalies(name, values, isFreeText: texts.contains(name)) }
         }
         return try results.map { try $0.get() }
-    }
-
-    private func specificAdvice(_ found: [ColumnAnomalies]) -> String {
-        var columns: [(advice: String, names: [String])] = []
-        for column in found {
-            for advice in column.advice {
-                if let index = columns.firstIndex(where: { $0.advice == advice }) {
-                    columns[index].names.append(column.name)
-                } else {
-                    columns.append((advice, [column.name]))
-                }
-            }
-        }
-        return columns.prefix(3).map { "\($0.advice) \(Wording.list($0.names, limit: 3))." }.joined(separator: " ")
-    }
-
-    private func summary(_ found: [ColumnAnomalies], _ count: Int) -> String {
-        guard let worst = found.first else { return "no inconsistent values in \(Wording.count(count, "column"))" }
-        return "\(Wording.count(found.count, "column")) \(found.count == 1 ? "has" : "have") inconsistencies, such as "
-            + "'\(worst.name)': \(worst.phrases.joined(separator: ", "))"
-    }
-
-    private func statement(_ found: [ColumnAnomalies]) -> String {
-        let named = found.prefix(2).map { "in '\($0.name)': " + $0.phrases.joined(separator: ", ") }
-        return (named + (found.count > 2 ? [Wording.count(found.count - 2, "more column")] : [])).joined(
-            separator: "; ")
-    }
-
-    private func examples(_ found: [ColumnAnomalies], limit: Int) -> [ReportValue] {
-        found.flatMap { column in
-            column.cells.examples.map { example in
-                ReportValue(
-                    example.location,
-                    adding: [
-                        "column": .text(column.name),
-                        "what": .text(example.kind.rawValue),
-                        "text": ReportValue(example.excerpt),
-                    ])
-            }
-        }.prefix(limit).map { $0 }
     }
 }

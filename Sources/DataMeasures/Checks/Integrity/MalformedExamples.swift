@@ -74,7 +74,12 @@ struct MalformedExamples: Check {
             let isLarge =
                 !fault.onlyWarns && Double(count.rows) > data[Self.failShare] * Double(data.splits[split].rowCount)
             return data.finding(
-                Verdict(fails: isLarge, warns: true), rows: count.rows, in: [split], kind: fault.rawValue)
+                Verdict(fails: isLarge, warns: true), rows: count.rows, in: [split], kind: fault.rawValue,
+                statement:
+                    "\(count: count.rows) row\(plural: count.rows) of \(data.splits[split].name) \(fault.phrase)",
+                advice:
+                    "Correct or drop these rows; \(option: .rows) lists them all. A model learns nothing from them, "
+                    + "or the wrong thing, and a trainer may refuse them.")
         }
         let shown = found.flatMap { entry in
             entry.count.first.sorted.prefix(max(1, limit / found.count)).map { (row: $0, fault: entry.fault) }
@@ -85,16 +90,7 @@ struct MalformedExamples: Check {
         let wholeContested = try contradictions?.rows.whole
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max() ?? .pass,
-                summary: found.isEmpty
-                    ? "all examples are well formed"
-                    : found.map {
-                        "\(Wording.count($0.count.rows, "row")) of \(data.splits[$0.split].name) \($0.fault.phrase)"
-                    }
-                    .joined(separator: "; "),
-                advice:
-                    "Correct or drop these rows; \(option: .rows) lists them all. A model learns nothing from them, "
-                    + "or the wrong thing, and a trainer may refuse them.",
+                findings: findings, overview: "all examples are well formed",
                 values: ["faults": table.values(found)],
                 examples: shown.map {
                     ReportValue(described[$0.row]!.example, adding: ["kind": .text($0.fault.rawValue)])
@@ -103,8 +99,7 @@ struct MalformedExamples: Check {
                 possibleCauses: found.allSatisfy { $0.fault == .conflictingChoice } ? [LabelConflicts().id] : [],
                 isRepairable: findings.affect(lessThan: 0.2) && data.unlabeledSplits.isEmpty
                     && !found.contains { $0.fault == .standsStill },
-                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, contested: wholeContested ?? []) } },
-                findings: findings))
+                rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, contested: wholeContested ?? []) } }))
     }
 
     private func flaggedRows(_ found: [Entry], _ faulty: [FaultyRows], contested: [RowAddress]) -> [FlaggedRow] {
@@ -121,7 +116,7 @@ struct MalformedExamples: Check {
             .text("split", heading: "Split") { data.splits[$0.split].name },
             .text("kind") { $0.fault.rawValue },
             .count("rows", heading: "Rows") { $0.count.rows },
-            .text(heading: "Fault") { $0.fault.phrase },
+            .text(heading: "Fault") { $0.fault.phrase.text },
             .proportion("rows_interval", heading: "Share") { ($0.count.rows, of: data.splits[$0.split].rowCount) },
         ]
     }

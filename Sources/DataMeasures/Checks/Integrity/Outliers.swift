@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import Statistics
 internal import TableIO
@@ -133,15 +134,12 @@ struct Outliers: Check {
         }
         let sorted = RadixSort.sorted(scores[0])
         let distribution = Distribution(count: sorted.count) { sorted[$0] }
-        let findings = Dictionary(grouping: found, by: \.column).sorted { $0.key < $1.key }.map {
-            data.finding(.warn, .init(rows: $1.count, of: available), in: [data.trainingSplit], column: $0)
+        let findings = found.map(\.column).distinct.map { column in
+            finding(found.filter { $0.column == column }, of: available, data)
         }
         return .measured(
             Measurement(
-                verdict: found.isEmpty ? .pass : .warn,
-                isMinor: !data.hasOwnThresholds(for: self)
-                    && found.allSatisfy { $0.deviations < 10 * data[Self.minDeviations, $0.column] },
-                summary: summary(found, available, split.name),
+                findings: findings, overview: "no outliers in \(split.name)",
                 values: [
                     "split": .text(split.name), "rows": .integer(available),
                     "of_rows": .integer(available), "outliers": .integer(found.count),
@@ -154,16 +152,7 @@ struct Outliers: Check {
                             ]
                         }),
                 ],
-                examples: found.prefix(data.settings.exampleLimit).map { row in
-                    ReportValue(
-                        data.example(split: data.trainingSplit, row: row.row),
-                        adding: [
-                            "score": .number(row.score),
-                            "column": .text(row.column),
-                            "value": ReportValue(split.table[row.column]?.text(row.row).map(Excerpt.of)),
-                            "deviations": .number(row.deviations),
-                        ])
-                },
+                examples: found.prefix(data.settings.exampleLimit).map { example($0, data) },
                 figures: distribution.map {
                     $0.histogram.isEmpty
                         ? []
@@ -171,14 +160,31 @@ struct Outliers: Check {
                 } ?? [],
                 possibleCauses: ["integrity.numbers"], columns: found.map(\.column),
                 rows: { found.map { $0.flagged(in: data.trainingSplit) } },
-                findings: findings, gaps: gaps))
+                gaps: gaps))
     }
 
-    private func summary(_ found: [ScoredRow], _ rows: Int, _ split: String) -> String {
-        guard let worst = found.first else { return "no outliers in \(split)" }
-        return "\(Wording.count(found.count)) of \(Wording.count(rows, "row")) in \(split) "
-            + "\(found.count == 1 ? "is an outlier" : "are outliers"); the strongest stands out in '\(worst.column)' "
-            + "(\(Wording.decimal(worst.deviations, 1)) deviations from the median)"
+    /// - Parameter outliers: The outliers that stand out in one column, the strongest first.
+    private func finding(_ outliers: [ScoredRow], of total: Int, _ data: MeasuredData) -> Finding {
+        let (strongest, count, split) = (outliers[0], outliers.count, data.splits[data.trainingSplit])
+        let value = split.table[strongest.column]?.text(strongest.row) ?? ""
+        return data.finding(
+            .warn, .init(rows: count, of: total), in: [data.trainingSplit], column: strongest.column,
+            statement:
+                "'\(strongest.column)' has \(count: count) outlier\(plural: count) in the \(count: total) rows of "
+                + "\(split.name), such as \(subject: value)"
+        ).with(
+            statistic: "\(Wording.decimal(strongest.deviations, 1)) deviations from the median",
+            examples: outliers.prefix(min(2, data.settings.exampleLimit)).map { example($0, data) })
+    }
+
+    private func example(_ row: ScoredRow, _ data: MeasuredData) -> ReportValue {
+        let value = data.splits[data.trainingSplit].table[row.column]?.text(row.row)
+        return ReportValue(
+            data.example(split: data.trainingSplit, row: row.row),
+            adding: [
+                "score": .number(row.score), "column": .text(row.column), "value": ReportValue(value.map(Excerpt.of)),
+                "deviations": .number(row.deviations),
+            ])
     }
 }
 

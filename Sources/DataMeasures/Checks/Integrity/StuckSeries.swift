@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -26,6 +27,8 @@ struct StuckSeries: Check {
         var repeats: [Int] = []
 
         private enum CodingKeys: CodingKey { case split, column, value, firstOrdinal, steps }
+
+        var start: RowAddress { RowAddress(table: split, ordinal: firstOrdinal) }
     }
 
     /// What was found in a split that is a series.
@@ -57,51 +60,36 @@ struct StuckSeries: Check {
         let gap = SearchGap(
             subject: "stuck values", cause: .distributedJob, rows: .init(count: unread, total: data.rowCount))
         let shown = found.prefix(data.settings.exampleLimit)
-        let starts = shown.map { RowAddress(table: $0.split, ordinal: $0.firstOrdinal) }
-        let described = try data.describe("\(id).examples", starts)
+        let byColumn = Dictionary(grouping: found) { [String($0.split), $0.column] }
+        let groups = found.map { [String($0.split), $0.column] }.distinct.map { byColumn[$0]! }
+        let described = try data.describe("\(id).examples", (shown + groups.map { $0[0] }).map(\.start).distinct)
+        func example(_ stretch: Stretch) -> ReportValue {
+            ReportValue(
+                described[stretch.start]!.example,
+                adding: [
+                    "column": .text(stretch.column), "steps": .integer(stretch.steps),
+                    "value": .text(Wording.number(stretch.value)),
+                ])
+        }
         let table = table(data)
         let irregular = splits.compactMap { split in series[split]?.irregularTimes.map { (split: split, times: $0) } }
-        let phrases = irregular.map { "'\(time)' in \(data.splits[$0.split].name) \($0.times.phrase)" }
-        let advice = [
-            found.isEmpty
-                ? nil : "Find out whether a sensor was stuck or a gap was filled. If so, mark these values as missing.",
-            irregular.isEmpty
-                ? nil
-                : "Lags and windows assume one row for each step of '\(time)', so fill or mark the gaps, and merge repeated times.",
-        ]
         let irregularities: [ReportValue] = irregular.map {
             [
                 "split": .text(data.splits[$0].name), "longest_gap": .integer($1.longestGap),
                 "repeated": .integer($1.repeated),
             ]
         }
-        let byColumn = Dictionary(grouping: found) { run -> [String] in [String(run.split), run.column] }
-        let stuckFindings: [Finding] = byColumn.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { _, all in
-            data.finding(
-                .warn, rows: all.reduce(0) { $0 + $1.steps }, in: [all[0].split], column: all[0].column)
-        }
         let findings =
-            stuckFindings
-            + irregular.flatMap { split, times -> [Finding] in
-                [("gap", times.longestGap), ("repeated", times.repeated)].filter { $1 > 0 }.map {
-                    data.finding(.warn, rows: $1, in: [split], column: time, kind: $0)
-                }
-            }
+            groups.map { finding($0, data).with(examples: $0.prefix(min(1, shown.count)).map(example)) }
+            + irregular.flatMap { self.findings($0.times, in: $0.split, time: time, data) }
         return .measured(
             Measurement(
-                verdict: found.isEmpty && irregular.isEmpty ? .pass : .warn,
-                summary: ((found.isEmpty && !irregular.isEmpty ? [] : [summary(found, data)]) + phrases).joined(
-                    separator: "; "),
-                advice: advice.compactMap { $0 }.joined(separator: " "),
+                findings: findings, overview: "no column stands still for longer than chance explains",
                 values: ["time": .text(time), "stretches": table.values(found), "irregular": .list(irregularities)],
-                examples: zip(shown, starts).map { stretch, start in
-                    ReportValue(
-                        described[start]!.example,
-                        adding: ["column": .text(stretch.column), "steps": .integer(stretch.steps)])
-                },
+                examples: shown.map(example),
                 figures: found.isEmpty ? [] : [table.figure("Stretches with one value", shown)],
                 rows: try data.flaggedRows { _ in found.flatMap(Self.flaggedRows) },
-                findings: findings, gaps: unread > 0 ? [gap] : []))
+                gaps: unread > 0 ? [gap] : []))
     }
 
     private static func series(_ readings: SeriesReadings, columns: [String], split: Int) -> Series? {
@@ -123,11 +111,32 @@ struct StuckSeries: Check {
         return stretch.repeats.map { FlaggedRow(split: stretch.split, row: $0, reason: reason) }
     }
 
-    private func summary(_ found: [Stretch], _ data: PartitionedData) -> String {
-        guard let longest = found.first else { return "no column stands still for longer than chance explains" }
-        return "'\(longest.column)' keeps one value for \(Wording.count(longest.steps, "row")) of "
-            + data.splits[longest.split].name
-            + (found.count > 1 ? "; \(Wording.count(found.count - 1)) more like it" : "")
+    /// - Parameter stretches: The stretches of one column in one split, the longest first.
+    private func finding(_ stretches: [Stretch], _ data: PartitionedData) -> Finding {
+        let (longest, others) = (stretches[0], stretches.count - 1)
+        let first: Message =
+            "'\(longest.column)' keeps the value \(subject: Wording.number(longest.value)) for \(count: longest.steps) "
+            + "rows of \(data.splits[longest.split].name)"
+        return data.finding(
+            .warn, rows: stretches.reduce(0) { $0 + $1.steps }, in: [longest.split], column: longest.column,
+            statement: others == 0 ? first : "\(first), and stands still \(count: others) more time\(plural: others)",
+            advice: "Find out whether a sensor was stuck or a gap was filled. If so, mark these values as missing.")
+    }
+
+    private func findings(_ times: IrregularTimes, in split: Int, time: String, _ data: PartitionedData) -> [Finding] {
+        let (name, gap, repeated) = (data.splits[split].name, times.longestGap, times.repeated)
+        let remedy: Message =
+            "Lags and windows assume one row for each step of '\(time)', so fill or mark the gaps, and merge "
+            + "repeated times."
+        return [
+            data.finding(
+                .warn, rows: gap, in: [split], column: time, kind: "gap",
+                statement: "'\(time)' in \(name) lacks \(count: gap) step\(plural: gap) in a row", advice: remedy),
+            data.finding(
+                .warn, rows: repeated, in: [split], column: time, kind: "repeated",
+                statement: "'\(time)' in \(name) repeats a time in \(count: repeated) row\(plural: repeated)",
+                advice: remedy),
+        ].filter { $0.size.value > 0 }
     }
 
     private func table(_ data: PartitionedData) -> FindingTable<Stretch> {
@@ -137,14 +146,5 @@ struct StuckSeries: Check {
             .number("value", heading: "Value") { $0.value },
             .count("rows", heading: "Rows") { $0.steps },
         ]
-    }
-}
-
-extension IrregularTimes {
-    fileprivate var phrase: String {
-        [
-            longestGap > 0 ? "lacks \(Wording.count(longestGap, "step")) in a row" : nil,
-            repeated > 0 ? "repeats a time in \(Wording.count(repeated, "row"))" : nil,
-        ].compactMap { $0 }.joined(separator: " and ")
     }
 }
