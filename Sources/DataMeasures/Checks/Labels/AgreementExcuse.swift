@@ -1,5 +1,6 @@
 internal import Consensus
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// Why labels can be used although their annotators agree too little.
@@ -29,18 +30,18 @@ enum AgreementExcuse {
         self = .annotator(Excerpt.of(columns.workers.value(suspect)), alphaWithout: others.alpha)
     }
 
-    var phrase: String {
+    var phrase: Message {
         switch self {
         case .reviewed: "this only warns, because a reviewer has set the labels on which people differed"
         case .annotator(let name, let alpha):
-            "this only warns, because '\(name)' alone causes it: the others reach \(Wording.decimal(alpha))"
+            "this only warns, because '\(subject: name)' alone causes it: the others reach \(decimal: alpha)"
         }
     }
 
-    var advice: String {
+    var advice: Message {
         switch self {
         case .reviewed: "Add the reviewer's decisions to the guidelines, and check some labels on which people agreed."
-        case .annotator(let name, _): "Read the answers of '\(name)', and exclude them if they are careless."
+        case .annotator(let name, _): "Read the answers of '\(subject: name)', and exclude them if they are careless."
         }
     }
 

@@ -58,11 +58,18 @@ struct AnnotatorReliability: InMemoryCheck {
                 ? (worker.measure?.spammerScore ?? 1) < Self.minSpammerScore
                 : (worker.reliability ?? 1) < Self.minWordAccuracy
         }
-        let leastReliable = assessed.min { ($0.reliability ?? 1) < ($1.reliability ?? 1) }
-        let metric = aggregate == nil ? "word accuracy" : "accuracy"
-        let lowest = leastReliable.map {
-            "; the lowest \(metric) among those with at least \(Self.minAnswers) answers is "
-                + Wording.percent($0.reliability ?? 0)
+        let (count, total) = (spammers.count, findings.workers.count)
+        let guessing: Message =
+            "\(count: count) of \(count: total) annotators \(count == 1 ? "appears" : "appear") to be guessing"
+        var finding = Finding(
+            verdict: Verdict(warns: count > 0), size: .init(Double(count), unit: "annotators"),
+            statement: count == 0 ? guessing : "\(guessing): \(subjects: spammers.map(\.name))")
+        if let leastReliable = assessed.min(by: { ($0.reliability ?? 1) < ($1.reliability ?? 1) }) {
+            let (minimum, lowest) = (Self.minAnswers, leastReliable.reliability ?? 0)
+            finding.detail =
+                aggregate == nil
+                ? "the lowest word accuracy among those with at least \(count: minimum) answers is \(percent: lowest)"
+                : "the lowest accuracy among those with at least \(count: minimum) answers is \(percent: lowest)"
         }
         var values: [ReportValue.Member] = [.init(name: "method", value: .text(method))]
         if let aggregate {
@@ -71,16 +78,10 @@ struct AnnotatorReliability: InMemoryCheck {
         }
         values.append(.init(name: "workers", value: findings.value))
         return Measurement(
-            verdict: spammers.isEmpty ? .pass : .warn,
-            summary: "\(Wording.count(spammers.count)) of \(Wording.count(findings.workers.count, "annotator")) "
-                + "\(spammers.count == 1 ? "appears" : "appear") to be guessing\(lowest ?? "")",
+            findings: [finding], overview: [finding].summary,
             values: .object(values),
             examples: spammers.map { ["worker": .text($0.name), "answers": .integer($0.answers)] },
-            figures: [figure(findings)],
-            findings: [
-                Finding(
-                    verdict: Verdict(warns: !spammers.isEmpty), size: .init(Double(spammers.count), unit: "annotators"))
-            ])
+            figures: [figure(findings)])
     }
 
     private func figure(_ findings: WorkerFindings) -> Figure {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// `labels.baseline`: trains a simple model, and reports a split in which it learns nothing, or that names its classes
@@ -40,7 +41,8 @@ struct BaselineModel: Check {
         let baseline = sample.baseline()
         let heldOut = baseline.crossValidate(rows, threads: sample.threads)
         let fit = heldOut.fit
-        var symptoms = sample.otherSplits.compactMap { split -> Symptom? in
+        var swappedRows: [[Int]] = []
+        var findings = sample.otherSplits.compactMap { split -> Finding? in
             let own = sample.labeledRows(of: split)
             guard own.count >= Self.minSplitRows, Set(own.map { label.codes[$0] }).count > 1 else { return nil }
             let training = sample.data.trainingSplit
@@ -52,31 +54,37 @@ struct BaselineModel: Check {
             if label.numbers == nil, let swapped = SwappedClasses(predicted, training: heldOut),
                 swapped.z >= sample.data[Self.failZ]
             {
-                return symptom(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail)
+                swappedRows.append(swapped.rows)
+                return finding(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail)
             }
             // A model may well fail on other people or at other times.
             return predicted.lackTheFit(of: heldOut) && SplitDesign(sample, split: split).isPlainlyRandom
                 ? unrelated(in: split, unlike: training, sample) : nil
         }
-        if heldOut.areNearChance { symptoms = [symptoms.first ?? learnsNothing(fit, sample, rows)].compactMap { $0 } }
+        if heldOut.areNearChance {
+            findings = [findings.first ?? learnsNothing(fit, sample, rows)].compactMap { $0 }
+            swappedRows = Array(swappedRows.prefix(findings.count { $0.kind == "swapped" }))
+        }
+        let reason = FlaggedRow.Reason("swapped", column: label.name)
         var measurement = Measurement(
-            symptoms,
-            otherwise: "the predictions of a linear model correlate with '\(label.name)' at "
+            listing: findings,
+            overview: "the predictions of a linear model correlate with '\(label.name)' at "
                 + Wording.decimal(fit.correlation, 2),
-            exampleLimit: sample.data.settings.exampleLimit)
-        measurement.summary += Wording.sampleSuffix(rows.count, of: sample.available[sample.data.trainingSplit], "row")
+            exampleLimit: sample.data.settings.exampleLimit, addsUp: true,
+            rows: swappedRows.isEmpty ? nil : { swappedRows.flatMap { sample.flagged($0, reason, areSurplus: false) } })
+        measurement.caveats = ModelSample.caveats(rows: rows.count, of: sample.available[sample.data.trainingSplit])
         measurement.values = [
             "rows": .integer(rows.count), "correlation": .number(fit.correlation), "z": .number(fit.z),
             "findings": measurement.values["findings"]!,
         ]
-        if symptoms.allSatisfy({ $0.verdict == .warn || $0.kind == "unrelated" }) {
+        if findings.allSatisfy({ $0.verdict == .warn || $0.kind == "unrelated" }) {
             measurement.possibleCauses = ["labels.alignment"]
         }
         return .measured(measurement)
     }
 
     private func learnsNothing(_ fit: (correlation: Double, z: Double), _ sample: ModelSample, _ rows: [Int])
-        -> Symptom?
+        -> Finding?
     {
         // Words say nothing of how two texts relate, and neither they nor columns show what a picture does.
         let seesAllInputs = [.table, .text, .windows].contains(sample.data.schema.shape)
@@ -86,46 +94,46 @@ struct BaselineModel: Check {
         else { return nil }
         let label = sample.label!.name
         let split = sample.data.splits[sample.data.trainingSplit].name
-        return Symptom(
-            kind: "chance", summary: "a model of the inputs predicts '\(label)' in \(split) no better than chance",
+        return sample.data.finding(
+            .warn, .whole, column: label, kind: "chance",
+            statement: "a model of the inputs predicts '\(label)' in \(split) no better than chance",
             advice: "Read some rows to see whether '\(label)' belongs to them. Labels lose their rows when one of two "
-                + "files is sorted, shuffled or filtered. If they are right, the inputs may lack what decides them.",
-            columns: [label])
+                + "files is sorted, shuffled or filtered. If they are right, the inputs may lack what decides them.")
     }
 
-    private func unrelated(in split: Int, unlike sound: Int, _ sample: ModelSample) -> Symptom {
+    private func unrelated(in split: Int, unlike sound: Int, _ sample: ModelSample) -> Finding {
         let label = sample.label!.name
         let own = sample.data.splits[split].name
         let other = sample.data.splits[sound].name
-        return Symptom(
-            kind: "unrelated", verdict: .fail,
-            summary:
+        return sample.data.finding(
+            .fail, .whole, in: [split], column: label, kind: "unrelated",
+            statement:
                 "a model of the inputs predicts '\(label)' well in \(other), but in \(own) hardly better than chance",
             advice: "Read some rows of \(own) to see whether '\(label)' belongs to them. Labels lose their rows when "
-                + "one of two files is sorted, shuffled or filtered.",
-            columns: [label], values: .init(["split": .text(own)]))
+                + "one of two files is sorted, shuffled or filtered."
+        ).with(values: ["split": .text(own)])
     }
 
-    private func symptom(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Symptom {
+    private func finding(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Finding {
         let data = sample.data
         let names = sample.classNames.map(Excerpt.of)
         let label = sample.label!.name
         let own = data.splits[split].name
         let training = data.splits[data.trainingSplit].name
-        let pairs = swapped.resembled.prefix(4).map { "'\(names[$0.given])' like '\(names[$0.actual])'" }
-        let more = swapped.resembled.count > pairs.count ? ", and \(swapped.resembled.count - pairs.count) more" : ""
-        return Symptom(
-            kind: "swapped", verdict: isCertain ? .fail : .warn,
-            summary: "classes of '\(label)' seem swapped: rows of \(own) look like another class in \(training) "
-                + "(\(pairs.joined(separator: ", "))\(more))",
-            advice: "Compare how \(own) and \(training) name or number their classes, and give both the same mapping.",
-            columns: [label],
-            values: .init([
+        let pairs = swapped.resembled.prefix(4).map {
+            Message("'\(subject: names[$0.given])' like '\(subject: names[$0.actual])'")
+        }
+        return data.finding(
+            isCertain ? .fail : .warn, .whole, in: [split], column: label, kind: "swapped",
+            statement: "classes of '\(label)' seem swapped: rows of \(own) look like another class in \(training) "
+                + "(\(Message(series: pairs, of: swapped.resembled.count)))",
+            advice: "Compare how \(own) and \(training) name or number their classes, and give both the same mapping."
+        ).with(
+            examples: swapped.rows.prefix(data.settings.exampleLimit).map { .object(sample.example($0)) },
+            values: [
                 "split": .text(own), "z": .number(swapped.z),
                 "classes": .list(
                     swapped.resembled.map { ["given": .text(names[$0.given]), "like": .text(names[$0.actual])] }),
-            ]),
-            examples: swapped.rows.prefix(data.settings.exampleLimit).map { .object(sample.example($0)) },
-            rows: { sample.flagged(swapped.rows, FlaggedRow.Reason("swapped", column: label), areSurplus: false) })
+            ])
     }
 }

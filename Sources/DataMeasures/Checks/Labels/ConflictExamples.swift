@@ -61,6 +61,12 @@ enum ConflictExamples {
         return try found.first { !$0.isEmpty }?.reported("labels.conflicts.near_examples", similar, data) ?? []
     }
 
+    /// Returns the conflicting labels of the first example, whether that is a group or a pair of near duplicates.
+    static func labels(ofFirst examples: [ReportValue]) -> [String] {
+        if case .object(let counts) = examples.first?["labels"] { return counts.map(\.name) }
+        return ["label", "twin_label"].compactMap { examples.first?[$0]?.stringValue }
+    }
+
     private static func largest(_ equal: GroupedRows, limit: Int) -> Smallest<Conflict> {
         let splits = Array(0..<equal.splitCount)
         // Groups are numbered in the order of their first rows.

@@ -18,6 +18,8 @@ struct CrossValidatedLabels {
     private static let maxClasses = 1000
     private static let alternative = "give a model's probabilities with \(option: .probabilities, "PREFIX")"
 
+    private typealias NoisySplit = (name: String, doubts: Int, rows: Int)
+
     private let data: MeasuredData
     private let labeled: LabeledRows
     private let trained: TrainedLabelModel
@@ -75,11 +77,11 @@ struct CrossValidatedLabels {
 
     private var baseline: Double { labeled.folds.shares.max()! }
 
-    private var performance: String {
-        let isSample = trained.trainingRowCount < labeled.rows.count
-        return model.name + (isSample ? ", trained on \(Wording.count(trained.trainingRowCount, "row"))," : "")
-            + " predicts \(Wording.percent(audit.accuracy)) of the labels "
-            + "(guessing: \(Wording.percent(baseline)))"
+    private var performance: Message {
+        trained.trainingRowCount < labeled.rows.count
+            ? "\(model.name), trained on \(count: trained.trainingRowCount) rows, predicts \(percent: audit.accuracy) of "
+                + "the labels (guessing: \(percent: baseline))"
+            : "\(model.name) predicts \(percent: audit.accuracy) of the labels (guessing: \(percent: baseline))"
     }
 
     private var remedy: String {
@@ -96,29 +98,28 @@ struct CrossValidatedLabels {
         let areMany = Double(issues.count) >= data[LabelErrors.warnShare] * Double(labeled.rows.count)
         let noisySplit = noisySplit
         let unsearched = SearchGap.Rows(count: labeled.beyondLimit, total: labeled.total)
-        return Measurement(
-            verdict: areMany && audit.isSignificant || noisySplit != nil ? .warn : .pass,
-            // The doubts of a model that avoids less than half of the mistakes of guessing are mostly its own mistakes.
-            isMinor: noisySplit == nil && 2 * audit.accuracy < 1 + baseline,
-            summary: ([headline, performance] + omissions).joined(separator: "; "),
+        let examples = issues.prefix(data.settings.exampleLimit).map { issue in
+            let cells = data.example(split: issue.split, row: issue.row).filter { $0.name != "label" }
+            return ReportValue.object(cells + found.details(of: issue))
+        }
+        let finding = data.finding(
+            Verdict(warns: areMany && audit.isSignificant || noisySplit != nil),
+            .init(rows: issues.count, of: labeled.rows.count), column: data.labelColumn,
+            statement: statement(found, noisySplit: noisySplit),
             advice: "Have people review these rows in the order listed, starting with test splits. The model is "
                 + "simple, so do not drop or relabel rows on its word alone. If the labels are recorded outcomes, "
-                + "these rows may only be surprising.",
-            values: values(found),
-            examples: issues.prefix(data.settings.exampleLimit).map { issue in
-                let cells = data.example(split: issue.split, row: issue.row).filter { $0.name != "label" }
-                return .object(cells + found.details(of: issue))
-            },
+                + "these rows may only be surprising."
+        ).with(examples: Array(examples.prefix(2)))
+        return Measurement(
+            findings: [finding], overview: finding.statement.text, caveats: [performance] + omissions,
+            values: values(found), examples: examples,
             figures: found.figures, rows: { found.flaggedRows(column: data.labelColumn, areSurplus: false) },
-            findings: [
-                data.finding(.warn, .init(rows: issues.count, of: labeled.rows.count), column: data.labelColumn)
-            ],
             gaps: unsearched.count > 0 ? [SearchGap(subject: LabelErrors.gapSubject, rows: unsearched)] : []
         )
     }
 
     /// A split with far more doubts than the others. A large, clean training split would hide it.
-    private var noisySplit: (name: String, doubts: Int, rows: Int)? {
+    private var noisySplit: NoisySplit? {
         for (index, split) in data.splits.enumerated() {
             let rows = labeled.rows.count { $0.split == index }
             let doubts = audit.doubts.count { labeled.rows[$0.row].split == index }
@@ -133,25 +134,24 @@ struct CrossValidatedLabels {
         return nil
     }
 
-    private var headline: String {
-        let count = audit.doubts.count
-        let labels = Wording.count(labeled.rows.count, "label")
+    private func statement(_ found: LabelIssues, noisySplit: NoisySplit?) -> Message {
+        let (count, judged) = (found.issues.count, labeled.rows.count)
         if let (name, doubts, rows) = noisySplit {
-            return "\(Wording.count(count, "likely error")) in \(labels), \(Wording.count(doubts)) of them in the "
-                + "\(Wording.count(rows, "row")) of \(name)"
+            return
+                "\(found.statement(judged: judged)), with \(count: doubts) of them in the \(count: rows) rows of \(name)"
         }
-        if count == 0 { return "no label stands out as wrong" }
-        return audit.isSignificant
-            ? "\(Wording.count(count, "likely error")) in \(labels)"
-            : "\(Wording.count(count)) of \(labels) flagged, which the model's own mistakes can explain"
+        return count == 0 || audit.isSignificant
+            ? found.statement(judged: judged)
+            : "\(count: count) of \(count: judged) labels flagged, which the model's own mistakes can explain"
     }
 
-    private var omissions: [String] {
-        [
-            (labeled.rare, "with a rare label"), (labeled.withoutVector, "without a vector"),
-            (labeled.beyondLimit, "beyond the limit on size"),
-        ].filter { $0.0 > 0 }
-            .map { "\(Wording.count($0, "row")) \($1) left out" }
+    private var omissions: [Message] {
+        let (rare, withoutVector, beyond) = (labeled.rare, labeled.withoutVector, labeled.beyondLimit)
+        return [
+            (rare, Message("\(count: rare) row\(plural: rare) with a rare label left out")),
+            (withoutVector, Message("\(count: withoutVector) row\(plural: withoutVector) without a vector left out")),
+            (beyond, Message("\(count: beyond) row\(plural: beyond) beyond the limit on size left out")),
+        ].filter { $0.0 > 0 }.map(\.1)
     }
 
     private func values(_ found: LabelIssues) -> ReportValue {

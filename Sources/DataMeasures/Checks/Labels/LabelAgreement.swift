@@ -25,15 +25,18 @@ struct LabelAgreement: InMemoryCheck {
     func measure(_ data: MeasuredData) -> CheckOutcome {
         let votes = data.input.votes!
         let outcome = measureAll(votes, limit: data.settings.exampleLimit)
-        guard case .measured(var measurement) = outcome, measurement.verdict == .fail,
-            let excuse = AgreementExcuse(votes.onSettledTasks ?? votes)
-        else { return outcome }
-        measurement.verdict = .warn
-        measurement.summary += "; " + excuse.phrase
-        measurement.advice = excuse.advice
+        guard case .measured(var measurement) = outcome, measurement.findings[0].verdict == .fail else {
+            return outcome
+        }
+        if let excuse = AgreementExcuse(votes.onSettledTasks ?? votes) {
+            measurement.findings[0].verdict = .warn
+            measurement.findings[0].detail = excuse.phrase
+            measurement.findings[0].advice = excuse.advice
+        }
         return .measured(measurement)
     }
 
+    /// A measurement has exactly one finding.
     private func measureAll(_ votes: Dataset.Votes, limit: Int) -> CheckOutcome {
         let own = measure(votes, includingUnsettled: false, exampleLimit: limit)
         guard votes.onSettledTasks != nil,
@@ -43,11 +46,10 @@ struct LabelAgreement: InMemoryCheck {
         var worst = Verdict.warn
         if case .measured(let own) = own {
             all.examples = own.examples
-            worst = max(own.verdict, .warn)
+            worst = max(own.findings[0].verdict, .warn)
         }
-        all.verdict = min(all.verdict, worst)
-        for index in all.findings.indices { all.findings[index].verdict = all.verdict }
-        all.summary += "; this includes the tasks that were still contested or open"
+        all.findings[0].verdict = min(all.findings[0].verdict, worst)
+        all.caveats.append(Message("this includes the tasks that were still contested or open"))
         return .measured(all)
     }
 
@@ -69,22 +71,24 @@ struct LabelAgreement: InMemoryCheck {
         let isNumeric = !votes.areTranscripts && (votes.question?.options ?? []).isEmpty && scale.count == answers.count
         let findings = AgreementFindings(coded, figure, scale: isNumeric ? scale : nil) { workers.value($0) }
         let verdict = figure.value.map { self.verdict(of: $0, votes) } ?? Verdict(warns: figure.whole.observed != 1)
-        var summary = summary(figure, coded) + contestedNote(votes)
+        var caveats = caveats(on: figure.metric) + contestedCaveats(votes)
         if verdict != .pass, votes.question == nil, isNumeric, figure.metric == .nominal,
             let ordinal = QuestionAgreement(coded, keys: answers, metric: .ordinal).value,
             self.verdict(of: ordinal, votes) < verdict
         {
-            summary +=
-                "; if the numbers are a scale and not classes, alpha is \(Wording.decimal(ordinal)): "
-                + "name the column 'rating'"
+            caveats.append(
+                Message(
+                    "if the numbers are a scale and not classes, alpha is \(decimal: ordinal): name the column 'rating'"
+                ))
         }
+        let pairwise: Message = "pairwise agreement \(percent: figure.whole.observed ?? 0) (\(extent(of: coded)))"
+        let finding = finding(verdict, coefficient: figure.value ?? 1, figures: pairwise).with(statistic: alpha(figure))
         return .measured(
             Measurement(
-                verdict: verdict, summary: summary,
+                findings: [finding], overview: "\(alpha(figure)); \(pairwise)", caveats: caveats,
                 values: findings.value(compared: votes.areTranscripts ? "normalised transcripts" : "labels"),
                 examples: examples(coded, tasks, labels, exampleLimit),
-                figures: figures(findings, coded),
-                findings: [Finding(verdict: verdict, size: .init(1 - (figure.value ?? 1), unit: "1 - alpha"))]))
+                figures: figures(findings, coded)))
     }
 
     static func agreement(of votes: Dataset.Votes, _ coded: CodedVotes, answers: [String]) -> QuestionAgreement {
@@ -105,10 +109,23 @@ struct LabelAgreement: InMemoryCheck {
         return coefficient >= Self.tentativeAlpha ? .warn : .fail
     }
 
-    private func contestedNote(_ votes: Dataset.Votes) -> String {
-        guard votes.contestedShare > 0 else { return "" }
-        return "; this may be too high, because the \(Wording.percent(votes.contestedShare)) of tasks that were still "
-            + "contested are left out"
+    /// - Parameter figures: The agreement in plain words.
+    private func finding(_ verdict: Verdict, coefficient: Double, figures: Message) -> Finding {
+        Finding(
+            verdict: verdict, size: .init(1 - coefficient, unit: "1 - alpha"),
+            statement: verdict == .pass ? figures : "the annotators agree too little: \(figures)")
+    }
+
+    private func extent(of coded: CodedVotes) -> Message {
+        "\(count: coded.voteCount) answers on \(count: coded.itemCount) task\(plural: coded.itemCount)"
+    }
+
+    private func contestedCaveats(_ votes: Dataset.Votes) -> [Message] {
+        guard votes.contestedShare > 0 else { return [] }
+        return [
+            "this may be too high, because the \(percent: votes.contestedShare) of tasks that were still contested "
+                + "are left out"
+        ]
     }
 
     private func measurement(
@@ -116,42 +133,37 @@ struct LabelAgreement: InMemoryCheck {
     ) -> Measurement {
         let alpha = found.metric == .similarity ? found.value : nil
         let mean = found.meanSimilarity ?? 1
-        let lead = alpha.map { "alpha \(Wording.decimal($0)) by similarity; " } ?? ""
+        let statistic = alpha.map { "alpha \(Wording.decimal($0)) by similarity" }
+        let similarity: Message = "two answers have a mean similarity of \(decimal: mean) (\(extent(of: coded)))"
+        let finding = finding(verdict(of: alpha ?? mean, votes), coefficient: alpha ?? mean, figures: similarity)
         let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
         return Measurement(
-            verdict: verdict(of: alpha ?? mean, votes),
-            summary: "\(lead)two answers have a mean similarity of \(Wording.decimal(mean)) "
-                + "(\(Wording.count(coded.voteCount, "answer")) on \(Wording.count(coded.itemCount, "task")))"
-                + contestedNote(votes),
+            findings: [finding.with(statistic: statistic)],
+            overview: [statistic, similarity.text].compactMap(\.self).joined(separator: "; "),
+            caveats: contestedCaveats(votes),
             values: [
                 "items": .integer(coded.itemCount), "annotations": .integer(coded.voteCount),
                 "workers": .integer(coded.workerCount), "compared": "similarity", "similarity": .number(mean),
                 "metric": .text(found.metric.rawValue), "value": ReportValue(found.value),
                 "krippendorff_alpha": ["similarity": ReportValue(alpha)],
             ],
-            examples: worst.map { ["task": .text(tasks.value(Int32($0.item))), "similarity": .number($0.similarity)] },
-            figures: [],
-            findings: [
-                Finding(
-                    verdict: verdict(of: alpha ?? mean, votes), size: .init(1 - (alpha ?? mean), unit: "1 - alpha")
-                )
-            ])
+            examples: worst.map { ["task": .text(tasks.value(Int32($0.item))), "similarity": .number($0.similarity)] })
     }
 
-    private func summary(_ figure: QuestionAgreement, _ coded: CodedVotes) -> String {
+    private func alpha(_ figure: QuestionAgreement) -> String {
+        guard let value = figure.value else { return "alpha undefined, one label only" }
         let interval = figure.interval.map {
-            " (95 % interval \(Wording.decimal($0.low)) to \(Wording.decimal($0.high)))"
+            ", 95 % interval \(Wording.decimal($0.low)) to \(Wording.decimal($0.high))"
         }
-        let alpha =
-            figure.value.map { "alpha \(Wording.decimal($0))\(interval ?? "")" } ?? "alpha undefined, one label only"
-        let method =
-            switch figure.metric {
-            case .wordError: "; alpha uses word errors, pairwise agreement uses whole transcripts"
-            case .ordinal: "; alpha uses the order of the scale, pairwise agreement uses equal ratings"
-            default: ""
-            }
-        return "\(alpha); pairwise agreement \(Wording.percent(figure.whole.observed ?? 0)) "
-            + "(\(Wording.count(coded.voteCount, "answer")) on \(Wording.count(coded.itemCount, "task")))" + method
+        return "alpha \(Wording.decimal(value))\(interval ?? "")"
+    }
+
+    private func caveats(on metric: QuestionAgreement.Metric) -> [Message] {
+        switch metric {
+        case .wordError: ["alpha uses word errors, pairwise agreement uses whole transcripts"]
+        case .ordinal: ["alpha uses the order of the scale, pairwise agreement uses equal ratings"]
+        default: []
+        }
     }
 
     private func figures(_ findings: AgreementFindings, _ coded: CodedVotes) -> [Figure] {

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Glibc
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 internal import TableIO
 
@@ -29,11 +30,28 @@ struct LabelAlignment: Check {
     /// The number of rows that have as many stretches as `failZ` allows for.
     private static let rowsAllowedFor = 8000.0
 
+    /// Consecutive rows of a split whose targets are shifted or missing.
+    private struct FaultyStretch: Codable {
+        var finding: Finding
+        let split: Int
+        /// The rows in the sample's data, which is the whole dataset on one machine.
+        let rows: ClosedRange<Int>
+
+        var flaggedRows: [FlaggedRow] {
+            let reason = FlaggedRow.Reason(finding.kind!, column: finding.column)
+            return rows.map { FlaggedRow(split: split, row: $0, reason: reason) }
+        }
+    }
+
     /// What the rows of a sample show.
     private struct Result: Codable {
-        var symptoms: [Symptom] = []
+        var stretches: [FaultyStretch] = []
+        /// The findings about whole splits, if there is no stretch.
+        var unrelated: [Finding] = []
         var guide = SuspectStretches.Guide()
         var rowCount = 0
+
+        var findings: [Finding] { stretches.map(\.finding) + unrelated }
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
@@ -46,37 +64,41 @@ struct LabelAlignment: Check {
         let isSample = !data.splitsSampledInBlocks.isEmpty
         let rest = isSample && first.guide.allowsSearch ? try searchAllRows(data, target: target, first.guide) : nil
         // The blocks may show a long stretch too, but not where it begins and ends.
-        let found = rest?.symptoms ?? []
+        let result = rest?.confirmed.flatMap { $0.findings.isEmpty ? nil : $0 } ?? first
         var measurement = Measurement(
-            found.isEmpty ? first.symptoms : found,
-            otherwise: "no stretch of rows fits the targets of a nearby row better than its own",
-            exampleLimit: data.settings.exampleLimit)
+            listing: result.findings,
+            overview: "no stretch of rows fits the targets of a nearby row better than its own",
+            exampleLimit: data.settings.exampleLimit, addsUp: true,
+            rows: result.stretches.isEmpty ? nil : try data.flaggedRows { _ in result.stretches.flatMap(\.flaggedRows) }
+        )
         if let count = rest?.unsearchedRowCount, count > 0 {
             measurement.gaps = [SearchGap(subject: "shifted targets", rows: .init(count: count, total: data.rowCount))]
-            measurement.summary += "; of \(Wording.count(count, "row")), only a sample was searched"
+            measurement.caveats = [Message("of \(count: count) row\(plural: count), only a sample was searched")]
         } else if isSample, rest == nil {
-            measurement.summary += Wording.sampleSuffix(first.rowCount, of: data.rowCount, "row")
-            if first.symptoms.isEmpty { measurement.summary += "; the inputs hardly tell one target from the next" }
+            measurement.caveats = ModelSample.caveats(rows: first.rowCount, of: data.rowCount)
+            if first.findings.isEmpty {
+                measurement.caveats.append(Message("the inputs hardly tell one target from the next"))
+            }
         }
         return .measured(measurement)
     }
 
     private func searchAllRows(_ data: PartitionedData, target: String, _ guide: SuspectStretches.Guide) throws
-        -> (symptoms: [Symptom], unsearchedRowCount: Int)
+        -> (confirmed: Result?, unsearchedRowCount: Int)
     {
         let (layout, splits) = (try ModelColumns(data), data.splitsSampledInBlocks)
         let suspects = try data.parts.reduce("\(id).suspects") {
             SuspectStretches(in: $0, splits: splits, target: target, layout, guide)
         }.get()
         let ordinals = data.splits.indices.map { suspects.ordinals(in: $0, inside: guide.rowsToConfirm) }
-        guard !ordinals.joined().isEmpty else { return ([], suspects.unsearchedRowCount) }
+        guard !ordinals.joined().isEmpty else { return (nil, suspects.unsearchedRowCount) }
         // The suspects are the extremes of more stretches, so chance gives them a higher score.
         let minZ = (pow(data[Self.failZ], 2) + 2 * log(max(1, Double(data.rowCount) / Self.rowsAllowedFor)))
             .squareRoot()
         let second = try data.consecutiveRows(and: ordinals).result("\(id).confirmed") {
             examine($0, target: target, minZ: minZ)
         }
-        return (try second.get()?.symptoms ?? [], suspects.unsearchedRowCount)
+        return (try second.get(), suspects.unsearchedRowCount)
     }
 
     /// Nil if there are no inputs.
@@ -84,16 +106,16 @@ struct LabelAlignment: Check {
         guard sample.hasWords || !sample.features.isEmpty else { return nil }
         var result = Result(rowCount: sample.ranges.last!.upperBound)
         if sample.data.schema.shape == .tokens, sample.label == nil {
-            (result.symptoms, result.guide.outsideTag) = untaggedStretches(sample, target)
+            (result.stretches, result.guide.outsideTag) = untaggedStretches(sample, target)
             return result
         }
         if let scan = Self.scan(sample, target: target) {
             result.guide = .init(strength: scan.strength, offsets: Self.offsets(sample, target: target))
-            result.symptoms = zip(sample.ranges, result.guide.offsets)
+            result.stretches = zip(sample.ranges, result.guide.offsets)
                 .flatMap { scan.stretches(in: $0, offsets: $1, minZ: minZ) }
-                .filter { Self.changesLabels($0, sample.label) }.map { symptom($0, target, sample) }
+                .filter { Self.changesLabels($0, sample.label) }.map { shifted($0, target, sample) }
         }
-        if result.symptoms.isEmpty, sample.label == nil { result.symptoms = UnrelatedTargets.symptoms(in: sample) }
+        if result.stretches.isEmpty, sample.label == nil { result.unrelated = UnrelatedTargets.findings(in: sample) }
         return result
     }
 
@@ -136,38 +158,43 @@ struct LabelAlignment: Check {
         return zip(codes, codes.dropFirst()).count(where: !=) >= 4
     }
 
-    private func symptom(_ stretch: ShiftScan.Stretch, _ target: String, _ sample: ModelSample) -> Symptom {
-        let distance = Wording.count(abs(stretch.offset), "row")
-        let (direction, back) = stretch.offset > 0 ? ("down", "up") : ("up", "down")
-        var symptom = Self.symptom(
-            "shifted", stretch.rows, target, sample,
-            saying: "the '\(target)' that fits a row is \(distance) further \(direction)",
-            advice: "Look for a lost or extra line, or a join by position, where these rows begin. Then move "
-                + "'\(target)' \(distance) \(back).")
-        symptom.verdict = .fail
-        symptom.values += .init(["offset": .integer(stretch.offset), "z": .number(stretch.z)])
-        return symptom
+    private func shifted(_ stretch: ShiftScan.Stretch, _ target: String, _ sample: ModelSample) -> FaultyStretch {
+        let (distance, isBelow) = (abs(stretch.offset), stretch.offset > 0)
+        let fault: Message =
+            isBelow
+            ? "the '\(target)' that fits a row is \(count: distance) row\(plural: distance) further down"
+            : "the '\(target)' that fits a row is \(count: distance) row\(plural: distance) further up"
+        let move: Message =
+            isBelow
+            ? "Then move '\(target)' \(count: distance) row\(plural: distance) up."
+            : "Then move '\(target)' \(count: distance) row\(plural: distance) down."
+        var shifted = Self.stretch(
+            "shifted", stretch.rows, target, sample, saying: fault,
+            advice: "Look for a lost or extra line, or a join by position, where these rows begin. \(move)")
+        shifted.finding.verdict = .fail
+        shifted.finding.values += .init(["offset": .integer(stretch.offset), "z": .number(stretch.z)])
+        return shifted
     }
 
-    private static func symptom(
-        _ kind: String, _ rows: ClosedRange<Int>, _ target: String, _ sample: ModelSample, saying fault: String,
-        advice: String
-    ) -> Symptom {
+    private static func stretch(
+        _ kind: String, _ rows: ClosedRange<Int>, _ target: String, _ sample: ModelSample, saying fault: Message,
+        advice: Message
+    ) -> FaultyStretch {
         let first = sample.place(rows.lowerBound)
         let last = sample.place(rows.upperBound)
         let split = sample.data.splits[first.split]
-        let reason = FlaggedRow.Reason(kind, column: target)
-        return Symptom(
-            kind: kind, summary: "from about \(split.place(of: first.row)) to \(split.place(of: last.row)), \(fault)",
-            advice: advice, columns: [target],
-            values: .init([
-                "split": .text(split.name), "first_row": split.reportedLocation(of: first.row),
-                "last_row": split.reportedLocation(of: last.row),
-                "rows": .integer(split.ordinal(last.row) - split.ordinal(first.row) + 1),
-            ]),
+        let count = split.ordinal(last.row) - split.ordinal(first.row) + 1
+        let finding = sample.data.finding(
+            .warn, .init(Double(count), unit: Finding.Size.rowsUnit), in: [first.split], column: target, kind: kind,
+            statement: "from about \(split.rowName(first.row)) to \(split.rowName(last.row)), \(fault)", advice: advice
+        ).with(
             examples: rows.dropFirst(rows.count / 2).prefix(sample.data.settings.exampleLimit)
                 .map { sample.example($0, target: target) },
-            rows: { (first.row...last.row).map { FlaggedRow(split: first.split, row: $0, reason: reason) } })
+            values: [
+                "split": .text(split.name), "first_row": split.reportedLocation(of: first.row),
+                "last_row": split.reportedLocation(of: last.row), "rows": .integer(count),
+            ])
+        return FaultyStretch(finding: finding, split: first.split, rows: first.row...last.row)
     }
 
     // MARK: - Inputs that rightly know another row's target
@@ -219,7 +246,7 @@ struct LabelAlignment: Check {
 
     /// The longest run of sentences in each split whose tags are all the commonest one, if chance cannot explain it.
     private func untaggedStretches(_ sample: ModelSample, _ target: String) -> (
-        symptoms: [Symptom], commonestTag: [UInt8]?
+        stretches: [FaultyStretch], commonestTag: [UInt8]?
     ) {
         let tags = sample.texts(target).map { Set($0.split { $0 <= 0x20 }) }
         let counts = Dictionary(tags.joined().map { ($0, 1) }, uniquingKeysWith: +)
@@ -227,7 +254,7 @@ struct LabelAlignment: Check {
             return ([], nil)
         }
         let isUntagged = tags.map { $0 == [outside] }
-        let symptoms = sample.ranges.compactMap { rows -> Symptom? in
+        let stretches = sample.ranges.compactMap { rows -> FaultyStretch? in
             let runs = rows.split { !isUntagged[$0] }
             guard let longest = runs.max(by: { $0.count < $1.count }), longest.count >= Self.minUntaggedRows else {
                 return nil
@@ -236,12 +263,12 @@ struct LabelAlignment: Check {
             let others = tags.count { !$0.isEmpty } - longest.count
             let tagged = tags.indices.count { !tags[$0].isEmpty && !isUntagged[$0] }
             guard others > 0, longest.count * tagged >= 30 * others else { return nil }
-            return Self.symptom(
+            return Self.stretch(
                 "untagged", longest.first!...longest.last!, target, sample,
-                saying: "every tag is '\(Excerpt.of(String(decoding: outside, as: UTF8.self)))', although "
-                    + "\(Wording.percent(tagged, of: others)) of the other rows have other tags",
+                saying: "every tag is '\(subject: String(decoding: outside, as: UTF8.self))', although "
+                    + "\(percent: tagged, of: others) of the other rows have other tags",
                 advice: "Find out whether these rows were ever annotated. If not, annotate or drop them.")
         }
-        return (symptoms, Array(outside))
+        return (stretches, Array(outside))
     }
 }

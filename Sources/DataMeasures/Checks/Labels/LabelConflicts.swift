@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `labels.conflicts`: finds identical or near-duplicate inputs with different labels, within and across splits.
@@ -56,22 +57,23 @@ struct LabelConflicts: Check {
             decisive.allSatisfy { $0.count.groups == 0 } || identical.chance != nil
             ? .pass
             : Double(equal.count.rows) > data[Self.failShare] * Double(max(1, equal.total)) ? .fail : .warn
+        let examples = isOnlyNear ? try ConflictExamples.near(data) : identical.examples
+        var finding = data.finding(
+            verdict, .init(rows: decisive.map(\.count.rows).max() ?? 0, of: equal.total), column: data.labelColumn,
+            statement: statement(equal, near: near.first, labels: ConflictExamples.labels(ofFirst: examples))
+        ).with(examples: Array(examples.prefix(2)))
+        if equal.count.groups > 0, let rows = near.first?.count.rows {
+            finding.detail = Message("including near duplicates: \(count: rows) row\(plural: rows)")
+        }
+        let incomplete: Message = "the count is incomplete, because too many texts are alike to compare all pairs"
         return .measured(
             Measurement(
-                verdict: verdict,
-                // A small edit can rightly change a label.
-                isMinor: isOnlyNear || equal.count.groups == 1 && equal.count.rows * 1000 < equal.total,
-                summary: summary(equal, entries) + (identical.chance.map { "; \($0.explanation)" } ?? "")
-                    + (isOversized ? SimilarityMethod.incomplete : ""),
-                values: ["splits": table.values(entries)],
-                examples: isOnlyNear ? try ConflictExamples.near(data) : identical.examples,
+                findings: [finding],
+                overview: [finding].summary + (identical.chance.map { "; \($0.explanation)" } ?? ""),
+                caveats: isOversized ? [incomplete] : [],
+                values: ["splits": table.values(entries)], examples: examples,
                 figures: [table.figure("Inputs with conflicting labels", entries)],
-                rows: try data.flaggedRows { flaggedRows($0, variant) },
-                findings: [
-                    data.finding(
-                        verdict, .init(rows: decisive.map(\.count.rows).max() ?? 0, of: equal.total),
-                        column: data.labelColumn)
-                ]))
+                rows: try data.flaggedRows { flaggedRows($0, variant) }))
     }
 
     private func identicalConflicts(_ data: PartitionedData) throws -> Identical {
@@ -154,19 +156,17 @@ struct LabelConflicts: Check {
         return rows.keepingFirstOfEachGroup()
     }
 
-    private func summary(_ equal: Entry, _ entries: [Entry]) -> String {
-        let near = entries.first { $0.variant == "near" }
-        let others = (near?.count.groups ?? 0) - equal.count.groups
-        guard equal.count.groups > 0 else {
-            return others > 0
-                ? "\(Wording.count(others, "cluster")) of near duplicates "
-                    + "\(others == 1 ? "has" : "have") conflicting labels"
-                : "identical inputs have the same label"
-        }
-        return "\(Wording.count(equal.count.groups, "group")) of identical inputs "
-            + "\(equal.count.groups == 1 ? "has" : "have") conflicting labels: "
-            + Wording.count(equal.count.rows, "row")
-            + (near.map { "; including near duplicates: \(Wording.count($0.count.rows, "row"))" } ?? "")
+    /// - Parameter labels: The labels of one conflict, if an example shows them.
+    private func statement(_ equal: Entry, near: Entry?, labels: [String]) -> Message {
+        let (groups, rows, clusters) = (equal.count.groups, equal.count.rows, near?.count.groups ?? 0)
+        guard groups > 0 || clusters > 0 else { return "identical inputs have the same label" }
+        let conflicts: Message =
+            groups > 0
+            ? "\(count: groups) group\(plural: groups) of identical inputs \(groups == 1 ? "has" : "have") conflicting "
+                + "labels: \(count: rows) rows"
+            : "\(count: clusters) cluster\(plural: clusters) of near duplicates \(clusters == 1 ? "has" : "have") "
+                + "conflicting labels"
+        return labels.isEmpty ? conflicts : "\(conflicts), such as one input labeled \(subjects: labels)"
     }
 
     private var table: FindingTable<Entry> {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -81,6 +82,7 @@ struct LabelErrors: Check {
             guard case .object(let details) = example else { return example }
             return .object(described[row]!.example.filter { $0.name != "label" } + details)
         }
+        measurement.findings[0].examples = Array(measurement.examples.prefix(2))
         return .measured(measurement)
     }
 
@@ -97,7 +99,7 @@ struct LabelErrors: Check {
             return .skipped(
                 "only \(Wording.count(columns.rows.count)) of \(Wording.count(columns.labeled, "labeled row")) "
                     + "\(columns.rows.count == 1 ? "has" : "have") a valid probability for every class: "
-                    + reasons(columns))
+                    + reasons(columns).text)
         }
         let given = columns.rows.map { Int(codes.codes[$0.split][$0.row]) }
         let analysis = Analysis(columns, given: given)
@@ -109,49 +111,38 @@ struct LabelErrors: Check {
         let examples = analysis.found.issues.prefix(data.settings.exampleLimit)
         shown = examples.map { data.address($0.split, row: $0.row) }
         let verdict = Verdict(fails: share >= data[Self.failShare], warns: issues > 0 && share >= data[Self.warnShare])
-        let findings = [
-            data.finding(verdict, .init(rows: issues, of: rows), column: data.labelColumn),
+        let errors = data.finding(
+            verdict, .init(rows: issues, of: rows), column: data.labelColumn,
+            statement: issues == 0 ? "the probabilities contradict no label" : analysis.found.statement(judged: rows))
+        let limits = [
             data.finding(
-                Verdict(warns: isPartial), .init(rows: columns.excluded, of: columns.labeled), kind: "left_out"),
-            data.finding(Verdict(warns: isUnnormalised), .init(rows: columns.unnormalised, of: rows), kind: "sums"),
-        ]
+                Verdict(warns: isPartial), .init(rows: columns.excluded, of: columns.labeled), kind: "left_out",
+                statement:
+                    "\(count: columns.excluded) of \(count: columns.labeled) labeled rows left out: \(reasons(columns))"
+            ),
+            data.finding(
+                Verdict(warns: isUnnormalised), .init(rows: columns.unnormalised, of: rows), kind: "sums",
+                statement:
+                    "the probabilities of \(count: columns.unnormalised) row\(plural: columns.unnormalised) do not sum to 1"
+            ),
+        ].filter { $0.size.value > 0 }
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max()!,
-                summary: (issues == 0
-                    ? "the probabilities contradict no label"
-                    : "\(Wording.count(issues, "likely error")) in \(Wording.count(rows, "label"))")
-                    + caveats(columns),
+                findings: [errors] + limits, overview: errors.statement.text,
+                caveats: limits.filter { $0.verdict == .pass }.map(\.statement),
                 values: values(analysis, data),
                 examples: examples.indices.map(analysis.details),
                 figures: [filterTable(analysis, data).figure("Labels flagged by each filter", analysis.flagged)]
                     + analysis.found.figures,
-                rows: { analysis.found.flaggedRows(column: data.labelColumn, areSurplus: true) },
-                findings: findings))
+                rows: { analysis.found.flaggedRows(column: data.labelColumn, areSurplus: true) }))
     }
 
     /// Explains why labeled rows were excluded.
-    private func reasons(_ columns: ProbabilityColumns) -> String {
-        [
-            columns.incomplete > 0
-                ? "\(Wording.count(columns.incomplete)) \(columns.incomplete == 1 ? "lacks" : "lack") one" : nil,
-            columns.outOfRange > 0
-                ? "\(Wording.count(columns.outOfRange)) \(columns.outOfRange == 1 ? "has" : "have") a number "
-                    + "outside 0 to 1"
-                : nil,
-        ].compactMap { $0 }.joined(separator: ", ")
-    }
-
-    /// Returns a summary suffix about excluded rows and unnormalised probabilities.
-    private func caveats(_ columns: ProbabilityColumns) -> String {
-        let excluded =
-            columns.excluded > 0
-            ? "; \(Wording.count(columns.excluded)) of \(Wording.count(columns.labeled, "labeled row")) left out: "
-                + reasons(columns) : ""
-        let sums =
-            columns.unnormalised > 0
-            ? "; the probabilities of \(Wording.count(columns.unnormalised, "row")) do not sum to 1" : ""
-        return excluded + sums
+    private func reasons(_ columns: ProbabilityColumns) -> Message {
+        let (incomplete, outOfRange) = (columns.incomplete, columns.outOfRange)
+        let lacking: Message = "\(count: incomplete) \(incomplete == 1 ? "lacks" : "lack") a probability"
+        let outside: Message = "\(count: outOfRange) \(outOfRange == 1 ? "has" : "have") a number outside 0 to 1"
+        return ((incomplete > 0 ? [lacking] : []) + (outOfRange > 0 ? [outside] : [])).joined(by: ", ")
     }
 
     /// The result of confident learning on all usable rows.

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 /// Likely wrong labels, and the parts of a report that are the same whichever model found them.
 struct LabelIssues {
@@ -50,6 +51,13 @@ struct LabelIssues {
         Dictionary(grouping: issues) { [$0.given, $0.suggested] }
             .map { (given: $0.key[0], suggested: $0.key[1], rows: $0.value.count) }
             .sorted { ($1.rows, $0.given, $0.suggested) < ($0.rows, $1.given, $1.suggested) }
+    }
+
+    /// Returns how many of the judged labels are likely wrong, and the most frequent confusion.
+    func statement(judged: Int) -> Message {
+        guard let pair = counts.first else { return "no label stands out as wrong" }
+        return "\(count: issues.count) likely error\(plural: issues.count) in \(count: judged) label\(plural: judged), "
+            + "most often '\(subject: labels[pair.given])' where the model says '\(subject: labels[pair.suggested])'"
     }
 
     var pairs: [ReportValue] {

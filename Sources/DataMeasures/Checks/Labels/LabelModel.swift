@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import LabelModels
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 internal import TextSimilarity
@@ -27,7 +28,7 @@ enum LabelModel {
         }
     }
 
-    var name: String {
+    var name: Message {
         switch self {
         case .vectors(let embeddings): "a linear model on the vectors of \(embeddings.source)"
         case .words: "a linear model on the words"

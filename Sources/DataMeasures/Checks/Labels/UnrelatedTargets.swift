@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import RowAnalysis
 
 /// Finds splits whose target texts have nothing to do with their inputs, as after one of two files was sorted.
@@ -7,7 +8,7 @@ enum UnrelatedTargets {
     private static let minRows = 400
     private static let minBytes = 30
 
-    static func symptoms(in sample: ModelSample) -> [Symptom] {
+    static func findings(in sample: ModelSample) -> [Finding] {
         let (data, schema) = (sample.data, sample.data.schema)
         guard let input = data.roles.text?.column, let main = schema.targetColumn, input != main, sample.hasWords
         else { return [] }
@@ -18,20 +19,22 @@ enum UnrelatedTargets {
             let (words, lengths) = (sample.words(of: [input, target]), sample.texts(target).map(\.count))
             let rows = sample.ranges.map { $0.filter { inputs[$0] > 0 && lengths[$0] > 0 } }
             let splits = rows.map { PairedTexts(rows: $0, words: words, lengths: inputs + lengths) }
-            return splits.indices.compactMap { split -> Symptom? in
+            return splits.indices.compactMap { split -> Finding? in
                 let sound = splits.firstIndex { splits[split].lackTheFit(of: $0) }
                 let isSuspect =
                     target == targets[0] && split == data.trainingSplit && splits[split].seemUnrelated
                     && rows[split].count { lengths[$0] >= minBytes } >= max(minRows, rows[split].count / 2)
                 guard sound != nil || isSuspect else { return nil }
-                return Symptom(
-                    kind: "unrelated", verdict: sound == nil ? .warn : .fail,
-                    summary: "in \(data.splits[split].name), a row's '\(target)' fits its input no better than "
-                        + "another row's does" + (sound.map { ", unlike in \(data.splits[$0].name)" } ?? ""),
+                let misfit: Message =
+                    "in \(data.splits[split].name), a row's '\(target)' fits its input no better than another row's does"
+                return data.finding(
+                    sound == nil ? .warn : .fail, .whole, in: [split], column: target, kind: "unrelated",
+                    statement: sound.map { Message("\(misfit), unlike in \(data.splits[$0].name)") } ?? misfit,
                     advice: "Read some rows to see whether '\(target)' belongs to them. Targets lose their rows when "
-                        + "one of two files is sorted, shuffled or filtered.",
-                    columns: [target], values: .init(["split": .text(data.splits[split].name)]),
-                    examples: rows[split].prefix(data.settings.exampleLimit).map { sample.example($0, target: target) })
+                        + "one of two files is sorted, shuffled or filtered."
+                ).with(
+                    examples: rows[split].prefix(data.settings.exampleLimit).map { sample.example($0, target: target) },
+                    values: ["split": .text(data.splits[split].name)])
             }
         }
     }
