@@ -207,7 +207,7 @@ public enum Measures {
     /// The chosen checks, then those that doubt how the data was read. A run without checks gives no verdict at all.
     static func checks(for data: PartitionedData) -> [any Check] {
         guard data.settings.checks != [] else { return [] }
-        let doubting: [any Check] = ReadingCheck.allCases.filter { !$0.symptoms(data).isEmpty }
+        let doubting: [any Check] = ReadingCheck.allCases.filter { !$0.findings(data).isEmpty }
         return checks(chosenBy: data.settings) + doubting
     }
 

@@ -32,19 +32,23 @@ enum ReadingCheck: String, CaseIterable, Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome { outcome(data) }
 
     func outcome(_ data: some MeasurementContext) -> CheckOutcome {
-        .measured(Measurement(symptoms(data), otherwise: "all was read", exampleLimit: 0))
+        Self.outcome(of: findings(data))
     }
 
-    func symptoms(_ data: some MeasurementContext) -> [Symptom] {
+    private static func outcome(of findings: [Finding]) -> CheckOutcome {
+        .measured(Measurement(listing: findings, overview: "all was read", exampleLimit: 0, addsUp: true))
+    }
+
+    func findings(_ data: some MeasurementContext) -> [Finding] {
         switch self {
-        case .files: symptoms(data.outline.account, questions: [])
-        case .choices: symptoms(data.outline.account, questions: data.outline.questions) + renamedColumns(data)
+        case .files: findings(data.outline.account, questions: [])
+        case .choices: findings(data.outline.account, questions: data.outline.questions) + renamedColumns(data)
         case .lines: data.settings.declared == nil ? [] : Self.linesLeftOut(data.outline.account)
         }
     }
 
-    /// The symptoms that need no rows.
-    func symptoms(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Symptom] {
+    /// The findings that need no rows.
+    func findings(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Finding] {
         switch self {
         case .files: unreadData(account) + unreadParts(account)
         case .choices: doubts(account, questions: questions)
@@ -54,8 +58,8 @@ enum ReadingCheck: String, CaseIterable, Check {
 
     /// The result for a whole collection, or nil if the check finds nothing there.
     func result(for account: ReadingAccount, questions: [ReadingQuestion]) -> CheckResult? {
-        let found = symptoms(account, questions: questions)
-        return found.isEmpty ? nil : result(of: .measured(Measurement(found, otherwise: "", exampleLimit: 0)))
+        let found = findings(account, questions: questions)
+        return found.isEmpty ? nil : result(of: Self.outcome(of: found))
     }
 
     /// The questions whose findings the user has not accepted.
@@ -82,49 +86,57 @@ enum ReadingCheck: String, CaseIterable, Check {
         }
     }
 
-    private func unreadData(_ account: ReadingAccount) -> [Symptom] {
+    private func unreadData(_ account: ReadingAccount) -> [Finding] {
         let missed = account.missedFiles
         guard !missed.isEmpty else { return [] }
-        let questions = account.questionsAboutUnread.filter { $0.topic == .leftOut }.map(\.text)
-        let remedy =
+        let questions = account.questionsAboutUnread.filter { $0.topic == .leftOut }
+        let remedy: Message =
             missed.contains { $0.reason == .undescribed }
             ? "Name these files in the settings, or list them under skip."
             : "Confirm or correct the reading with quorum init, or name the files of each split with \(option: .train), "
                 + "\(option: .validation) and \(option: .test)."
+        let unread = Finding(
+            verdict: .fail, size: .init(Double(missed.count), unit: "files"),
+            statement: "\(percent: account.unreadShare) of the data was not read. \(Self.clause(questions))",
+            advice: "The other results cover only what was read. \(remedy)")
         return [
-            Symptom(
-                kind: "unread", verdict: .fail,
-                summary: "\(Wording.percent(account.unreadShare)) of the data was not read. "
-                    + questions.joined(separator: " ").dropLast(),
-                advice: "The other results cover only what was read. " + remedy,
-                values: .init([
-                    "bytes": .integer(missed.reduce(0) { $0 + $1.bytes }), "read_bytes": .integer(account.readBytes),
-                ]),
-                findings: [Finding(verdict: .fail, size: .init(Double(missed.count), unit: "files"))])
+            unread.with(values: [
+                "kind": .text("unread"), "bytes": .integer(missed.reduce(0) { $0 + $1.bytes }),
+                "read_bytes": .integer(account.readBytes),
+            ])
         ]
     }
 
-    private func unreadParts(_ account: ReadingAccount) -> [Symptom] {
+    /// Returns the questions without the final period. The reader words them only in English.
+    private static func clause(_ questions: [ReadingQuestion]) -> Message {
+        Message(verbatim: String(questions.map(\.text).joined(separator: " ").dropLast()))
+    }
+
+    private func unreadParts(_ account: ReadingAccount) -> [Finding] {
         account.omissions.map { omission in
-            Symptom(
-                kind: "parts", verdict: .fail, summary: "\(omission.path): \(omission.message)",
+            Finding(
+                verdict: .fail, kind: "parts", size: .whole,
+                statement: "\(omission.path, as: .subject): \(omission.message)",
                 advice: "The other results cover only what was read. Choose one part, or save each as a file.")
         }
     }
 
-    private func doubts(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Symptom] {
-        let advice =
+    private func doubts(_ account: ReadingAccount, questions: [ReadingQuestion]) -> [Finding] {
+        let advice: Message =
             "Confirm or correct the reading with quorum init, or name the files with \(option: .train) and \(option: .test)."
-        return questions.filter { !Self.isFailure($0, in: account) }.map {
-            Symptom(kind: Self.kind(of: $0), summary: String($0.text.dropLast()), advice: advice)
+        let aboutFolder = questions.filter { !Self.isFailure($0, in: account) }.map {
+            Finding(verdict: .warn, kind: Self.kind(of: $0), size: .whole, statement: Self.clause([$0]), advice: advice)
         }
-            + account.doubts.map {
-                Symptom(kind: Self.alternativesKind, summary: $0, advice: "Check that this is what you meant.")
-            }
+        let aboutFiles = account.doubts.map {
+            Finding(
+                verdict: .warn, kind: Self.alternativesKind, size: .whole, statement: Message(verbatim: $0),
+                advice: "Check that this is what you meant.")
+        }
+        return aboutFolder + aboutFiles
     }
 
     /// A column that stands where the training split has another of the same type, each in only one of the two.
-    private func renamedColumns(_ data: some MeasurementContext) -> [Symptom] {
+    private func renamedColumns(_ data: some MeasurementContext) -> [Finding] {
         guard data.outline.splits.count > 1 else { return [] }
         let base = data.outline.splits[data.trainingSplit]
         let baseNames = Set(base.columnNames)
@@ -134,27 +146,28 @@ enum ReadingCheck: String, CaseIterable, Check {
                 old.type == new.type && !names.contains(old.name) && !baseNames.contains(new.name)
                     && !RoleNames.suggestsIdentity(new.name) && !data.roles.ignored.contains(old.name)
             }.map { old, new in
-                Symptom(
-                    kind: Self.renamedKind,
-                    summary:
+                Finding(
+                    verdict: .warn, column: old.name, kind: Self.renamedKind, size: .whole,
+                    statement:
                         "\(split.name) has '\(new.name)' where \(base.name) has '\(old.name)', so they were not compared",
                     advice:
-                        "If the column was renamed, give it one name in all splits, or say so under rename in a settings file.",
-                    columns: [old.name])
+                        "If the column was renamed, give it one name in all splits, or say so under rename in a settings file."
+                )
             }
         }
     }
 
     /// Rules must see every row of a file, so whatever the reader has guessed to be no row needs to be accepted.
-    static func linesLeftOut(_ account: ReadingAccount) -> [Symptom] {
+    static func linesLeftOut(_ account: ReadingAccount) -> [Finding] {
         account.sources.flatMap { source in
             source.skipped.filter(\.reason.isGuess).map { skipped in
-                Symptom(
-                    kind: skipped.reason.rawValue, verdict: .fail,
-                    summary: "no rule has seen \(skipped.phrase) of \(source.path)",
+                Finding(
+                    verdict: .fail, kind: skipped.reason.rawValue,
+                    size: .init(Double(skipped.count), unit: Finding.Size.rowsUnit),
+                    statement: "no rule has seen \(skipped.phrase) of \(source.path, as: .subject)",
                     advice: "Look at these lines: a failed export ends in its error message. If they are not data, "
-                        + "delete them or accept this finding.",
-                    values: .init(["file": .text(source.path), "rows": .integer(skipped.count)]))
+                        + "delete them or accept this finding."
+                ).with(values: ["file": .text(source.path), "rows": .integer(skipped.count)])
             }
         }
     }

@@ -1,26 +1,28 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableScans
 
 /// Tests a rule on aggregates, and puts its failure into words. A rule that cannot be tested is broken.
 enum BrokenAggregate {
-    static func symptoms(of rule: Rule, in splits: [Int], _ data: PartitionedData) throws -> [Symptom] {
-        guard case .aggregate(let sql, let perSplit) = rule.condition else { return [] }
-        func symptom(_ kind: String, _ verdict: Verdict, in splits: [Int] = [], _ state: String, advice: String)
-            -> Symptom
+    static func findings(of rule: Rule, in splits: [Int], _ data: PartitionedData) throws -> [Finding] {
+        guard case .aggregate(let sql, let perSplit) = rule.condition, let name = rule.name else { return [] }
+        func broken(
+            _ kind: String, _ verdict: Verdict, in splits: [Int] = [], statement: Message, advice: Message? = nil
+        )
+            -> Finding
         {
             var finding = data.finding(
-                verdict, .whole, in: splits, column: kind == rule.name ? nil : rule.name, kind: kind)
+                verdict, .whole, in: splits, column: kind == name ? nil : name, kind: kind, statement: statement,
+                advice: advice)
             finding.requiresKind = true
-            return Symptom(
-                kind: kind, verdict: verdict, summary: "the rule '\(rule.name!)' \(state)", advice: advice,
-                columns: rule.columns,
-                values: .init(["line": .integer(rule.line)]), findings: [finding])
+            return finding.with(values: ["line": .integer(rule.line), "columns": .list(rule.columns.map { .text($0) })])
         }
         guard let whole = try data.parts.whole else {
             return [
-                symptom(
-                    BrokenRule.untestedKind, .fail, "cannot be tested in a distributed job",
+                broken(
+                    BrokenRule.untestedKind, .fail,
+                    statement: "the rule '\(name)' cannot be tested in a distributed job",
                     advice: "Test it with quorum measure.")
             ]
         }
@@ -31,31 +33,40 @@ enum BrokenAggregate {
             switch AggregateExpression(sql).outcome(on: tables, columns: rule.columns) {
             case .success(let found): outcome = found
             case .failure(let obstacle):
-                return symptom(
-                    BrokenRule.untestedKind, .fail, "could not be tested: " + obstacle.wording.reason,
-                    advice: obstacle.wording.advice)
+                return broken(
+                    BrokenRule.untestedKind, .fail,
+                    statement: "the rule '\(name)' could not be tested: \(obstacle.reason)",
+                    advice: obstacle.advice)
             }
             guard !outcome.holds else { return nil }
-            let figures = outcome.figures.map { call, value in
-                "\(call) is "
-                    + (value.map { Excerpt.of(Double($0).map(Wording.number) ?? $0) } ?? "null")
-            }
-            return symptom(
-                rule.name!, rule.onlyWarns ? .warn : .fail, in: perSplit ? splits : [],
-                "does not hold\(perSplit ? " in " + data.splits[splits[0]].name : ""): \(Wording.series(figures))",
-                advice: RuleCheck.aggregate.advice)
+            let figures = Message(
+                series: outcome.figures.map { call, value in
+                    let text = value.map { Double($0).map(Wording.number) ?? $0 } ?? "null"
+                    return Message("\(call) is \(subject: text)")
+                })
+            return broken(
+                name, rule.onlyWarns ? .warn : .fail, in: perSplit ? splits : [],
+                statement: perSplit
+                    ? "the rule '\(name)' does not hold in \(data.splits[splits[0]].name): \(figures)"
+                    : "the rule '\(name)' does not hold: \(figures)")
         }
     }
 }
 
 extension AggregateExpression.Obstacle {
-    fileprivate var wording: (reason: String, advice: String) {
+    fileprivate var reason: Message {
         switch self {
-        case .mixedColumn(let name):
-            ("'\(name)' has text among its numbers or dates", "Correct these cells. A rule for its type lists them.")
-        case .otherType(let call, let literal):
-            ("\(call) has another type than \(literal)", "Write numbers without quotes, and dates as '2026-01-31'.")
-        case .error: ("it ends in an error or takes too much work", "Simplify the rule.")
+        case .mixedColumn(let name): "'\(name)' has text among its numbers or dates"
+        case .otherType(let call, let literal): "\(call) has another type than \(literal)"
+        case .error: "it ends in an error or takes too much work"
+        }
+    }
+
+    fileprivate var advice: Message {
+        switch self {
+        case .mixedColumn: "Correct these cells. A rule for its type lists them."
+        case .otherType: "Write numbers without quotes, and dates as '2026-01-31'."
+        case .error: "Simplify the rule."
         }
     }
 }
