@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Statistics
 internal import TableScans
 
@@ -6,7 +7,7 @@ struct ColumnShift {
     let stabilityIndex: Double
     let p: Double
     /// The change that stands out, in words.
-    let largestChange: String
+    let largestChange: Message
 
     /// Nil if the two cannot be compared.
     init?(_ column: DataSnapshot.Column, since recorded: RecordedColumn) {
@@ -19,14 +20,14 @@ struct ColumnShift {
         case .numbers(let edges, let counts, let areLengths, let mayTie):
             self.init(
                 areLengths ? column.tally.lengths : column.tally.numbers, edges: edges, before: counts, mayTie: mayTie,
-                effect: column.designEffect, subject: areLengths ? "texts shorter than" : "values below")
+                effect: column.designEffect, areLengths: areLengths)
         }
     }
 
     /// - Parameters:
     ///   - effect: The design effect, by which the rows count less (Rao and Scott).
     ///   - distance: The Kolmogorov–Smirnov statistic, which notices a move in one direction from fewer rows.
-    private init?(before: [Int], now: [Int], effect: Double, distance: Double? = nil, change: () -> String) {
+    private init?(before: [Int], now: [Int], effect: Double, distance: Double? = nil, change: () -> Message) {
         let totals = (base: before.reduce(0, +), other: now.reduce(0, +))
         guard totals.base > 0, totals.other > 0 else { return nil }
         stabilityIndex = DistributionDistance.stabilityIndex(before, now, totals: totals)
@@ -48,23 +49,25 @@ struct ColumnShift {
         let (before, now) = (keys.map { categories[$0]! } + [others], known + [present - known.reduce(0, +)])
         self.init(before: before, now: now, effect: effect) {
             guard let values else {
-                return "it had \(Wording.count(keys.count, "value")), and has hundreds now"
+                return Message("it had \(count: keys.count) value\(plural: keys.count), and has hundreds now")
             }
             let (bin, shares) = Self.largestDifference(before, now, totals: (before.reduce(0, +), present))
             let unknown = values.filter { categories[$0.key] == nil }.values.max {
                 ($0.rows, $1.text) < ($1.rows, $0.text)
             }
-            let subject =
+            let rows: Message =
                 bin == keys.count
-                ? "other values" + (unknown.map { ", such as '\($0.text)'," } ?? "")
-                : values[keys[bin]].map { "rows with '\($0.text)'" } ?? "rows with a value that is gone"
-            return "\(subject) \(shares)"
+                ? unknown.map { Message("other values, such as '\(subject: $0.text)',") } ?? "other values"
+                : values[keys[bin]].map { Message("rows with '\(subject: $0.text)'") }
+                    ?? "rows with a value that is gone"
+            return Self.change(of: rows, shares)
         }
     }
 
     /// A bin of the histogram that an edge cuts is divided as in the baseline, so a shift is never overstated.
-    private init?(_ histogram: Histogram, edges: [Double], before: [Int], mayTie: Bool, effect: Double, subject: String)
-    {
+    private init?(
+        _ histogram: Histogram, edges: [Double], before: [Int], mayTie: Bool, effect: Double, areLengths: Bool
+    ) {
         let (bins, totals) = (histogram.bins, (before: before.reduce(0, +), now: histogram.total))
         let below = before.dropLast().reduce(into: [Int]()) { $0.append(($0.last ?? 0) + $1) }
         let belowNow = zip(edges, below).map { edge, below in
@@ -80,15 +83,20 @@ struct ColumnShift {
             before: before, now: RecordedColumn.differences(belowNow + [totals.now]), effect: effect, distance: distance
         ) {
             let (index, shares) = Self.largestDifference(below, belowNow, totals: totals)
-            return "\(subject) \(Float(edges[index])) \(shares)"
+            let edge = Float(edges[index])
+            return Self.change(of: areLengths ? "texts shorter than \(edge)" : "values below \(edge)", shares)
         }
     }
 
+    private static func change(of rows: Message, _ shares: (before: Double, now: Double)) -> Message {
+        "\(rows) were \(percent: shares.before), and are \(percent: shares.now) now"
+    }
+
     private static func largestDifference(_ before: [Int], _ now: [Int], totals: (before: Int, now: Int))
-        -> (index: Int, shares: String)
+        -> (index: Int, shares: (before: Double, now: Double))
     {
         let shares = zip(before, now).map { (Double($0) / Double(totals.before), Double($1) / Double(totals.now)) }
         let index = shares.indices.max { abs(shares[$0].1 - shares[$0].0) < abs(shares[$1].1 - shares[$1].0) }!
-        return (index, "were \(Wording.percent(shares[index].0)), and are \(Wording.percent(shares[index].1)) now")
+        return (index, shares[index])
     }
 }

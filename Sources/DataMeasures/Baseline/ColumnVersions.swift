@@ -1,8 +1,15 @@
 internal import Foundation
+internal import QuorumCore
 internal import TableScans
 
 /// One column of one split, now and in an earlier report.
 struct ColumnVersions {
+    enum PeriodChange: String {
+        case startsEarlier = "starts_earlier"
+        case endsEarlier = "ends_earlier"
+        case endsMuchLater = "ends_much_later"
+    }
+
     let split: (now: DataSnapshot.Split, before: RecordedSplit)
     let now: DataSnapshot.Column
     let before: RecordedColumn
@@ -13,24 +20,24 @@ struct ColumnVersions {
     /// How the column's period has changed other than by moving on.
     ///
     /// - Parameter novelty: The share of new rows. The last time of a new sample varies by chance.
-    func periodChange(novelty: Double) -> (kind: String, phrase: String)? {
+    /// - Parameter place: Names the split in the statement.
+    func periodChange(novelty: Double, place: Message) -> (kind: PeriodChange, statement: Message)? {
         guard let days = now.days, let old = before.days else { return nil }
         let rows = Double(min(split.now.rows, split.before.rows))
         let tolerance = Double(old.count) * (novelty < 0.5 ? max(0.005, 2 / rows) : max(0.1, 10 / rows))
-        let kind: String
+        let periods: Message =
+            "it ran from \(Self.date(old.lowerBound)) to \(Self.date(old.upperBound)), and now runs from "
+            + "\(Self.date(days.lowerBound)) to \(Self.date(days.upperBound))"
         if old.lowerBound - days.lowerBound > max(old.count, 366) {
-            kind = "starts_earlier"
-        } else if Double(old.upperBound - days.upperBound) > tolerance {
-            kind = "ends_earlier"
-        } else if days.upperBound - old.upperBound > max(old.count, Self.maxAdvanceInDays) {
-            kind = "ends_much_later"
-        } else {
-            return nil
+            return (.startsEarlier, Message("'\(now.name)' starts earlier\(place): \(periods)"))
         }
-        return (
-            kind,
-            "\(kind.replacing("_", with: " ")): it ran from \(Self.phrase(old)), and now runs from \(Self.phrase(days))"
-        )
+        if Double(old.upperBound - days.upperBound) > tolerance {
+            return (.endsEarlier, Message("'\(now.name)' ends earlier\(place): \(periods)"))
+        }
+        if days.upperBound - old.upperBound > max(old.count, Self.maxAdvanceInDays) {
+            return (.endsMuchLater, Message("'\(now.name)' ends much later\(place): \(periods)"))
+        }
+        return nil
     }
 
     /// The rows that repeat a value of a column that was unique, unless it may have been so by chance.
@@ -50,10 +57,7 @@ struct ColumnVersions {
         return zip(split.now.samples[view].probes, now.digests).contains { $1 != 0 && ![nil, 0, $1].contains(old[$0]) }
     }
 
-    private static func phrase(_ days: ClosedRange<Int>) -> String {
-        [days.lowerBound, days.upperBound].map {
-            Date(timeIntervalSince1970: Double($0) * 86_400).ISO8601Format().prefix { $0 != "T" }
-        }
-        .joined(separator: " to ")
+    private static func date(_ day: Int) -> Substring {
+        Date(timeIntervalSince1970: Double(day) * 86_400).ISO8601Format().prefix { $0 != "T" }
     }
 }

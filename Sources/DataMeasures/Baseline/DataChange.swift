@@ -55,8 +55,22 @@ enum DataChange: String, CaseIterable, NamedCheck {
         }
     }
 
-    var advice: String {
+    var advice: String { remedy.text }
+
+    private var remedy: Message {
         "Find out what changed at the source. If the change is intended, write the baseline again "
             + "(\(option: .writeBaseline))."
+    }
+
+    /// - Parameter groups: The findings for each entry of the result's values.
+    func result(of groups: [[Finding]], overview: String) -> CheckResult {
+        let completed = groups.map { group in
+            group.map { finding in
+                var finding = finding.with(tier: .defect)
+                finding.advice = remedy
+                return finding
+            }
+        }
+        return plainResult(of: .measured(Measurement(listingGroups: completed, overview: overview, exampleLimit: 0)))
     }
 }

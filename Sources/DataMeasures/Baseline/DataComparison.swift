@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Statistics
 internal import TableScans
 
@@ -51,120 +52,113 @@ struct DataComparison {
             guard report.snapshot != nil || change == .checks else {
                 return change.plainResult(of: .skipped("the report was made without a snapshot of the data"))
             }
-            let (symptoms, sound): ([Symptom], String) =
-                switch change {
-                case .rows: (rowChanges, "each split has about as many rows as before")
-                case .columns: (columnChanges, "the columns and their types are as before")
-                case .missing: (missingChanges, "about as many values are missing as before")
-                case .labels: (relabeling + shiftSymptoms(ofLabel: true), labelsAsBefore)
-                case .distributions: (distributionChanges, "no column's distribution has shifted")
-                case .times: (periodChanges, "no recorded period has shrunk or jumped")
-                case .keys: (repeatedKeys, "no column that was recorded as unique has repeats")
-                case .checks: (lostChecks, "every check that ran before has run again")
-                }
-            var measurement = Measurement(symptoms, otherwise: sound, exampleLimit: 0)
-            measurement.advice = change.advice
-            return change.plainResult(of: .measured(measurement))
+            func result(_ findings: [Finding], otherwise overview: String) -> CheckResult {
+                change.result(of: findings.map { [$0] }, overview: overview)
+            }
+            return switch change {
+            case .rows: result(rowChanges, otherwise: "each split has about as many rows as before")
+            case .columns: change.result(of: columnChanges, overview: "the columns and their types are as before")
+            case .missing: result(missingChanges, otherwise: "about as many values are missing as before")
+            case .labels: result(relabeling + shiftFindings(ofLabel: true), otherwise: labelsAsBefore)
+            case .distributions: result(distributionChanges, otherwise: "no column's distribution has shifted")
+            case .times: result(periodChanges, otherwise: "no recorded period has shrunk or jumped")
+            case .keys: result(repeatedKeys, otherwise: "no column that was recorded as unique has repeats")
+            case .checks: change.result(of: lostChecks, overview: "every check that ran before has run again")
+            }
         }
     }
 
-    private var rowChanges: [Symptom] {
+    private var rowChanges: [Finding] {
         let names = report.snapshot!.splits.map(\.name)
         let gone = earlier.splits.map(\.name).filter { name in !splits.contains { $0.before.name == name } }
         let added = earlier.splits.isEmpty ? [] : names.filter { name in !splits.contains { $0.now.name == name } }
-        let resized = splits.compactMap { now, before -> Symptom? in
+        let resized = splits.compactMap { now, before -> Finding? in
             let ratio = Double(now.rows) / Double(max(1, before.rows))
-            let rows = "\(Wording.count(before.rows)) before, \(Wording.count(now.rows)) now"
             if now.rows < before.rows, 1 - ratio >= threshold(DataChange.warnLoss) - 1e-9 {
-                return symptom(
+                return finding(
                     "lost", Verdict(fails: 1 - ratio >= threshold(DataChange.failLoss), warns: true),
-                    "\(now.name) has lost \(Wording.percent(1 - ratio)) of its rows (\(rows))", in: [now.name],
-                    size: .init(rows: before.rows - now.rows, of: before.rows))
+                    "\(now.name) has lost \(percent: 1 - ratio) of its rows (\(count: before.rows) before, \(count: now.rows) now)",
+                    in: [now.name], size: .init(rows: before.rows - now.rows, of: before.rows))
             }
             guard now.rows > before.rows, ratio >= threshold(DataChange.warnFactor) else { return nil }
-            return symptom(
-                "gained", .warn, "\(now.name) has \(Wording.decimal(ratio, 1)) times as many rows (\(rows))",
+            return finding(
+                "gained", .warn,
+                "\(now.name) has \(decimal: ratio, 1) times as many rows (\(count: before.rows) before, \(count: now.rows) now)",
                 in: [now.name], size: .init(ratio, unit: "factor"))
         }
-        return gone.map { symptom("absent", .fail, "the split '\($0)' is gone", in: [$0]) } + resized
-            + added.map { symptom("added", .warn, "the split '\($0)' is new", in: [$0]) }
+        return gone.map { finding("absent", .fail, "the split '\($0)' is gone", in: [$0]) } + resized
+            + added.map { finding("added", .warn, "the split '\($0)' is new", in: [$0]) }
     }
 
-    private var columnChanges: [Symptom] {
-        func changed(_ kind: String, _ verdict: Verdict, _ state: String, _ find: (Pair) -> [String]) -> [Symptom] {
+    /// The columns that are gone or new in the same splits form one group.
+    private var columnChanges: [[Finding]] {
+        func changed(_ find: (Pair) -> [String], _ describe: (_ column: String, _ splits: [String]) -> Finding)
+            -> [[Finding]]
+        {
             let found = splits.map(find)
-            return found.indices.filter { !found[$0].isEmpty && found.firstIndex(of: found[$0]) == $0 }.map { index in
-                let names = found[index]
-                let places = found.indices.filter { found[$0] == found[index] }.map { splits[$0].now.name }
-                let subject =
-                    names.count == 1
-                    ? "the column '\(names[0])' is" : "the columns \(Wording.list(names, limit: Self.maxNames)) are"
-                var symptom = symptom(kind, verdict, "\(subject) \(state)\(place(places))", in: places)
-                symptom.columns = names
-                symptom.findings = names.map {
-                    Finding(verdict: verdict, column: $0, splits: places, kind: kind, size: .whole, requiresKind: true)
-                }
-                return symptom
+            return found.distinct.filter { !$0.isEmpty }.map { names in
+                let places = found.indices.filter { found[$0] == names }.map { splits[$0].now.name }
+                let list = ReportValue.list(names.map { .text($0) })
+                return names.map { describe($0, places).with(values: ["columns": list]) }
             }
         }
-        func names(_ names: [String], without others: [String]) -> [String] {
+        func names(of columns: [String], without others: [String]) -> [String] {
             let others = Set(others)
-            return names.filter { !others.contains($0) }
+            return columns.filter { !others.contains($0) }
         }
-        let retyped = symptoms { column in
-            let now = column.now
-            let before = column.before
-            if before.type == "text", now.type != "text", now.hasColumnMarkers, earlier.lacksColumnMarkers {
-                let cause = "whose release did not know its marker of missing values; write a new baseline"
-                return ("type", .warn, "is text in the baseline, \(cause)", .whole)
-            }
-            if ![nil, now.type, RecordedColumn.emptyType].contains(before.type), now.type != RecordedColumn.emptyType {
-                return ("type", .fail, "had the type \(before.type!), and has \(now.type) now", .whole)
-            }
-            return before.isQuoted == false && now.isQuoted == true
-                ? ("stored_type", .warn, "has \(now.type)s that are now stored as strings", .whole) : nil
+        let gone = changed {
+            names(of: $0.before.columns.map(\.name), without: $0.now.columns.map(\.name))
+        } _: {
+            finding("absent", .fail, "the column '\($0)' is gone\(place($1))", column: $0, in: $1)
         }
-        return changed("absent", .fail, "gone") {
-            names($0.before.columns.map(\.name), without: $0.now.columns.map(\.name))
+        let added = changed {
+            names(of: $0.now.columns.map(\.name), without: $0.before.columns.map(\.name))
+        } _: {
+            finding("added", .warn, "the column '\($0)' is new\(place($1))", column: $0, in: $1)
         }
-            + retyped
-            + changed("added", .warn, "new") {
-                names($0.now.columns.map(\.name), without: $0.before.columns.map(\.name))
-            }
+        return gone + columns.compactMap(typeChange).map { [$0] } + added
     }
 
-    private var periodChanges: [Symptom] {
-        symptoms {
-            $0.periodChange(novelty: novelty(in: [$0.split.now.name]) ?? 1).map { ($0.kind, .warn, $0.phrase, .whole) }
+    private func typeChange(of column: ColumnVersions) -> Finding? {
+        let (now, before, splits) = (column.now, column.before, [column.split.now.name])
+        if before.type == "text", now.type != "text", now.hasColumnMarkers, earlier.lacksColumnMarkers {
+            return finding(
+                "type", .warn,
+                "'\(now.name)'\(place(splits)) is text in the baseline, whose release did not know its marker of missing "
+                    + "values; write a new baseline", column: now.name, in: splits)
         }
+        if ![nil, now.type, RecordedColumn.emptyType].contains(before.type), now.type != RecordedColumn.emptyType {
+            return finding(
+                "type", .fail, "'\(now.name)' had the type \(before.type!), and has \(now.type) now\(place(splits))",
+                column: now.name, in: splits)
+        }
+        guard before.isQuoted == false, now.isQuoted == true else { return nil }
+        return finding(
+            "stored_type", .warn, "'\(now.name)' has \(now.type)s that are now stored as strings\(place(splits))",
+            column: now.name, in: splits)
     }
 
-    private var repeatedKeys: [Symptom] {
-        symptoms { column in
-            column.newRepeats(novelty: novelty(in: [column.split.now.name]) ?? 1).map {
-                (
-                    "repeats", .warn, "was unique, and now repeats a value in \(Wording.count($0, "row"))",
-                    .init(rows: $0, of: column.split.now.rows)
-                )
-            }
-        }
-    }
-
-    /// - Parameter change: Its phrase follows the column's name.
-    private func symptoms(
-        _ change: (ColumnVersions) -> (kind: String, verdict: Verdict, phrase: String, size: Finding.Size)?
-    ) -> [Symptom] {
+    private var periodChanges: [Finding] {
         columns.compactMap { column in
             let splits = [column.split.now.name]
-            return change(column).map {
-                symptom(
-                    $0.kind, $0.verdict, "'\(column.now.name)' \($0.phrase)\(place(splits))", column: column.now.name,
-                    in: splits, size: $0.size)
+            return column.periodChange(novelty: novelty(in: splits) ?? 1, place: place(splits)).map {
+                finding($0.kind.rawValue, .warn, $0.statement, column: column.now.name, in: splits)
             }
         }
     }
 
-    private var missingChanges: [Symptom] {
+    private var repeatedKeys: [Finding] {
+        columns.compactMap { column in
+            let (name, splits) = (column.now.name, [column.split.now.name])
+            guard let rows = column.newRepeats(novelty: novelty(in: splits) ?? 1) else { return nil }
+            return finding(
+                "repeats", .warn,
+                "'\(name)' was unique, and now repeats a value in \(count: rows) row\(plural: rows)\(place(splits))",
+                column: name, in: splits, size: .init(rows: rows, of: column.split.now.rows))
+        }
+    }
+
+    private var missingChanges: [Finding] {
         let tested = columns.compactMap { pair -> (ColumnVersions, before: Double, p: Double)? in
             let rows = (before: pair.split.before.rows, now: pair.split.now.rows)
             let now = pair.now.tally.kinds.missing
@@ -177,24 +171,23 @@ struct DataComparison {
             let name = pair.now.name
             let now = Double(pair.now.tally.kinds.missing) / Double(pair.split.now.rows)
             guard abs(now - before) >= threshold(DataChange.warnMissing, name) else { return nil }
-            return symptom(
+            return finding(
                 nil, Verdict(fails: now - before >= threshold(DataChange.failMissing, name), warns: true),
-                "'\(name)' is missing in \(Wording.percent(now)) of \(pair.split.now.name), and was in \(Wording.percent(before))",
+                "'\(name)' is missing in \(percent: now) of \(pair.split.now.name), and was in \(percent: before)",
                 column: name, in: [pair.split.now.name], size: .init(abs(now - before), unit: "change in share"))
         }
     }
 
-    private var relabeling: [Symptom] {
+    private var relabeling: [Finding] {
         guard let targets = report.snapshot?.targets, targets == earlier.targets else { return [] }
         return splits.compactMap { now, _ in
             guard let overlap = overlaps[now.name], overlap.exceedsChance else { return nil }
             let share = Double(overlap.relabeled) / Double(overlap.compared)
             guard share >= threshold(DataChange.warnRelabeled) else { return nil }
-            return symptom(
+            return finding(
                 "relabeled", Verdict(fails: share >= threshold(DataChange.failRelabeled), warns: true),
-                "\(Wording.percent(share)) of the unchanged rows of \(now.name) have another label in "
-                    + "\(Wording.list(targets)) (\(Wording.count(overlap.relabeled)) of \(Wording.count(overlap.compared)) "
-                    + "compared)",
+                "\(percent: share) of the unchanged rows of \(now.name) have another label in \(names: targets) "
+                    + "(\(count: overlap.relabeled) of \(count: overlap.compared) compared)",
                 column: targets.joined(separator: ", "), in: [now.name], size: .init(share, unit: "share"))
         }
     }
@@ -216,8 +209,8 @@ struct DataComparison {
     }
 
     /// Changed cells are reported only if no other change of a column explains them.
-    private var distributionChanges: [Symptom] {
-        let shifted = shiftSymptoms(ofLabel: false)
+    private var distributionChanges: [Finding] {
+        let shifted = shiftFindings(ofLabel: false)
         guard shifted.isEmpty, missingChanges.isEmpty, columnChanges.isEmpty,
             report.snapshot?.targets == earlier.targets
         else { return shifted }
@@ -232,65 +225,62 @@ struct DataComparison {
             // Older baselines have no digests of cells.
             let suspects =
                 changed.isEmpty ? report.snapshot!.inputs.filter { TableTally.half(of: $0) != half } : changed
-            let place =
+            let percentage = Wording.decimal(100 * share, 0) + " %"
+            let statement: Message =
                 changed.isEmpty && suspects.count > 1
-                ? "some cells; the earlier report does not show in which columns, so write a new baseline"
-                : Wording.list(suspects, limit: Self.maxNames)
-            return symptom(
-                "cells", .warn,
-                "about \(Wording.decimal(100 * share, 0)) % of the rows of \(now.name) are as before except in "
-                    + place,
-                in: [now.name], size: .init(share, unit: "share"))
+                ? "about \(percentage, as: .figure) of the rows of \(now.name) are as before except in some cells; the "
+                    + "earlier report does not show in which columns, so write a new baseline"
+                : "about \(percentage, as: .figure) of the rows of \(now.name) are as before except in "
+                    + "\(names: suspects, limit: Self.maxNames)"
+            return finding("cells", .warn, statement, in: [now.name], size: .init(share, unit: "share"))
         }
     }
 
-    private func shiftSymptoms(ofLabel: Bool) -> [Symptom] {
+    private func shiftFindings(ofLabel: Bool) -> [Finding] {
         shifts.filter { ($0.column.now.name == report.snapshot?.label) == ofLabel }
             .sorted { $0.shift.stabilityIndex > $1.shift.stabilityIndex }.compactMap { pair, shift in
                 let name = pair.now.name
                 guard shift.stabilityIndex >= threshold(DataChange.warnPSI, name) else { return nil }
-                return symptom(
+                return finding(
                     nil, Verdict(fails: shift.stabilityIndex >= threshold(DataChange.failPSI, name), warns: true),
-                    "'\(name)' has shifted\(place([pair.split.now.name])): \(shift.largestChange) (PSI "
-                        + "\(Wording.decimal(shift.stabilityIndex)))",
-                    column: name, in: [pair.split.now.name], size: .init(shift.stabilityIndex, unit: "PSI"))
+                    "'\(name)' has shifted\(place([pair.split.now.name])): \(shift.largestChange)",
+                    column: name, in: [pair.split.now.name], size: .init(shift.stabilityIndex, unit: "PSI")
+                ).with(statistic: "PSI " + Wording.decimal(shift.stabilityIndex))
             }
     }
 
-    /// A check that `--checks` leaves out is not lost.
-    private var lostChecks: [Symptom] {
+    /// A check that `--checks` leaves out is not lost. The checks with the same reason form one group.
+    private var lostChecks: [[Finding]] {
         let lost = earlier.checks.filter { before in
             before.verdict > .skipped && report[check: before.id].map { $0.verdict == .skipped } ?? report.ranAllChecks
                 && Measures.knownCheckIDs.contains(before.id) && !ReadingCheck.ids.contains(before.id)
                 && !Growth(novelty: novelty(in: [])).runsByChance(before.id)
-        }.map { (id: $0.id, reason: report[check: $0.id]?.summary ?? "the settings have no such rule") }
-        return lost.indices.filter { index in lost.firstIndex { $0.reason == lost[index].reason } == index }.map {
-            index in
-            let ids = lost.filter { $0.reason == lost[index].reason }.map(\.id)
-            var symptom = symptom(
-                "skipped", .warn,
-                "\(ids.joined(separator: ", ")) no longer \(ids.count == 1 ? "runs" : "run"): \(lost[index].reason)",
-                in: [])
-            symptom.findings = ids.map { Finding(verdict: .warn, kind: $0, size: .whole, requiresKind: true) }
-            return symptom
+        }.map { before in
+            let skipped = report[check: before.id].map { Message(verbatim: $0.summary) }
+            return (id: before.id, reason: skipped ?? Message("the settings have no such rule"))
+        }
+        return lost.map(\.reason).distinct.map { reason in
+            lost.filter { $0.reason == reason }.map {
+                finding($0.id, .warn, "\($0.id) no longer runs: \(reason)", in: []).with(values: [
+                    "kind": .text("skipped")
+                ])
+            }
         }
     }
 
-    private func symptom(
-        _ kind: String?, _ verdict: Verdict, _ summary: String, column: String? = nil, in splits: [String],
+    private func finding(
+        _ kind: String?, _ verdict: Verdict, _ statement: Message, column: String? = nil, in splits: [String],
         size: Finding.Size = .whole
-    ) -> Symptom {
-        Symptom(
-            kind: kind ?? "shift", verdict: verdict, summary: summary, advice: "", columns: column.map { [$0] } ?? [],
-            findings: [
-                Finding(
-                    verdict: verdict, column: column, splits: splits, kind: kind, size: size, requiresKind: kind != nil)
-            ])
+    ) -> Finding {
+        Finding(
+            verdict: verdict, column: column, splits: splits, kind: kind, size: size, statement: statement,
+            requiresKind: kind != nil
+        ).with(values: ["kind": .text(kind ?? "shift")])
     }
 
     /// Names the splits, unless they are all.
-    private func place(_ names: [String]) -> String {
-        names.count == report.inputs.count ? "" : " in " + names.joined(separator: " and ")
+    private func place(_ names: [String]) -> Message {
+        names.count == report.inputs.count ? "" : " in \(Message(series: names.map { Message(verbatim: $0) }))"
     }
 
     private func threshold(_ threshold: Threshold, _ column: String? = nil) -> Double {

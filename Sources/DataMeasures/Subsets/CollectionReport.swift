@@ -92,22 +92,19 @@ package struct CollectionReport: GatedReport {
                 && (selection.isEmpty || selection.contains { SubsetPattern.matches($0, name) })
         }
         let added = names.filter { earlier.subsets[$0] == nil }
-        func symptom(_ kind: String, _ verdict: Verdict, _ state: String, _ names: [String]) -> [Symptom] {
-            guard !names.isEmpty else { return [] }
-            let subject =
-                names == [""]
-                ? "the dataset without subsets is"
-                : names.count == 1 ? "the subset '\(names[0])' is" : "the subsets \(Wording.list(names)) are"
-            let findings = names.map { Finding(verdict: verdict, splits: [$0], kind: kind, size: .whole) }
-            return [
-                Symptom(kind: kind, verdict: verdict, summary: "\(subject) \(state)", advice: "", findings: findings)
-            ]
+        let absent = lost.sorted().map { name in
+            Finding(
+                verdict: .fail, splits: [name], kind: "absent", size: .whole,
+                statement: name.isEmpty ? "the dataset without subsets is gone" : "the subset '\(name)' is gone")
         }
-        var measurement = Measurement(
-            symptom("absent", .fail, "gone", lost.sorted()) + symptom("added", .warn, "new", added.sorted()),
-            otherwise: "the subsets are as before", exampleLimit: 0)
-        measurement.advice = DataChange.rows.advice
-        let change = [DataChange.rows.plainResult(of: .measured(measurement))].accepting(whole.acceptances)
+        let new = added.sorted().map { name in
+            Finding(
+                verdict: .warn, splits: [name], kind: "added", size: .whole,
+                statement: name.isEmpty ? "the dataset without subsets is new" : "the subset '\(name)' is new")
+        }
+        let result = DataChange.rows.result(
+            of: [absent, new].filter { !$0.isEmpty }, overview: "the subsets are as before")
+        let change = [result].accepting(whole.acceptances)
         whole.comparison = ReportComparison(path: path, changes: change)
     }
 
