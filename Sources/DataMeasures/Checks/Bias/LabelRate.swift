@@ -61,7 +61,7 @@ struct LabelRate: Check {
             .flatMap { $0 }
         let omission = omission(zip(columns, groups).filter { $1 == nil }.map(\.0.column))
         guard !rates.isEmpty else {
-            return .skipped(omission ?? "fewer than two groups have at least \(GroupRates.minGroupSize) rows")
+            return .skipped(omission?.text ?? "fewer than two groups have at least \(GroupRates.minGroupSize) rows")
         }
         Self.adjust(&rates)
         let level = data[Self.significance]
@@ -73,27 +73,26 @@ struct LabelRate: Check {
         let findings =
             disparities.map {
                 let verdict = Verdict(fails: $0.isSpecified && $0.ratio < data[Self.failRatio, $0.column], warns: true)
-                return data.finding(verdict, .init(1 - $0.ratio, unit: "disparity"), column: $0.column)
+                return data.finding(
+                    verdict, .init(1 - $0.ratio, unit: "disparity"), column: $0.column, statement: statement($0))
             }
-            + rates.filter { !$0.reversals(below: level).isEmpty }
-            .map { data.finding(.warn, .whole, column: $0.column, kind: "reversal") }
+            + rates.compactMap { reversal(of: $0, below: level, data) }
+        let truncation: Message? =
+            confounders.available > Confounders.maxColumns
+            ? "only the first \(count: Confounders.maxColumns) of \(count: confounders.available) columns were compared"
+            : nil
         let table = GroupRates.table(level: level)
         return .measured(
             Measurement(
-                verdict: findings.map(\.verdict).max() ?? .pass,
-                isMinor: !rates.contains(where: \.isSpecified),
-                summary: summary(disparities, rates, level)
-                    + Wording.truncationSuffix(
-                        min(Confounders.maxColumns, confounders.available), of: confounders.available, "column")
-                    + (omission.map { "; " + $0 } ?? ""),
+                findings: findings, overview: statement(rates[0]).text + ": no substantial difference",
+                caveats: [truncation, omission].compactMap(\.self),
                 values: [
                     "columns": table.values(rates),
                     "adjusted_columns": .integer(confounders.count),
                     "of_columns": .integer(confounders.available),
                 ],
                 examples: examples(disparities, data),
-                figures: [table.figure("Lowest and highest label rates", rates)] + charts(columns, rates),
-                findings: findings))
+                figures: [table.figure("Lowest and highest label rates", rates)] + charts(columns, rates)))
     }
 
     private static func rates(
@@ -115,11 +114,10 @@ struct LabelRate: Check {
     }
 
     /// Says which columns have too many groups for a distributed job.
-    private func omission(_ columns: [String]) -> String? {
+    private func omission(_ columns: [String]) -> Message? {
         guard !columns.isEmpty else { return nil }
-        let names = columns.map { "'\($0)'" }.joined(separator: ", ")
-        return "columns with more than \(Wording.count(ProtectedGroups.maxInParts)) groups are compared only on one "
-            + "machine: \(names)"
+        return "columns with more than \(count: ProtectedGroups.maxInParts) groups are compared only on one machine: "
+            + "\(names: columns, limit: columns.count)"
     }
 
     private static func adjust(_ rates: inout [GroupRates]) {
@@ -132,14 +130,19 @@ struct LabelRate: Check {
         }
     }
 
-    private func summary(_ disparities: [GroupRates], _ rates: [GroupRates], _ level: Double) -> String {
-        let worst = disparities.first ?? rates[0]
-        let simpson = rates.flatMap { rate in rate.reversals(below: level).map { (rate, $0) } }.first.map {
-            "; stratifying by '\($1.column)' reverses the difference by '\($0.column)' (Simpson's paradox)"
-        }
-        return "the rate of '\(worst.label)' is \(Wording.percent(worst.highest.rate)) where \(worst.column) is "
-            + "'\(worst.highest.name)' and \(Wording.percent(worst.lowest.rate)) where it is '\(worst.lowest.name)'"
-            + (disparities.isEmpty ? ": no substantial difference" : "") + (simpson ?? "")
+    private func statement(_ rates: GroupRates) -> Message {
+        "the rate of '\(subject: rates.label)' is \(percent: rates.highest.rate) where \(rates.column) is "
+            + "'\(subject: rates.highest.name)' and \(percent: rates.lowest.rate) where it is '\(subject: rates.lowest.name)'"
+    }
+
+    /// Returns the finding that another column reverses the difference between the extreme groups, if one does.
+    private func reversal(of rates: GroupRates, below level: Double, _ data: PartitionedData) -> Finding? {
+        guard let adjustment = rates.reversals(below: level).first else { return nil }
+        return data.finding(
+            .warn, .whole, column: rates.column, kind: "reversal",
+            statement:
+                "\(statement(rates)), but stratifying by '\(adjustment.column)' reverses the difference (Simpson's paradox)"
+        )
     }
 
     private func examples(_ disparities: [GroupRates], _ data: PartitionedData) -> [ReportValue] {

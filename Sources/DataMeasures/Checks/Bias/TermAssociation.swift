@@ -106,26 +106,31 @@ struct TermAssociation: Check {
         }
         let flagged = contrasts.filter { $0.minDifference >= data[Self.warnDifference] && $0.adjustedP < level }
         let table = table(cooccurrences)
+        let available = sample.available.reduce(0, +)
+        let findings = (flagged.first ?? contrasts.first).map { strongest in
+            var finding = data.finding(
+                Verdict(warns: !flagged.isEmpty), .init(contrasts[0].minDifference, unit: "nPMI difference"),
+                column: name, statement: statement(strongest, cooccurrences))
+            if flagged.count > 1 {
+                finding.detail = Message("this is the strongest of \(count: flagged.count) skewed word associations")
+            }
+            return [finding.with(statistic: "nPMI difference " + Wording.decimal(abs(strongest.difference)))]
+        }
         return .measured(
             Measurement(
-                verdict: flagged.isEmpty ? .pass : .warn,
-                isMinor: !data.hasOwnThresholds(for: self) && data.settings.identityTerms == nil
-                    && flagged.allSatisfy { $0.minDifference < 2 * data[Self.warnDifference] },
-                summary: summary(flagged, cooccurrences)
-                    + Wording.sampleSuffix(cooccurrences.texts, of: sample.available.reduce(0, +), "text"),
+                findings: findings ?? [],
+                overview: "\(Wording.count(cooccurrences.terms.count, "identity term")) have similar word associations",
+                caveats: cooccurrences.texts < available
+                    ? [Message("a sample of \(count: cooccurrences.texts) of \(count: available) texts was measured")]
+                    : [],
                 values: [
                     "column": .text(name), "texts": .integer(cooccurrences.texts),
-                    "of_texts": .integer(sample.available.reduce(0, +)),
+                    "of_texts": .integer(available),
                     "terms": .list(cooccurrences.terms.map { ["term": .text($0.name), "texts": .integer($0.texts)] }),
                     "tested": .integer(adjusted.count), "differences": table.values(contrasts),
                 ],
                 examples: flagged.prefix(data.settings.exampleLimit).map(table.value),
-                figures: [table.figure("Word associations by term", contrasts.prefix(40))],
-                findings: [
-                    data.finding(
-                        Verdict(warns: !flagged.isEmpty),
-                        .init(contrasts.first?.minDifference ?? 0, unit: "nPMI difference"), column: name)
-                ]))
+                figures: [table.figure("Word associations by term", contrasts.prefix(40))]))
     }
 
     /// The words that start with a capital nearly every time, in lower case. They are found in a part of the sample.
@@ -167,14 +172,13 @@ struct TermAssociation: Check {
         }
     }
 
-    private func summary(_ flagged: [Contrast], _ cooccurrences: CooccurrenceCounts) -> String {
-        guard let worst = flagged.first else {
-            return "\(Wording.count(cooccurrences.terms.count, "identity term")) have similar word associations"
-        }
-        let (more, less) = worst.difference > 0 ? (worst.a, worst.b) : (worst.b, worst.a)
-        return
-            "\(Wording.count(flagged.count, "skewed word association")); the strongest is '\(worst.word)', with "
-            + "'\(cooccurrences.terms[more].name)' rather than '\(cooccurrences.terms[less].name)'"
+    private func statement(_ contrast: Contrast, _ cooccurrences: CooccurrenceCounts) -> Message {
+        let a = (term: cooccurrences.terms[contrast.a], texts: contrast.jointCount.a)
+        let b = (term: cooccurrences.terms[contrast.b], texts: contrast.jointCount.b)
+        let (more, less) = contrast.difference > 0 ? (a, b) : (b, a)
+        return "'\(subject: contrast.word)' occurs in \(percent: more.texts, of: more.term.texts) of the texts with "
+            + "'\(subject: more.term.name)', and in \(percent: less.texts, of: less.term.texts) of those with "
+            + "'\(subject: less.term.name)'"
     }
 
     private func table(_ cooccurrences: CooccurrenceCounts) -> FindingTable<Contrast> {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `privacy.pii`: finds personally identifiable information.
@@ -74,6 +75,18 @@ struct PersonalData: Check {
 
         var hasRealData: Bool { rows.contains { $0.value > placeholderRows($0.key) } }
 
+        /// The number of valid checksums beyond chance.
+        var excess: Double { tallies.values.reduce(0) { $0 + $1.excess } }
+
+        /// Returns why some matches of a kind may be nobody's data, or nil if there is no such reason.
+        func qualification(of kind: PersonalDataKind) -> Message? {
+            if case let rows = placeholderRows(kind), rows > 0 {
+                return "\(count: rows) of these rows \(rows == 1 ? "has" : "have") only placeholders"
+            }
+            guard let count = tallies[kind]?.withoutChecksum, count > 0 else { return nil }
+            return "\(count: count) of the numbers \(count == 1 ? "was" : "were") recognised by their form alone"
+        }
+
         /// The first few rows with a match.
         var examples: [PersonalDataMatches.Example] {
             matches.examples.filter { $0.key.isGroupedCard || !discarded.contains($0.key.kind) }
@@ -94,39 +107,54 @@ struct PersonalData: Check {
         let found = try columns.enumerated().mapTogether { index, column in
             try ColumnScan(column, index: index, summaries[index], tallies[index] ?? ColumnTallies(), in: data)
         }.filter { !$0.rows.isEmpty }
-        let real = found.filter(\.hasRealData)
-        func isSerious(_ scan: ColumnScan) -> Bool {
-            scan.tallies.values.reduce(0) { $0 + $1.excess } > data[Self.failShare, scan.column]
-                * Double(data.splits[scan.split].rowCount)
-        }
-        let findings = real.flatMap(kinds).filter { $0.rows > $0.scan.placeholderRows($0.kind) }.map {
-            scan, kind, rows in
-            let verdict = Verdict(fails: isSerious(scan) && scan.tallies[kind] != nil, warns: true)
-            return data.finding(verdict, rows: rows, in: [scan.split], column: scan.column, kind: kind.rawValue)
-        }
         return .measured(
             Measurement(
-                verdict: Verdict(fails: real.contains(where: isSerious), warns: !real.isEmpty),
-                isMinor: findings.affect(lessThan: 0.05),
-                summary: summary(found),
+                findings: findings(found.filter(\.hasRealData), data), overview: overview(found),
                 values: [
                     "columns": .list(found.map { value($0, data) }),
                     "kinds": .list(PersonalDataKind.allCases.map { .text($0.rawValue) }),
                 ],
-                examples: found.flatMap { scan in
-                    scan.examples.map { example in
-                        ReportValue(
-                            example.location,
-                            adding: [
-                                "column": .text(scan.column),
-                                "kind": .text(example.kind.rawValue),
-                                "masked": .text(example.masked),
-                            ])
-                    }
-                }.prefix(data.settings.exampleLimit).map { $0 },
+                examples: found.flatMap { scan in scan.examples.map { reported($0, in: scan) } }
+                    .prefix(data.settings.exampleLimit).map { $0 },
                 figures: found.isEmpty ? [] : [table(data).figure("Rows with personal data", found.flatMap(kinds))],
-                rows: try matches.whole.map { all in { found.flatMap { flaggedRows($0, all[$0.index]) } } },
-                findings: findings))
+                rows: try matches.whole.map { all in { found.flatMap { flaggedRows($0, all[$0.index]) } } }))
+    }
+
+    /// Returns a finding for each kind in each column and split, those with the most rows first.
+    private func findings(_ scans: [ColumnScan], _ data: PartitionedData) -> [Finding] {
+        func isSerious(_ scan: ColumnScan) -> Bool {
+            scan.excess > data[Self.failShare, scan.column] * Double(data.splits[scan.split].rowCount)
+        }
+        let counts = scans.flatMap(kinds).filter { $0.rows > $0.scan.placeholderRows($0.kind) }
+        let byKind = counts.sorted { $0.rows > $1.rows }.map { scan, kind, rows in
+            let split = data.splits[scan.split].name
+            var finding = data.finding(
+                Verdict(fails: isSerious(scan) && scan.tallies[kind] != nil, warns: true), rows: rows, in: [scan.split],
+                column: scan.column, kind: kind.rawValue,
+                statement: data.splits.count > 1
+                    ? "'\(scan.column)' has \(kind.pluralName) in \(count: rows) row\(plural: rows) of \(split)"
+                    : "'\(scan.column)' has \(kind.pluralName) in \(count: rows) row\(plural: rows)")
+            finding.detail = scan.qualification(of: kind)
+            return finding.with(
+                examples: scan.examples.filter { $0.kind == kind }.prefix(2).map {
+                    reported($0, in: scan).adding([.init(name: "value", value: .text($0.masked))])
+                })
+        }
+        // The valid numbers of a column can all be placeholders, and then have no finding of their own.
+        guard let scan = scans.first(where: isSerious), !byKind.contains(where: { $0.verdict == .fail }) else {
+            return byKind
+        }
+        let excess = data.finding(
+            .fail, .whole, statement: "'\(scan.column)' has more numbers with valid check digits than chance explains")
+        return [excess] + byKind
+    }
+
+    private func reported(_ example: PersonalDataMatches.Example, in scan: ColumnScan) -> ReportValue {
+        ReportValue(
+            example.location,
+            adding: [
+                "column": .text(scan.column), "kind": .text(example.kind.rawValue), "masked": .text(example.masked),
+            ])
     }
 
     /// The tallies of the scanned columns, by index. A value counts once, even if several parts have it.
@@ -154,27 +182,15 @@ struct PersonalData: Check {
         return rows
     }
 
-    private func summary(_ found: [ColumnScan]) -> String {
-        var rows: [PersonalDataKind: Int] = [:]
-        var tallies: [PersonalDataKind: ChecksumTally] = [:]
-        for scan in found {
-            rows.merge(scan.rows, uniquingKeysWith: +)
-            for (kind, tally) in scan.tallies { tallies[kind, default: ChecksumTally()].add(tally) }
-        }
-        let parts = PersonalDataKind.allCases.compactMap { kind in
-            rows[kind].map { rows in
-                // One row can have a match in several columns.
-                let splits = found.filter { $0.rows[kind] != nil }.map(\.split)
-                let unit = Set(splits).count < splits.count ? "cell" : "row"
-                let phrase = "\(kind.pluralName) in \(Wording.count(rows, unit))"
-                let placeholders = found.reduce(0) { $0 + $1.placeholderRows(kind) }
-                if placeholders > 0 {
-                    return phrase
-                        + " (\(placeholders == rows ? "only" : Wording.count(placeholders) + " with") placeholders)"
-                }
-                guard let tally = tallies[kind], tally.withoutChecksum > 0 else { return phrase }
-                return phrase + " (\(Wording.count(tally.withoutChecksum)) by their form alone)"
-            }
+    /// The summary if all matches are placeholders.
+    private func overview(_ found: [ColumnScan]) -> String {
+        let parts = PersonalDataKind.allCases.compactMap { kind -> String? in
+            let scans = found.filter { $0.rows[kind] != nil }
+            guard !scans.isEmpty else { return nil }
+            // One row can have a match in several columns.
+            let unit = Set(scans.map(\.split)).count < scans.count ? "cell" : "row"
+            return
+                "\(kind.pluralName) in \(Wording.count(scans.reduce(0) { $0 + $1.rows[kind]! }, unit)) (only placeholders)"
         }
         return parts.isEmpty ? "no personal data of the supported kinds was found" : parts.joined(separator: ", ")
     }
@@ -197,7 +213,8 @@ struct PersonalData: Check {
             .text(heading: "Split") { data.splits[$0.scan.split].name },
             .text(heading: "Column") { $0.scan.column },
             .custom(
-                "kind", heading: "Kind", json: { .text($0.rawValue) }, cell: \PersonalDataKind.pluralName, { $0.kind }),
+                "kind", heading: "Kind", json: { .text($0.rawValue) }, cell: \PersonalDataKind.pluralName.text,
+                { $0.kind }),
             .count("rows", heading: "Rows") { $0.rows },
             .proportion("rows_interval", heading: "Share") { ($0.rows, of: data.splits[$0.scan.split].rowCount) },
             .count("placeholder_rows") { $0.scan.placeholderRows($0.kind) },

@@ -6,7 +6,7 @@ enum PersonalDataKind: String, CaseIterable, Codable, Sendable {
     case email, phone, iban, card, ip
     case nationalID = "national_id"
 
-    var pluralName: String {
+    var pluralName: Message {
         switch self {
         case .email: "e-mail addresses"
         case .phone: "phone numbers"

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// `content.unsafe`: finds texts that contain words or phrases from a lexicon, by category.
@@ -57,38 +58,40 @@ struct UnsafeContent: Check {
         let moderationEvidence = try evidence.get()
         let isForClassifier = data.labelColumn != nil && data.schema.target.isEmpty || data.schema.shape == .tokens
         let isNotable = counts.contains { self.isNotable($0, categories, isForClassifier: isForClassifier, data) }
-        let verdict: Verdict =
-            moderationEvidence != nil || !isNotable
-            ? .pass : share(worst, data) >= data[Self.failShare] && !isForClassifier ? .fail : .warn
-        let findings = counts.map { count in
+        let ceiling: Verdict = moderationEvidence != nil || !isNotable ? .pass : isForClassifier ? .warn : .fail
+        let findings = counts.sorted { share($0, data) > share($1, data) }.map { count in
             let warns = self.isNotable(count, categories, isForClassifier: isForClassifier, data)
             let verdict = Verdict(fails: share(count, data) >= data[Self.failShare], warns: warns)
-            return data.finding(verdict, rows: count.rows, in: [count.split], column: name)
+            return data.finding(
+                min(verdict, ceiling), rows: count.rows, in: [count.split], column: name,
+                statement: statement(count, categories, data)
+            ).with(examples: Array(examples(count, categories).prefix(2)))
         }
         return .measured(
             Measurement(
-                verdict: verdict,
-                isMinor: isForClassifier || data.settings.lexicon.isEmpty && findings.affect(lessThan: 0.02),
-                summary: summary(worst, categories, data)
-                    + (worst.rows > 0
-                        ? moderationEvidence.map { ", as expected for a dataset with the \($0)" } ?? "" : ""),
+                findings: findings,
+                overview: worst.rows == 0
+                    ? "no text contains a lexicon term"
+                    : statement(worst, categories, data).text
+                        + (moderationEvidence.map { ", as expected for a dataset with the \($0)" } ?? ""),
                 values: [
                     "column": .text(name), "splits": .list(counts.map { value($0, categories, data) }),
                     "terms": .object(
                         categories.map { .init(name: $0, value: .integer(lexicon[$0]!.count)) }),
                 ],
-                examples: counts.flatMap { count in
-                    count.worst.sorted.map { entry -> ReportValue in
-                        ReportValue(
-                            entry.location,
-                            adding: [
-                                "words": .integer(entry.words),
-                                "categories": .list(entry.categories.map { .text(categories[$0]) }),
-                            ])
-                    }
-                }.prefix(limit).map { $0 }, figures: figures(counts, categories, data),
-                rows: try matches.whole.map { all in { flaggedRows(all, categories, column: name) } },
-                findings: findings))
+                examples: Array(counts.flatMap { examples($0, categories) }.prefix(limit)),
+                figures: figures(counts, categories, data),
+                rows: try matches.whole.map { all in { flaggedRows(all, categories, column: name) } }))
+    }
+
+    private func examples(_ count: SplitMatches, _ categories: [String]) -> [ReportValue] {
+        count.worst.sorted.map { entry in
+            ReportValue(
+                entry.location,
+                adding: [
+                    "words": .integer(entry.words), "categories": .list(entry.categories.map { .text(categories[$0]) }),
+                ])
+        }
     }
 
     /// Mild terms need a larger share than the others. Those of the user's own lexicon are never mild.
@@ -118,13 +121,14 @@ struct UnsafeContent: Check {
         Double(count.rows) / Double(max(1, data.splits[count.split].rowCount))
     }
 
-    private func summary(_ worst: SplitMatches, _ categories: [String], _ data: PartitionedData) -> String {
-        guard worst.rows > 0 else { return "no text contains a lexicon term" }
-        let parts = categories.indices.filter { worst.rowsByCategory[$0] > 0 }.map {
-            "\(categories[$0]) \(Wording.count(worst.rowsByCategory[$0]))"
+    private func statement(_ matches: SplitMatches, _ categories: [String], _ data: PartitionedData) -> Message {
+        let (rows, split) = (matches.rows, data.splits[matches.split].name)
+        guard rows > 0 else { return "no text in \(split) contains a lexicon term" }
+        let parts = zip(categories, matches.rowsByCategory).filter { $1 > 0 }.map {
+            Message("\(subject: $0) \(count: $1)")
         }
-        return "\(Wording.count(worst.rows, "text")) in \(data.splits[worst.split].name) "
-            + "\(worst.rows == 1 ? "has" : "have") lexicon terms: \(parts.joined(separator: ", "))"
+        return "\(count: rows) text\(plural: rows) in \(split) \(rows == 1 ? "has" : "have") lexicon terms: "
+            + "\(parts.joined(by: ", "))"
     }
 
     private func value(_ count: SplitMatches, _ categories: [String], _ data: PartitionedData) -> ReportValue {

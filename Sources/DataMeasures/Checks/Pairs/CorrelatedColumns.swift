@@ -1,6 +1,7 @@
 internal import CoreAlgorithms
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import Statistics
 internal import TableIO
 
@@ -96,19 +97,19 @@ struct CorrelatedColumns: Check {
         let related = recoded + correlated.map { (columns[$0.a].name, columns[$0.b].name) }
         let targets = Set(data.schema.targetColumns + [data.labelColumn].compactMap { $0 })
         let notable = (identical + related).filter { targets.contains($0.0) || targets.contains($0.1) }
-        let isClean = identical.isEmpty && notable.isEmpty
+        var caveats: [Message] = []
+        if rows.count < available {
+            caveats.append("a sample of \(count: rows.count) of \(count: available) rows was measured")
+        }
+        if columns.count < comparable {
+            caveats.append("only the first \(count: columns.count) of \(count: comparable) columns were compared")
+        }
         let table = Association.table
         return .measured(
             Measurement(
-                verdict: isClean ? .pass : .warn,
-                isMinor: notable.isEmpty,
-                summary: notable.first.map { "'\($0)' and '\($1)' say nearly the same, and one is the target" }
-                    ?? summary(identical + recoded, correlated, pairs)
-                    + Wording.sampleSuffix(rows.count, of: available, "row")
-                    + Wording.truncationSuffix(columns.count, of: comparable, "column"),
-                advice: notable.isEmpty
-                    ? "Keep one column of each identical pair, and check whether a join or a copy put it there."
-                    : "Check whether the other column is derived from the target. If so, do not train on it.",
+                findings: findings(
+                    withTarget: notable, identical: identical.filter { pair in !notable.contains { $0 == pair } }, data),
+                overview: overview(recoded, correlated, pairs), caveats: caveats,
                 values: [
                     "split": .text(split.name), "rows": .integer(rows.count),
                     "of_rows": .integer(available), "columns": .integer(columns.count),
@@ -122,10 +123,26 @@ struct CorrelatedColumns: Check {
                 figures: [
                     table.figure("Most correlated columns", pairs.prefix(30).compactMap(\.strongest)),
                     heatMap(columns, pairs),
-                ], possibleCauses: notable.isEmpty ? [] : ["leakage.target", "leakage.shortcuts"],
-                findings: (identical + notable).map {
-                    data.finding(.warn, .whole, column: [$0, $1].sorted().joined(separator: ", "))
-                }))
+                ], possibleCauses: notable.isEmpty ? [] : ["leakage.target", "leakage.shortcuts"]))
+    }
+
+    /// - Parameter identical: The identical pairs of which neither column is a target.
+    private func findings(
+        withTarget: [RedundantColumns.Pair], identical: [RedundantColumns.Pair], _ data: MeasuredData
+    ) -> [Finding] {
+        func column(_ a: String, _ b: String) -> String { [a, b].sorted().joined(separator: ", ") }
+        let repeatedTargets = withTarget.map { a, b in
+            data.finding(
+                .warn, .whole, column: column(a, b),
+                statement: "'\(a)' and '\(b)' say nearly the same, and one is the target",
+                advice: "Check whether the other column is derived from the target. If so, do not train on it.")
+        }
+        let repeatedFeatures = identical.map { a, b in
+            data.finding(
+                .warn, .whole, column: column(a, b), statement: "'\(a)' and '\(b)' are equal in every row",
+                advice: "Keep one column of each identical pair, and check whether a join or a copy put it there.")
+        }
+        return repeatedTargets + repeatedFeatures
     }
 
     /// The variance inflation factors of the numeric columns, or `nil` for perfect collinearity or too few rows.
@@ -146,7 +163,7 @@ struct CorrelatedColumns: Check {
         return zip(kept, Correlation.varianceInflationFactors(correlations: correlations)).map { ($0.name, $1) }
     }
 
-    private func summary(_ redundant: [(String, String)], _ correlated: [Pair], _ pairs: [Pair]) -> String {
+    private func overview(_ redundant: [(String, String)], _ correlated: [Pair], _ pairs: [Pair]) -> String {
         var parts: [String] = []
         if let first = redundant.first {
             parts.append(
