@@ -3,7 +3,8 @@ internal import QuorumCore
 
 /// The outcomes of the checks that need one label or one recording in each row, which a form's tasks lack.
 ///
-/// They run on each question, and on all recordings. A check reports its worst question, and lists the others.
+/// They run on each question, and on all recordings. A check has the findings of all questions, and the values of
+/// the worst.
 struct FormOutcomes {
     /// By check.
     private var ofRecordings: [String: CheckOutcome] = [:]
@@ -52,33 +53,29 @@ struct FormOutcomes {
         var all: [(name: String, result: Measurement)] = []
         for case (let name, .measured(let result)) in outcomes { all.append((name, result)) }
         guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return outcomes[0].outcome }
-        let others = all.filter { $0.result.verdict > .pass && $0.name != worst.name }.map { "'\($0.name)'" }
         var merged = worst.result
-        merged.statement = nil
-        merged.clauses = []
         merged.gaps = outcomes.flatMap(\.outcome.gaps)
-        merged.isMinor = all.allSatisfy { $0.result.verdict == .pass || $0.result.isMinor }
         merged.summary = "question '\(worst.name)': \(merged.summary)"
-        if !others.isEmpty { merged.summary += "; see also " + others.joined(separator: ", ") }
         let values = all.map { name, result in
             ReportValue.Member(
                 name: name,
                 value: [
-                    "verdict": .text(result.verdict.rawValue), "summary": .text(result.summary),
+                    "verdict": .text(result.verdict.rawValue), "summary": .text(result.derived.summary),
                     "values": result.values,
                 ])
         }
         if case .object(let members) = merged.values {
             merged.values = ReportValue(members, adding: ["question": .text(worst.name), "questions": .object(values)])
         }
-        let rows = all.map { [$0.name, $0.result.verdict.rawValue, $0.result.summary] }
+        let rows = all.map { [$0.name, $0.result.verdict.rawValue, $0.result.derived.summary] }
         merged.figures.insert(
             .table(title: "By question", columns: ["Question", "Result", "Finding"], rows: rows), at: 0)
-        merged.findings = all.flatMap { name, result in
+        merged.findings = ([worst] + all.filter { $0.name != worst.name }).flatMap { name, result in
             result.findings.completed(for: result.verdict).map { finding in
                 var finding = finding
                 finding.column = [name, finding.column == name ? nil : finding.column].compactMap(\.self).joined(
                     separator: ", ")
+                finding.statement = Message("question '\(name)': \(finding.statement)")
                 return finding
             }
         }
