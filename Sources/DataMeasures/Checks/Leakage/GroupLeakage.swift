@@ -82,7 +82,11 @@ struct GroupLeakage: Check {
             other: overlap.other, column: column,
             statement: [groups.naming(firstOf: overlap.shared.top.sorted), rows].joined(by: ": "),
             advice: specificAdvice(overlap.column))
-        return finding.with(examples: Array(examples([overlap], data).prefix(Finding.maxQuotedRows)))
+        // A recommender is meant to meet the same users and items again.
+        let isIntended = finding.verdict == .warn && data.interactionColumns?.contains(column) == true
+        return finding.with(
+            tier: isIntended ? .observation : nil,
+            examples: Array(examples([overlap], data).prefix(Finding.maxQuotedRows)))
     }
 
     private func specificAdvice(_ role: ColumnRoles.Role) -> Message {

@@ -13,6 +13,7 @@ struct IndexLeakage: Check {
     let title = "Identifier leakage"
     let approach = CheckApproach.search
     let traits: Set<CheckTrait> = [.readsLabels]
+    let tier = Tier.observation
     let advice = "Do not train on the identifiers, and keep the examples of each in one split."
 
     private static let significance = 0.001

@@ -123,7 +123,9 @@ struct NearOverlap: Check {
             statement: Message("no near duplicates across splits were found, but \(SimilarityMethod.incompleteCount)"),
             advice: Message(
                 "Many texts differ only slightly, so some near duplicates may have been missed. If they come from a "
-                    + "template, keep the rows of each template in one split."))
+                    + "template, keep the rows of each template in one split."),
+            // Any template crowds some bands, and `leakage.neighbours` searches these texts by their rare words.
+            tier: .observation)
     }
 
     private func statement(_ overlap: Overlap, _ data: PartitionedData) -> Message {

@@ -12,6 +12,7 @@ struct OrderLeakage: Check {
     let title = "Row order leakage"
     let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.readsLabels]
+    let tier = Tier.observation
     let advice = "Shuffle the rows before splitting and training; do not let a model see row numbers."
 
     /// A trend must be both significant and large, because with many rows even a tiny trend is significant.

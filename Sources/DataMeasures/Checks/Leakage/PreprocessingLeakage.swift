@@ -15,6 +15,7 @@ struct PreprocessingLeakage: Check {
     let approach = CheckApproach.estimate
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice = "Split first, then fit the scaler on the training rows alone and apply it to the others."
 
     /// The tolerance for a mean of 0 and a standard deviation of 1. Single precision leaves an error of about 1e-7.
