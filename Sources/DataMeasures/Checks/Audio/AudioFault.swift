@@ -10,6 +10,9 @@ enum AudioFault: String, CaseIterable {
     case offset = "dc_offset"
     case pace
 
+    /// Nobody means a recording to be unreadable, silent or impossible to say in its time.
+    var tier: Tier { [.unreadable, .silent, .pace].contains(self) ? .defect : .observation }
+
     /// Returns a clause that says how many recordings have the fault.
     func statement(count: Int) -> Message {
         switch self {

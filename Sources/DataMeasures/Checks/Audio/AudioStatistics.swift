@@ -14,6 +14,7 @@ struct AudioStatistics: InMemoryCheck {
     let problemTitle = "Faulty recordings"
     let needs: [MissingInput] = [.recordings]
     let traits: Set<CheckTrait> = [.readsRecordings]
+    let tier = Tier.observation
     let advice = "Listen to them. Correct their transcripts, or remove those that are of no use."
 
     static let maxClipping = Threshold(
@@ -71,7 +72,8 @@ struct AudioStatistics: InMemoryCheck {
         let isTolerated = fault == .clipped && Double(rows) <= data[Self.maxClippedShare] * Double(measured)
         return data.finding(
             Verdict(fails: fault == .unreadable, warns: !isTolerated), rows: rows, kind: fault.rawValue,
-            statement: fault.statement(count: rows), advice: fault.advice)
+            statement: fault.statement(count: rows), advice: fault.advice
+        ).with(tier: fault.tier)
     }
 
     private func mixedRates(_ summaries: [AudioSummary], _ data: MeasuredData) -> Finding? {

@@ -23,6 +23,7 @@ struct ColumnDrift: Check {
     let approach = CheckApproach.estimate
     let problemTitle = "Columns that differ between splits"
     let traits: Set<CheckTrait> = [.findsDrift]
+    let tier = Tier.observation
     let advice = "Look for a change of source, period or unit. If it is not intended, split at random."
 
     static let warnPSI = Threshold(
@@ -153,7 +154,7 @@ struct ColumnDrift: Check {
                     verdict: .warn, column: $0, splits: [training.name, name], kind: "absent", size: .whole,
                     statement: "\(name) lacks '\($0)', which \(training.name) has",
                     advice: "A model cannot score rows that lack its inputs. Add the columns, or do not train on them.",
-                    requiresKind: true)
+                    tier: .defect, requiresKind: true)
             }
         }
     }

@@ -14,6 +14,7 @@ struct LabelDrift: Check {
     let problemTitle = "Label shares that differ between splits"
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.countsLabels, .judgesLabels]
+    let tier = Tier.observation
     let advice = "Split the data again, or judge a model on each label separately."
 
     static let warnPSI = Threshold(
@@ -55,13 +56,17 @@ struct LabelDrift: Check {
         // Partly labeled splits are common, so only another scale counts.
         let scaled = designs.compactMap { design in
             design.breaks[label].flatMap { $0 == .empty ? nil : $0.finding(of: label, in: design.split, data) }
-        }.prefix(1)
+        }
+        // splits.novel looks neither at the reference nor at scales.
+        let mayRepeatNovel =
+            scaled.isEmpty && zip(ranked, shifts).allSatisfy { $0.pair.baseSplit != nil || $1.verdict == .pass }
         return .measured(
             Measurement(
                 findings: scaled + shifts,
                 overview: overview(ranked[0].drift, between: ranked[0].pair, designs[ranked[0].pair]),
                 values: ["column": .text(label), "pairs": table.values(found)],
-                figures: found.map { $0.drift.chart($0.pair) }))
+                figures: found.map { $0.drift.chart($0.pair) }, possibleCauses: mayRepeatNovel ? ["splits.novel"] : [],
+                columns: [label]))
     }
 
     private func finding(

@@ -19,6 +19,7 @@ struct MultivariateDrift: Check {
     let title = "Distribution shift"
     let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.findsDrift]
+    let tier = Tier.observation
     let advice = "Look at the columns that differ most. If that is not intended, split at random."
 
     static let warnAUC = Threshold(

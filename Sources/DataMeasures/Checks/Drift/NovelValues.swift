@@ -17,6 +17,7 @@ struct NovelValues: Check {
     let approach = CheckApproach.search
     let needs: [MissingInput] = [.splits]
     let traits: Set<CheckTrait> = [.judgesLabels]
+    let tier = Tier.observation
     let advice =
         "Split again so that training has every label, or drop the rows with unseen values. Use a stratified split "
         + "if the label distributions differ."
@@ -39,6 +40,8 @@ struct NovelValues: Check {
         let isLabel: Bool
         let split: Int
         let unseen: UnseenValues
+        /// Whether most rows have a value of their own, so that unseen values are to be expected.
+        let isFreeForm: Bool
 
         var distinct: Int { unseen.distinct }
         var rows: Int { unseen.rows }
@@ -88,9 +91,8 @@ struct NovelValues: Check {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
-                possibleCauses: found.isEmpty
-                    ? ["drift.labels"] : newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
-                columns: found.map(\.column),
+                possibleCauses: newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
+                columns: findings.compactMap(\.column),
                 rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }
 
@@ -112,6 +114,8 @@ struct NovelValues: Check {
             "\(count: count) label\(plural: count) in \(split) \(count == 1 ? "is" : "are") missing from \(train): "
             + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
         finding.advice = "Split again so that training has every label, or drop the rows with unseen labels."
+        guard !novelty.isFreeForm else { return finding }
+        finding.tier = .defect
         let renamed = novelty.unseen.possiblyRenamed
         if !renamed.isEmpty {
             finding.statement = "\(finding.statement), while \(split) lacks \(subjects: Array(renamed.prefix(3)))"
@@ -167,7 +171,9 @@ struct NovelValues: Check {
         let unseen = try data.valueCounts(name).reduce("\(id).unseen.\(name)") { values in
             splits.map { UnseenValues(values, split: $0, train: train, totals: totals) }
         }.get()
-        return zip(splits, unseen).map { Novelty(column: name, isLabel: isLabel, split: $0, unseen: $1) }
+        return zip(splits, unseen).map {
+            Novelty(column: name, isLabel: isLabel, split: $0, unseen: $1, isFreeForm: totals.isFreeForm)
+        }
     }
 
     private func labelMix(_ data: PartitionedData) throws -> LabelMix? {

@@ -20,6 +20,7 @@ struct VocabularyDrift: Check {
     let title = "Vocabulary drift"
     let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.findsDrift]
+    let tier = Tier.observation
     let advice =
         "Read texts with these words and look for a change of topic, source, language or period. Train on texts "
         + "like those the model will see in production."

@@ -103,12 +103,12 @@ extension ColumnBreak {
                 statement: "'\(column)' is nearly empty in \(own), but filled in \(training)",
                 advice:
                     "Find out where \(own) lost '\(column)'. If it is unknown when the model predicts, do not train on it.",
-                requiresKind: true)
+                tier: .defect, requiresKind: true)
         }
         return Finding(
             verdict: .fail, column: column, splits: [training, own], kind: "scale", size: .whole,
             statement: Self.statement(of: column, scaledBy: factor ?? 1, in: own, from: training),
-            advice: "Check whether '\(column)' has the same unit and meaning in both.")
+            advice: "Check whether '\(column)' has the same unit and meaning in both.", tier: .defect)
     }
 
     private static func statement(of column: String, scaledBy factor: Double, in split: String, from training: String)

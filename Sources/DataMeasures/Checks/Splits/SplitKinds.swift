@@ -8,6 +8,7 @@ struct SplitKinds: Check {
     let title = "Kind of split"
     let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = [.advisory]
+    let tier = Tier.observation
     let advice = "Nothing needs to be done."
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {

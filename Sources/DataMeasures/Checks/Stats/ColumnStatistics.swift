@@ -10,6 +10,7 @@ struct ColumnStatistics: Check {
     let approach = CheckApproach.estimate
     let problemTitle = "Missing values"
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice = "Drop empty columns. Find out why values are missing before imputing them."
 
     static let maxMissing = Threshold(

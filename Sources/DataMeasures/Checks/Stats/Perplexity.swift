@@ -21,6 +21,7 @@ struct Perplexity: Check {
     let approach = CheckApproach.estimate
     let problemTitle = "Texts that may be gibberish"
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice = "Review these texts, and drop gibberish, tables, markup and texts in the wrong language."
 
     static let maxDeviations = Threshold(

@@ -59,7 +59,7 @@ struct TextStatistics: Check {
             Finding(
                 verdict: .warn, column: name, splits: [$0.split], kind: "language",
                 size: .init(abs($0.after - $0.before), unit: "change in share"), statement: $0.statement,
-                advice: "Stratify the splits by language, or evaluate each language separately.")
+                advice: "Stratify the splits by language, or evaluate each language separately.", tier: .observation)
         }
         let caveat = detectorError.map { Message("no language detection: CLD2 (libcld2-0) is not installed: \($0)") }
         return .measured(

@@ -18,6 +18,7 @@ struct WordFrequencies: Check {
     let approach = CheckApproach.estimate
     let problemTitle = "Unnatural word frequencies"
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice = "Read a random sample and check for templated, generated, shuffled or non-text content."
 
     static let minExponent = Threshold(
