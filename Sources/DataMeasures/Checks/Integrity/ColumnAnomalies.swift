@@ -94,7 +94,9 @@ struct ColumnAnomalies: Sendable {
                 verdict, rows: rows, column: name, kind: kind.rawValue,
                 statement: kind.statement(column: name, cells: rows, instances: instances),
                 advice: kind.advice(column: name)
-            ).with(examples: examples.prefix(min(2, data.settings.exampleLimit)).map { $0.reported(column: name) })
+            ).with(
+                tier: kind == .damaged ? .defect : nil,
+                examples: examples.prefix(min(2, data.settings.exampleLimit)).map { $0.reported(column: name) })
         }
         let oneSpelling: Message = "Use one spelling for each value in '\(name)'."
         if let first = variants.listed.first {

@@ -16,11 +16,12 @@ internal import TableIO
 ///   of the distinct values.
 ///
 /// Any column of sentences has a few odd cells, so those warn only above a share of the rows. Columns that are only
-/// about the row are reported, but never warn.
+/// about the row are reported, but never warn. Only garbled characters are a defect.
 struct InconsistentValues: Check {
     let id = "integrity.values"
     let title = "Inconsistent values"
     let approach = CheckApproach.search
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = [.notesFewRows]
     let advice = "Correct them, and use one spelling for each value."
 

@@ -20,6 +20,7 @@ struct Outliers: Check {
     let id = "integrity.outliers"
     let title = "Outliers"
     let approach = CheckApproach.search
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = [.fitsModel]
     let advice =
         "Review these rows. Fix wrong units, misplaced decimal points and corrupt records, but keep values that are"

@@ -14,6 +14,7 @@ struct StuckSeries: Check {
     let id = "integrity.series"
     let title = "Stuck values and gaps"
     let approach = CheckApproach.search
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = []
     let advice = "If the values were not measured, treat them as missing. Merge rows with the same time."
 

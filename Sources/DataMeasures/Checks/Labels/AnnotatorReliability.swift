@@ -11,6 +11,7 @@ struct AnnotatorReliability: InMemoryCheck {
     let approach = CheckApproach.estimate
     let problemTitle = "Annotators who seem to guess"
     let needs: [MissingInput] = [.votes]
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]
     let advice = "Review these annotators' answers, and exclude them if they are spam."
 

@@ -13,6 +13,7 @@ struct LabelAgreement: InMemoryCheck {
     let approach = CheckApproach.estimate
     let problemTitle = "Annotators who disagree"
     let needs: [MissingInput] = [.votes]
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = [.readsVotes, .judgesLabels]
     let advice =
         "Add rules for the contested cases to the guidelines, and talk to whoever often differs. The figure rises "
@@ -32,6 +33,9 @@ struct LabelAgreement: InMemoryCheck {
             measurement.findings[0].verdict = .warn
             measurement.findings[0].detail = excuse.phrase
             measurement.findings[0].advice = excuse.advice
+        } else {
+            // Unreviewed labels on which people cannot agree are unusable.
+            measurement.findings[0].tier = .defect
         }
         return .measured(measurement)
     }

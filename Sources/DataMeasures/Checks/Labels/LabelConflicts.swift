@@ -65,6 +65,9 @@ struct LabelConflicts: Check {
         if equal.count.groups > 0, let rows = near.first?.count.rows {
             finding.detail = Message("including near duplicates: \(count: rows) row\(plural: rows)")
         }
+        // A small edit can rightly change a label, and one conflict among thousands of rows does no harm.
+        let isSlight = isOnlyNear || equal.count.groups == 1 && equal.count.rows * 1000 < equal.total
+        if isSlight, verdict < .fail { finding.tier = .observation }
         let incomplete: Message = "the count is incomplete, because too many texts are alike to compare all pairs"
         return .measured(
             Measurement(

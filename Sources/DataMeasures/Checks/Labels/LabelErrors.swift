@@ -21,6 +21,7 @@ struct LabelErrors: Check {
     let title = "Likely wrong labels"
     let approach = CheckApproach.search
     let needs: [MissingInput] = [.label]
+    let tier = Tier.observation
     let traits: Set<CheckTrait> = [.readsLabels, .doubtsLabels, .flagsDoubts, .fitsModel, .judgesLabels]
     let advice = "Review these rows in the order listed and correct the wrong labels, starting with test splits."
 
