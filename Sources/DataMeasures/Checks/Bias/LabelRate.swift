@@ -19,6 +19,7 @@ struct LabelRate: Check {
     let approach = CheckApproach.estimate
     let needs: [MissingInput] = [.label]
     let traits: Set<CheckTrait> = [.readsLabels]
+    let tier = Tier.observation
     let advice =
         "Check whether the labels or the sampling are biased, since a model may reproduce the bias. Report scores "
         + "by group. If stratifying by a column reverses the difference, examine that column first."

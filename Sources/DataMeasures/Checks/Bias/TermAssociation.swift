@@ -20,6 +20,7 @@ struct TermAssociation: Check {
     let title = "Identity term associations (nPMI)"
     let approach = CheckApproach.estimate
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice =
         "Read texts that contain these words, since a model will learn the associations. Add counterexamples, or "
         + "test the model for this bias."

@@ -19,6 +19,7 @@ struct PersonalData: Check {
     let title = "Personal data"
     let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice =
         "Remove or redact this data before sharing the dataset, or make sure that you have consent. A model may "
         + "reproduce it verbatim."

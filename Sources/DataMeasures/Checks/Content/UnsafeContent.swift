@@ -13,6 +13,7 @@ struct UnsafeContent: Check {
     let title = "Unsafe content"
     let approach = CheckApproach.search
     let traits: Set<CheckTrait> = []
+    let tier = Tier.observation
     let advice = "Review these rows. Drop or label them if the model must not produce such language."
 
     static let warnShare = Threshold(

@@ -140,7 +140,8 @@ struct CorrelatedColumns: Check {
         let repeatedFeatures = identical.map { a, b in
             data.finding(
                 .warn, .whole, column: column(a, b), statement: "'\(a)' and '\(b)' are equal in every row",
-                advice: "Keep one column of each identical pair, and check whether a join or a copy put it there.")
+                advice: "Keep one column of each identical pair, and check whether a join or a copy put it there."
+            ).with(tier: .observation)
         }
         return repeatedTargets + repeatedFeatures
     }
