@@ -10,6 +10,8 @@ package enum ColumnBreak: Codable, Equatable, Sendable {
 
 extension SplitPair {
     private static let minValues = 10
+    private static let maxFactorSpread = 2.0
+    private static let maxScaleP = 1e-4
 
     /// - Parameter key: The column of times or groups that `kind` names.
     package func columnBreak(in column: SampleColumn, kind: SplitKind, key: SampleColumn?) -> ColumnBreak? {
@@ -22,7 +24,9 @@ extension SplitPair {
         let isScaled = factors.map { $0.allSatisfy { $0 >= 4 } || $0.allSatisfy { $0 <= 0.25 } } ?? false
         let isBroken =
             switch kind {
-            case .random: Self.shareOutside(base, values) >= max(0.1, 5 / Double(values.count))
+            case .random:
+                Self.shareOutside(base, values) >= max(0.1, 5 / Double(values.count))
+                    || isScaled && Self.isOneFactor(factors!) && Self.differInSize(base, values)
             case .byGroup where column.name == key!.name: false
             case .byGroup:
                 Self.shareOutside(base, values) >= 0.5 || isScaled && pValue(of: column, amongGroups: key!) < 0.05
@@ -34,9 +38,28 @@ extension SplitPair {
 
     /// The ratios of the quartiles of the magnitudes, without zeros.
     private static func factors(from base: [Double], to values: [Double]) -> [Double]? {
-        let sizes = [base, values].map { $0.filter { $0 != 0 }.map(abs).sorted() }
+        let sizes = [base, values].map(magnitudes)
         guard sizes.allSatisfy({ $0.count >= minValues }) else { return nil }
         return [0.25, 0.5, 0.75].map { Quantile.of(sorted: sizes[1], $0) / Quantile.of(sorted: sizes[0], $0) }
+    }
+
+    /// Returns the absolute values in ascending order, without zeros.
+    private static func magnitudes(_ values: [Double]) -> [Double] { values.filter { $0 != 0 }.map(abs).sorted() }
+
+    /// Returns whether all quartiles have moved by about the same factor, as they do when the unit changes.
+    ///
+    /// A smaller unit stays within the range of a column that reaches down to zero, so only its quartiles show it. Rows
+    /// of another kind change the shape of the distribution too.
+    private static func isOneFactor(_ factors: [Double]) -> Bool { factors.max()! <= maxFactorSpread * factors.min()! }
+
+    /// Returns whether the medians of the magnitudes differ beyond chance, by Mood's test.
+    ///
+    /// The quartiles of a few values with a long tail can be far apart in any random split.
+    private static func differInSize(_ base: [Double], _ values: [Double]) -> Bool {
+        let sizes = [base, values].map(magnitudes)
+        let median = Quantile.of(sorted: sizes.joined().sorted(), 0.5)
+        let table = sizes.map { sizes in [sizes.count { $0 < median }, sizes.count { $0 > median }] }
+        return ChiSquare.independence(table).p < maxScaleP
     }
 
     /// The share of values beyond the base's range by half its width, on the plain or the logarithmic scale.
