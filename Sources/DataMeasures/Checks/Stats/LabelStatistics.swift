@@ -26,11 +26,10 @@ struct LabelStatistics: Check {
         if data.schema.isMultiLabel { return try data.measureTags(with: self) }
         let (reason, totals) = try together({ try data.reasonForNoClasses() }, { try data.valueTotals(label).get() })
         if let reason { return .skipped(reason) }
-        if totals.distinct > Self.maxListed, totals.distinct * 2 > data.rowCount {
-            return .skipped(
-                "'\(label)' has \(Wording.count(totals.distinct)) distinct values in \(Wording.count(data.rowCount)) "
-                    + "rows; it is not a set of labels")
-        }
+        let freeForm =
+            "'\(label)' has \(Wording.count(totals.distinct)) distinct values in \(Wording.count(data.rowCount)) rows; it is "
+            + "not a set of labels"
+        if totals.distinct > Self.maxListed, totals.distinct * 2 > data.rowCount { return .skipped(freeForm) }
         let sizes = data.valueCounts(label).reduce("\(id).sizes") { values in
             totals.rows.enumerated().map { ClassSizes(values, split: $0, labeledRows: $1, limit: Self.maxListed) }
         }
@@ -52,7 +51,7 @@ struct LabelStatistics: Check {
             figures.append(.bars(title: "Labels in \(name)", top.prefix(30).map { (label: $0.value, count: $0.rows) }))
             findings += [
                 unlabeledRows(missing, in: split, data), singleLabel(classes, in: split, data),
-                imbalance(classes, in: split, data),
+                totals.isFreeForm ? nil : imbalance(classes, in: split, data),
             ].compactMap(\.self)
         }
         let values: ReportValue = [
@@ -61,7 +60,8 @@ struct LabelStatistics: Check {
         ]
         return .measured(
             Measurement(
-                findings: findings, overview: "\(Wording.count(totals.distinct, "label")) in '\(label)'",
+                findings: findings,
+                overview: totals.isFreeForm ? freeForm : "\(Wording.count(totals.distinct, "label")) in '\(label)'",
                 values: values, figures: figures, rows: try data.flaggedRows { flaggedRows(label, $0) }))
     }
 
