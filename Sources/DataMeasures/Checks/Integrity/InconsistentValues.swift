@@ -10,7 +10,7 @@ internal import TableIO
 /// - Several spellings of a missing value.
 /// - Constant columns.
 /// - Cells with only punctuation.
-/// - Values that differ only in case, whitespace or punctuation.
+/// - Values that are the same but for case or whitespace.
 /// - Garbled or invisible characters.
 /// - Texts whose log length is more than eight robust standard deviations from the median, if they make up at most 1 %
 ///   of the distinct values.

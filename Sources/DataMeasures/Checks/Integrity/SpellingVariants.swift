@@ -4,7 +4,7 @@ internal import MapReduce
 internal import RowAnalysis
 internal import TableIO
 
-/// The values of a column that differ only in case, space or punctuation.
+/// The values of a column that are the same but for case or whitespace.
 struct SpellingVariants: Mergeable, Sendable {
     /// The spellings of one value, most frequent first. Groups are ordered by that spelling.
     struct Group: Comparable, Codable, Sendable {
@@ -71,6 +71,16 @@ struct SpellingVariants: Mergeable, Sendable {
                     FrequentValue(value: String(decoding: cell, as: UTF8.self), rows: values.counts[index]))
             }
         }
-        return groups.values.filter { $0.count > 1 }.map { Group(spellings: $0.sorted()) }
+        return groups.values.filter { $0.count > 1 }.flatMap(variants).map { Group(spellings: $0.sorted()) }
+    }
+
+    /// Returns the sets of variants among spellings that are equal without case, whitespace and punctuation.
+    ///
+    /// Punctuation alone tells formulas and file names apart, so `C(C)O` is no variant of `CCO`. If the case differs
+    /// too, as in `New York` and `new-york`, the spellings are variants.
+    private static func variants(among spellings: [FrequentValue]) -> [[FrequentValue]] {
+        let letters = Set(spellings.map { $0.value.utf8.filter { $0.isASCIILetter || $0 >= 0x80 } })
+        guard letters.count == 1 else { return [spellings] }
+        return Dictionary(grouping: spellings) { $0.value.utf8.filter { $0 > 0x20 } }.values.filter { $0.count > 1 }
     }
 }
