@@ -109,13 +109,17 @@ struct LabelAlignment: Check {
             (result.stretches, result.guide.outsideTag) = untaggedStretches(sample, target)
             return result
         }
+        let windowOffsets = SlidingWindows.offsets(in: sample, target: target)
         if let scan = Self.scan(sample, target: target) {
-            result.guide = .init(strength: scan.strength, offsets: Self.offsets(sample, target: target))
+            result.guide = .init(
+                strength: scan.strength, offsets: Self.offsets(sample, target: target, windowOffsets: windowOffsets))
             result.stretches = zip(sample.ranges, result.guide.offsets)
                 .flatMap { scan.stretches(in: $0, offsets: $1, minZ: minZ) }
                 .filter { Self.changesLabels($0, sample.label) }.map { shifted($0, target, sample) }
         }
-        if result.stretches.isEmpty, sample.label == nil { result.unrelated = UnrelatedTargets.findings(in: sample) }
+        if result.stretches.isEmpty, sample.label == nil {
+            result.unrelated = UnrelatedTargets.findings(in: sample, except: Set(windowOffsets.keys))
+        }
         return result
     }
 
@@ -140,15 +144,15 @@ struct LabelAlignment: Check {
     }
 
     /// For each split, the offsets at which inputs cannot rightly know a target.
-    private static func offsets(_ sample: ModelSample, target: String) -> [[Int]] {
+    private static func offsets(_ sample: ModelSample, target: String, windowOffsets: [Int: Int]) -> [[Int]] {
         let first = 0..<min(sample.ranges.last!.upperBound, rowsForOffsets + 1)
         let earlier =
             sample.label.map { offsetsOfLags($0, in: sample.features) }
             ?? offsetsOfQuotations(
                 of: sample.texts(target, in: first), in: sample.texts(sample.data.roles.text!.column, in: first))
-        return sample.ranges.map { rows in
+        return sample.ranges.enumerated().map { split, rows in
             let excluded = earlier.union(offsetsIntoPast(rows, sample.times.first))
-            return ShiftScan.offsets.filter { !excluded.contains($0.signum()) }
+            return ShiftScan.offsets.filter { !excluded.contains($0.signum()) && $0.signum() != windowOffsets[split] }
         }
     }
 

@@ -8,7 +8,8 @@ enum UnrelatedTargets {
     private static let minRows = 400
     private static let minBytes = 30
 
-    static func findings(in sample: ModelSample) -> [Finding] {
+    /// - Parameter continued: The splits whose targets are known to continue their inputs.
+    static func findings(in sample: ModelSample, except continued: Set<Int>) -> [Finding] {
         let (data, schema) = (sample.data, sample.data.schema)
         guard let input = data.roles.text?.column, let main = schema.targetColumn, input != main, sample.hasWords
         else { return [] }
@@ -19,7 +20,7 @@ enum UnrelatedTargets {
             let (words, lengths) = (sample.words(of: [input, target]), sample.texts(target).map(\.count))
             let rows = sample.ranges.map { $0.filter { inputs[$0] > 0 && lengths[$0] > 0 } }
             let splits = rows.map { PairedTexts(rows: $0, words: words, lengths: inputs + lengths) }
-            return splits.indices.compactMap { split -> Finding? in
+            return splits.indices.filter { !continued.contains($0) }.compactMap { split -> Finding? in
                 let sound = splits.firstIndex { splits[split].lackTheFit(of: $0) }
                 let isSuspect =
                     target == targets[0] && split == data.trainingSplit && splits[split].seemUnrelated
