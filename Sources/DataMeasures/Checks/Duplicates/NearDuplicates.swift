@@ -9,7 +9,7 @@ internal import TextSimilarity
 /// Near duplicates have a shingle Jaccard similarity of at least 0.8, which includes identical texts. A text is
 /// contained in a longer one if that has 90 % of its shingles. Candidates come from MinHash and winnowing and are
 /// verified against their shingles (64-bit hashes), so every reported pair meets its threshold. Repeated stock
-/// phrases are counted, but raise no alarm.
+/// phrases are counted, but raise no alarm. The check only warns, unless the user sets `maxSurplus`.
 ///
 /// A class here is a set of identical texts, not a label. A cluster is a set of classes linked as near duplicates.
 struct NearDuplicates: Check {
@@ -21,8 +21,9 @@ struct NearDuplicates: Check {
     let advice = "Compare them. If their differences do not matter, keep one of each."
 
     static let maxSurplus = Threshold(
-        "duplicates.near.surplus_fail", 0.1,
-        "share of redundant rows above which the check fails; so many duplicates skew every metric")
+        "duplicates.near.surplus_fail", 1,
+        "share of redundant rows above which the check fails; by default it only warns, because data such as "
+            + "questions on one story is built from similar texts")
     static let warnSurplus = Threshold(
         "duplicates.near.surplus_warn", 0.02,
         "share of redundant or contained rows at which the check warns; most collections of texts have a few",
@@ -35,7 +36,8 @@ struct NearDuplicates: Check {
         let clusters: GroupCount
         /// The number of clusters with more than one label.
         let conflicting: Int
-        /// Whether other inputs give most clusters several labels, as when each word of a sentence is rated.
+        /// Whether most clusters have several labels, as when each word of a sentence is rated, or a story has
+        /// several questions.
         let areSeparateExamples: Bool
 
         var surplus: Int { clusters.rows - clusters.groups }
@@ -73,7 +75,7 @@ struct NearDuplicates: Check {
             return data.finding(
                 verdict, rows: extent[split], in: [split],
                 statement: statement(count, stockPhrases: stock[split], data),
-                advice: specificAdvice(data))
+                advice: specificAdvice(count, data))
         }
         let examples = try findings.quoteRows {
             isClean ? [] : try ranked[$0].similar.examples.reported("\(id).examples.\(ranked[$0].split)", similar, data)
@@ -133,8 +135,7 @@ struct NearDuplicates: Check {
             ClusterCounts(
                 split: split, similar: similar, clusters: clusters[split].repeated,
                 conflicting: isContinuous ? 0 : clusters[split].conflicting,
-                areSeparateExamples: !data.inputIsText && !data.schema.hasParts
-                    && 4 * clusters[split].conflicting > 3 * clusters[split].repeated.groups)
+                areSeparateExamples: 4 * clusters[split].conflicting > 3 * clusters[split].repeated.groups)
         }
     }
 
@@ -161,9 +162,13 @@ struct NearDuplicates: Check {
         return clauses.joined(by: "; ")
     }
 
-    private func specificAdvice(_ data: PartitionedData) -> Message {
+    private func specificAdvice(_ count: ClusterCounts, _ data: PartitionedData) -> Message {
         if data.roles.textIsAnswer {
             return "Several recordings have nearly the same transcript. Make sure that none was uploaded twice."
+        }
+        if count.areSeparateExamples {
+            return "Most of these texts have different labels. If they are separate examples, such as questions on one "
+                + "story, keep them, and keep each cluster in one split."
         }
         return "Keep one text from each cluster, or the longer text if one contains the other. Review clusters "
             + "with conflicting labels first."
