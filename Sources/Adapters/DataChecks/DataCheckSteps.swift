@@ -67,7 +67,7 @@ package struct DataCheckSteps {
         let data = try UploadedDataset(upload, cleaningInto: output + "/clean")
         let input = data.input
         let settings = data.settings
-        let rows = try FlaggedRowFolder(output + "/rows")
+        let rows = try FlaggedRowFolder(output + "/rows").namingFiles(of: input)
         var report = try Measures.run(input, settings: settings, writingRowsTo: rows) { check, done, count in
             onProgress(check, Double(done + 1) / Double(count + 3))
         }

@@ -46,7 +46,9 @@ struct SplitRecordings: Sendable {
                 case .success(let profile):
                     profiles[segment.split][segment.row] = profile
                 case .failure(let error):
-                    failures.append(Failure(split: segment.split, row: segment.row, reason: error.description))
+                    let folder = splits[segment.split].hiddenFolder(ofRecording: segment.row)
+                    let reason = folder.map { error.description.replacing($0, with: "") } ?? error.description
+                    failures.append(Failure(split: segment.split, row: segment.row, reason: reason))
                 }
             }
         }
@@ -166,7 +168,14 @@ extension Dataset.Split {
     /// The path of a row's recording as a field of a report example. Empty for an embedded recording.
     func recordingFile(of row: Int, column: String?, name: String) -> [ReportValue.Member] {
         guard case .file(let path) = recording(of: row, column: column) else { return [] }
-        return [.init(name: name, value: .text(path))]
+        let shown = path.trimmingPrefix(hiddenFolder(ofRecording: row) ?? "")
+        return [.init(name: name, value: .text(String(shown)))]
+    }
+
+    /// Returns the folder of a row's recording with its final slash, if reports must not show that folder.
+    fileprivate func hiddenFolder(ofRecording row: Int) -> String? {
+        guard hidesMediaFolders, case .file(let path) = recordings?[row] else { return nil }
+        return path.lastIndex(of: "/").map { String(path[...$0]) }
     }
 
     private func path(of name: String, row: Int) -> String {

@@ -5,6 +5,7 @@ extension MeasurementContext {
     /// The columns that an example shows.
     var exampleColumns: [String] {
         [roles.id, roles.label].compactMap { $0?.column } + (roles.text.map { [$0.column] } ?? shownWithoutText)
+            + mediaPathColumns
     }
 
     /// A picture is shown by its path.
@@ -21,8 +22,11 @@ extension MeasuredData {
         if let id = roles.id.flatMap({ table[$0.column]?.text(row) }) {
             members.append(.init(name: "id", value: .text(Excerpt.of(id))))
         }
+        let path = MediaPaths(splits[split], roles: roles).path(of: row).map(PersonalDataKind.masking)
         if let text = roles.text?.column {
             members.append(.init(name: "text", value: ReportValue(table[text]?.text(row).map(Excerpt.of))))
+        } else if let path, shownWithoutText.allSatisfy({ outline.type(of: $0, in: split) == .binary }) {
+            members.append(.init(name: "text", value: .text(Excerpt.ending(ofPath: path))))
         } else {
             let cells = shownWithoutText.map { table[$0]?.text(row) ?? "" }
             members.append(.init(name: "text", value: .text(Excerpt.of(cells.joined(separator: " | ")))))
@@ -30,7 +34,7 @@ extension MeasuredData {
         if let label = roles.label.flatMap({ table[$0.column]?.text(row) }) {
             members.append(.init(name: "label", value: .text(Excerpt.of(label))))
         }
-        return members
+        return members + (path.map { [.init(name: "path", value: .text($0))] } ?? [])
     }
 }
 

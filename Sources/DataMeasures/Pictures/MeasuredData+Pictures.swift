@@ -2,13 +2,17 @@ internal import DatasetReader
 internal import PictureAnalysis
 internal import QuorumCore
 
-extension DatasetOutline {
+extension ColumnRoles {
     /// Masks are left out, since they may well be blank or alike.
     var pictureParts: [ExamplePart] {
-        let parts = roles.schema.input.filter { $0.reading == .pictures || $0.reading == .attachments }
+        let parts = schema.input.filter { $0.reading == .pictures || $0.reading == .attachments }
         let withoutMasks = parts.filter { !MediaPath.isMaskColumn($0.source) }
         return withoutMasks.isEmpty ? parts : withoutMasks
     }
+}
+
+extension DatasetOutline {
+    var pictureParts: [ExamplePart] { roles.pictureParts }
 }
 
 extension MeasuredData {

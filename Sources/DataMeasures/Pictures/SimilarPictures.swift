@@ -81,9 +81,11 @@ struct SimilarPictures {
     /// The clauses about what may have been missed.
     var caveats: [Message] {
         let alike: Message =
-            "only close copies are found of \(count: lookAlikes.count) image\(plural: lookAlikes.count) with many look-alikes"
+            "only close copies are found of \(count: lookAlikes.count) image\(plural: lookAlikes.count) with many "
+            + "look-alikes"
         let partial: Message =
-            "to save time, the search for copies of \(count: cutShort.count) image\(plural: cutShort.count) was cut short"
+            "to save time, the search for copies of \(count: cutShort.count) image\(plural: cutShort.count) was "
+            + "cut short"
         return pictures.caveats + (lookAlikes.isEmpty ? [] : [alike]) + (cutShort.isEmpty ? [] : [partial])
     }
 
@@ -125,6 +127,8 @@ struct SimilarPictures {
                 .init(name: "twin_text", value: .text(pictures.name(of: pair.twin))),
                 .init(name: "twin_label", value: label(pair.twin)),
                 .init(name: "similarity", value: similarity(pair).map(ReportValue.number) ?? .null),
+                .init(name: "path", value: ReportValue(pictures.path(of: pair.copy))),
+                .init(name: "twin_path", value: ReportValue(pictures.path(of: pair.twin))),
             ])
     }
 

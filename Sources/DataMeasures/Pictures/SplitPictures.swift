@@ -31,10 +31,12 @@ struct SplitPictures: Sendable {
     private let rowCount: Int
     private var firstUses: [Use] = []
     private let columns: [[PictureColumn]]
+    private let splits: [Dataset.Split]
     private let reader: any PictureReading
 
     init(_ data: MeasuredData, reader: any PictureReading) {
         self.reader = reader
+        splits = data.splits
         columns = data.pictureColumns
         rowCount = data.splits.reduce(0) { $0 + $1.rowCount }
         var numbers: [Substring: Int] = [:]
@@ -111,9 +113,17 @@ struct SplitPictures: Sendable {
     /// The path or URL, or the column of an embedded picture.
     func name(of use: Use) -> String {
         switch source(of: use) {
-        case .file(let name), .elsewhere(let name): name
+        case .file(let name), .elsewhere(let name): splits[use.split].hidesMediaFolders ? path(of: use) ?? name : name
         case .bytes: "embedded in '\(column(of: use).name)'"
         }
+    }
+
+    /// Returns the image's path as `MediaPaths` has it, masked for personal data.
+    func path(of use: Use) -> String? {
+        let split = splits[use.split]
+        let path =
+            split.path(of: source(of: use), row: use.row) ?? split.embeddedPath(in: column(of: use).name, row: use.row)
+        return path.map(PersonalDataKind.masking)
     }
 
     /// The clauses about images that have no hash.

@@ -5,10 +5,13 @@ internal import QuorumCore
 
 /// A folder with one CSV file of flagged rows per check. It appears at its path only once it is complete.
 package struct FlaggedRowFolder {
-    private static let columns = ["group", "surplus", "kind", "column", "other_split", "score", "suggested_label"]
+    private static let columns = [
+        "group", "surplus", "kind", "column", "other_split", "score", "suggested_label", "path",
+    ]
     private static let bufferSize = 1 << 20
 
     private let staged: StagedFolder
+    private var roles = ColumnRoles()
 
     /// - Parameter path: A folder that is empty or does not exist.
     package init(_ path: String) throws(DatasetError) {
@@ -20,10 +23,18 @@ package struct FlaggedRowFolder {
         try FlaggedRowFolder(staged.path + "/" + name)
     }
 
+    /// Returns the same folder, whose lists name the recording or image that each row of the dataset has.
+    package func namingFiles(of input: Dataset) -> FlaggedRowFolder {
+        var folder = self
+        folder.roles = input.roles
+        return folder
+    }
+
     /// Writes a check's rows in dataset order, and numbers their groups from 0.
     func write(_ rows: consuming [FlaggedRow], check: String, splits: [Dataset.Split]) throws(DatasetError) {
         rows.sort { ($0.split, $0.row) < ($1.split, $1.row) }
         var csv = RowListCSV(splits, columns: Self.columns)
+        let paths = splits.map { MediaPaths($0, roles: roles) }
         var groupNumbers: [FlaggedRow.Group: Int] = [:]
         do {
             let url = URL(filePath: "\(staged.path)/\(check).csv")
@@ -39,6 +50,7 @@ package struct FlaggedRowFolder {
                     line.append(flagged.reason.otherSplit)
                     line.append(flagged.score?.description)
                     line.append(flagged.reason.suggestedLabel)
+                    line.append(paths[flagged.split].path(of: flagged.row, column: flagged.reason.column))
                 }
                 if csv.bytes.count >= Self.bufferSize { try csv.flush(to: file.write(contentsOf:)) }
             }

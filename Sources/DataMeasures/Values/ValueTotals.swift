@@ -14,7 +14,7 @@ struct ValueTotals: Mergeable {
         rows = values.counts.map { $0.reduce(0, +) }
     }
 
-    /// Whether there are many values, each with fewer than two rows on average, as with answers in a person's own words.
+    /// Whether there are many values, each with fewer than two rows on average, as with written answers.
     var isFreeForm: Bool { distinct > Self.maxRareClasses && 2 * distinct > rows.reduce(0, +) }
 
     mutating func merge(_ other: ValueTotals) {

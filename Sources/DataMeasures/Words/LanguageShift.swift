@@ -47,6 +47,7 @@ struct LanguageShift {
     }
 
     var statement: Message {
-        "\(percent: after) of the texts of \(split) are in '\(subject: language)', compared with \(percent: before) in training"
+        "\(percent: after) of the texts of \(split) are in '\(subject: language)', compared with "
+            + "\(percent: before) in training"
     }
 }

@@ -25,7 +25,7 @@ extension MeasureCommand {
                 continue
             }
             let own = try await self.settings(for: input, file: try source.settings(ofSubset: index), status: .silent)
-            let rowFolder = try run.rowFolder?.folder(ofSubset: layout.subset)
+            let rowFolder = try run.rowFolder?.folder(ofSubset: layout.subset).namingFiles(of: input)
             survey.add(
                 try Measures.run(input, settings: own, writingRowsTo: rowFolder) { _, _, _ in }, of: input,
                 subset: index)

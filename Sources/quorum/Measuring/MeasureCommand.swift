@@ -199,7 +199,8 @@ struct MeasureCommand: AsyncParsableCommand {
         let (first, status) = run.status.divided(at: embedding.embed == nil && recognition.recogniser == nil ? 0 : 0.9)
         let settings = try await settings(for: input, file: file, recordings: recordings, status: first)
         var report = try Measures.run(
-            input, settings: settings, writingRowsTo: run.rowFolder, onFailure: earlyNotice(on: status, about: input)
+            input, settings: settings, writingRowsTo: run.rowFolder?.namingFiles(of: input),
+            onFailure: earlyNotice(on: status, about: input)
         ) { check, done, count in
             let steps = count + (shouldClean ? 1 : 0)
             status.show("Check \(done + 1) of \(count): \(check)", fraction: Double(done) / Double(steps))

@@ -43,7 +43,7 @@ def test_a_missing_label_conflicts_with_no_other(tmp_path):
 def test_label_drift_names_the_significant_pair(tmp_path):
     for name, labels in {"train": "ab" * 1000, "validation": "aa", "test": "aaaaaaabbb" * 200}.items():
         write(pandas.DataFrame({"x": range(len(labels)), "label": list(labels)}), tmp_path / f"{name}.csv")
-    assert "shifts from train to test" in summary("drift.labels", tmp_path)
+    assert "of test, against 50.0 % of train" in summary("drift.labels", tmp_path)
 
 
 def test_a_column_named_like_another_with_a_suffix_drifts_by_itself(tmp_path):

@@ -154,7 +154,7 @@ def test_broken_pictures_are_told_from_those_that_are_not_decoded(tmp_path):
     stats, within, _ = checks(tmp_path / "list.csv")
     expected = {name: problem for name, (_, problem) in cases.items() if problem} | {"gone.png": "absent"}
     assert {Path(each["text"]).name: each["problem"] for each in stats["examples"]} == expected
-    assert stats["verdict"] == "warn" and "2 are larger than 64 megapixels" in stats["summary"]
+    assert stats["verdict"] == "warn" and "2 images are larger than 64 megapixels" in stats["summary"]
     assert "12 images could not be compared" in within["summary"]
 
 

@@ -61,7 +61,8 @@ def test_rows_are_judged_against_the_recognisers_usual_errors(clips, tmp_path):
     heard[9], heard[0] = "zzz", clips.text[1]
     assert check(clips.assign(pred_text=heard)).rows.score.nlargest().index.tolist() == [9, 0]
     clips.assign(text=heard)[189::-1].to_csv(tmp_path / "heard.csv", index=False)
-    assert "far more in 2 rows; it has nothing for 10 rows" in check(clips, heard=tmp_path / "heard.csv").summary
+    summary = check(clips, heard=tmp_path / "heard.csv").summary
+    assert "far more in 2 rows" in summary and "/9.wav" in summary and "has nothing for 10 rows" in summary
     deaf = check(clips.assign(mine="thank you"), heard="mine")
     assert (deaf.verdict, len(deaf.rows), "too weak" in deaf.summary) == ("warn", 0, True)
 

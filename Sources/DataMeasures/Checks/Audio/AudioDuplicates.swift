@@ -88,7 +88,8 @@ struct AudioDuplicates: InMemoryCheck {
             finding.detail = Message(
                 "\(count: count.conflicting) group\(plural: count.conflicting) with conflicting labels")
         }
-        return finding
+        let examples = duplicates(groups, count.split, count.variant).lazy.map { example($0, in: count.split, data) }
+        return finding.namingFile(in: examples, limit: data.settings.exampleLimit)
     }
 
     private func example(_ rows: [Int], in split: Int, _ data: MeasuredData) -> ReportValue {

@@ -39,7 +39,10 @@ struct AudioOverlap: InMemoryCheck {
         let ranked = overlaps.filter { $0.variant == .fingerprint }.sorted { rank($0) > rank($1) }
         let worst = ranked[0]
         let table = Overlap.table(data)
-        let findings = ranked.filter { $0.rows > 0 }.map { finding($0, among: overlaps, data) }
+        let findings = ranked.filter { $0.rows > 0 }.map { overlap in
+            let examples = rows(overlap).lazy.map { example($0, overlap, groups, data) }
+            return finding(overlap, among: overlaps, data).namingFile(in: examples, limit: data.settings.exampleLimit)
+        }
         return .measured(
             Measurement(
                 findings: findings, overview: "no recording appears in more than one split", caveats: groups.caveats,
@@ -91,6 +94,7 @@ struct AudioOverlap: InMemoryCheck {
         let from = data.splits[overlap.from]
         let otherSplit = data.splits[overlap.other]
         let column = data.roles.audio?.column
+        let twinPath = ReportValue.object(data.example(split: overlap.other, row: duplicate))["path"]
         return .object(
             data.example(split: overlap.from, row: row)
                 + from.recordingFile(of: row, column: column, name: "recording") + [
@@ -99,7 +103,8 @@ struct AudioOverlap: InMemoryCheck {
                         name: "variant", value: .text((isEqual ? RecordingGroups.Variant.pcm : .fingerprint).rawValue)),
                     .init(name: "twin_row", value: otherSplit.reportedLocation(of: duplicate)),
                     .init(name: "differing_bits", value: ReportValue(isEqual ? 0 : pair?.errors)),
-                ] + otherSplit.recordingFile(of: duplicate, column: column, name: "twin_recording"))
+                ] + otherSplit.recordingFile(of: duplicate, column: column, name: "twin_recording")
+                + (twinPath.map { [.init(name: "twin_path", value: $0)] } ?? []))
     }
 }
 

@@ -73,7 +73,7 @@ struct AudioStatistics: InMemoryCheck {
         return data.finding(
             Verdict(fails: fault == .unreadable, warns: !isTolerated), rows: rows, kind: fault.rawValue,
             statement: fault.statement(count: rows), advice: fault.advice
-        ).with(tier: fault.tier)
+        ).with(tier: fault.tier).namingFile(in: examples(fault, summaries, data), limit: data.settings.exampleLimit)
     }
 
     private func mixedRates(_ summaries: [AudioSummary], _ data: MeasuredData) -> Finding? {

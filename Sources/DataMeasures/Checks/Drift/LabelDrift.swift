@@ -75,8 +75,8 @@ struct LabelDrift: Check {
         let isDrifted = drift.stabilityIndex >= data[Self.warnPSI] && drift.adjustedP < data[Self.significance]
         let verdict = Verdict(fails: isDrifted && drift.stabilityIndex >= data[Self.failPSI], warns: isDrifted)
         let adviceIfRandom: Message =
-            "Check that '\(drift.name)' has the same unit and meaning in both splits. If so, use a stratified split, or "
-            + "reweight and calibrate the model for the expected distribution."
+            "Check that '\(drift.name)' has the same unit and meaning in both splits. If so, use a stratified split, "
+            + "or reweight and calibrate the model for the expected distribution."
         return data.finding(
             design.limiting(verdict), .init(drift.stabilityIndex, unit: "PSI"), in: pair.tables, column: drift.name,
             statement: drift.statement(pair),

@@ -105,8 +105,8 @@ struct NovelValues: Check {
         ).with(examples: Array(examples([novelty], data).prefix(2)))
         guard novelty.isLabel else {
             finding.statement =
-                "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") new: "
-                + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
+                "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") "
+                + "new: \(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
             finding.advice = "Spell the values as in \(train), or make sure that the model can handle unknown ones."
             return finding
         }

@@ -31,7 +31,8 @@ struct PictureDuplicates: InMemoryCheck {
         let findings = found.map { copies in
             Finding(
                 verdict: Verdict(warns: share(copies) >= data[Self.warnSurplus]), splits: [copies.split.name],
-                size: .init(rows: copies.pairs.count, of: copies.split.rowCount), statement: statement(copies))
+                size: .init(rows: copies.pairs.count, of: copies.split.rowCount), statement: statement(copies)
+            ).namingFile(in: copies.pairs.lazy.map { similar.example($0, in: data) }, limit: data.settings.exampleLimit)
         }
         return .measured(
             Measurement(

@@ -42,7 +42,8 @@ struct PictureOverlap: InMemoryCheck {
                     fails: weight > data[Self.failShare] * Double(from.rowCount),
                     warns: share >= data[Self.warnShare] || !pairs.allSatisfy(similar.mayBeChance)),
                 splits: [from.name, other.name], size: .init(rows: pairs.count, of: from.rowCount),
-                statement: statement((from, other, pairs)))
+                statement: statement((from, other, pairs))
+            ).namingFile(in: pairs.lazy.map { similar.example($0, in: data) }, limit: data.settings.exampleLimit)
         }
         let shown = found.flatMap(\.pairs).prefix(data.settings.exampleLimit)
         return .measured(

@@ -18,11 +18,12 @@ struct PictureStatistics: InMemoryCheck {
     private static let subject = "faulty images"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        let absent = splitsWithoutPictures(data).map {
+        let absent = splitsWithoutPictures(data).map { split in
             data.finding(
-                .fail, .whole, in: [$0], kind: "all_absent",
-                statement: Message("no image of \(data.splits[$0].name) exists"),
-                advice: Message("Get the images, or correct their paths, which start at the folder of the table."))
+                .fail, .whole, in: [split], kind: "all_absent",
+                statement: Message("no image of \(data.splits[split].name) exists"),
+                advice: Message("Get the images, or correct their paths, which start at the folder of the table.")
+            ).namingFile(in: [.object(data.example(split: split, row: 0))], limit: data.settings.exampleLimit)
         }
         let outcome = decodedPictures(data, adding: absent)
         if case .measured = outcome { return outcome }
@@ -58,10 +59,12 @@ struct PictureStatistics: InMemoryCheck {
             let reason = caveats.isEmpty ? "no row has an image" : caveats.joined(by: "; ").text
             return data.outcomeWithoutPictures(reason, subject: Self.subject)
         }
-        let findings = faults.map {
-            data.finding(
-                .warn, .init(rows: $0.uses.count, of: total), kind: $0.problem.rawValue,
-                statement: statement($0, of: total))
+        let findings = faults.map { fault in
+            let examples = fault.uses.lazy.map { example($0, fault.problem, pictures, data) }
+            return data.finding(
+                .warn, .init(rows: fault.uses.count, of: total), kind: fault.problem.rawValue,
+                statement: statement(fault, of: total)
+            ).namingFile(in: examples, limit: data.settings.exampleLimit)
         }
         // Each kind of problem is shown before any is shown twice.
         let shown = found.flatMap { kind in kind.uses.enumerated().map { (rank: $0, use: $1, problem: kind.problem) } }
@@ -72,13 +75,7 @@ struct PictureStatistics: InMemoryCheck {
                 overview: "of \(Wording.count(total, "image")), none is unreadable or blank",
                 caveats: caveats,
                 values: ["pictures": .integer(total), "problems": table.values(found)],
-                examples: shown.map { _, use, problem in
-                    .object(
-                        data.splits[use.split].qualifiedLocation(of: use.row) + [
-                            .init(name: "text", value: .text(Excerpt.of(pictures.name(of: use)))),
-                            .init(name: "problem", value: .text(problem.rawValue)),
-                        ])
-                },
+                examples: shown.map { example($0.use, $0.problem, pictures, data) },
                 rows: {
                     faults.flatMap { problem, uses in
                         uses.map {
@@ -88,6 +85,17 @@ struct PictureStatistics: InMemoryCheck {
                     }
                 },
                 gaps: pictures.gaps(subject: Self.subject)))
+    }
+
+    private func example(
+        _ use: SplitPictures.Use, _ problem: PictureProblem, _ pictures: SplitPictures, _ data: MeasuredData
+    ) -> ReportValue {
+        ReportValue(
+            data.splits[use.split].qualifiedLocation(of: use.row),
+            adding: [
+                "text": .text(Excerpt.of(pictures.name(of: use))), "problem": .text(problem.rawValue),
+                "path": ReportValue(pictures.path(of: use)),
+            ])
     }
 
     private func statement(_ affected: Affected, of total: Int) -> Message {
@@ -105,7 +113,8 @@ struct PictureStatistics: InMemoryCheck {
             return "\(count: count) image\(plural: count) \(count == 1 ? "is" : "are") known only by name or URL"
         case .tooLarge:
             return "\(count: count) image\(plural: count) \(count == 1 ? "is" : "are") larger than "
-                + "\(count: PictureProblem.maxPixels / 1_000_000) megapixels or \(count: PictureProblem.maxBytes / 1_000_000) MB"
+                + "\(count: PictureProblem.maxPixels / 1_000_000) megapixels or "
+                + "\(count: PictureProblem.maxBytes / 1_000_000) MB"
         }
     }
 

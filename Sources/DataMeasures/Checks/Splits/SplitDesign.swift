@@ -116,11 +116,13 @@ extension ColumnBreak {
     {
         if factor >= 1.5 {
             return
-                "'\(column)' is on another scale in \(split) than in \(training): about \(decimal: factor, 1) times as large"
+                "'\(column)' is on another scale in \(split) than in \(training): "
+                + "about \(decimal: factor, 1) times as large"
         }
         if factor <= 1 / 1.5 {
             return
-                "'\(column)' is on another scale in \(split) than in \(training): about \(decimal: 1 / factor, 1) times smaller"
+                "'\(column)' is on another scale in \(split) than in \(training): "
+                + "about \(decimal: 1 / factor, 1) times smaller"
         }
         return "'\(column)' is on another scale in \(split) than in \(training)"
     }

@@ -27,8 +27,8 @@ struct LabelStatistics: Check {
         let (reason, totals) = try together({ try data.reasonForNoClasses() }, { try data.valueTotals(label).get() })
         if let reason { return .skipped(reason) }
         let freeForm =
-            "'\(label)' has \(Wording.count(totals.distinct)) distinct values in \(Wording.count(data.rowCount)) rows; it is "
-            + "not a set of labels"
+            "'\(label)' has \(Wording.count(totals.distinct)) distinct values in \(Wording.count(data.rowCount)) rows; "
+            + "it is not a set of labels"
         if totals.distinct > Self.maxListed, totals.distinct * 2 > data.rowCount { return .skipped(freeForm) }
         let sizes = data.valueCounts(label).reduce("\(id).sizes") { values in
             totals.rows.enumerated().map { ClassSizes(values, split: $0, labeledRows: $1, limit: Self.maxListed) }
@@ -88,8 +88,9 @@ struct LabelStatistics: Check {
             let largest = classes.top.sorted.first
         else { return nil }
         let statement: Message =
-            "\(data.splits[split].name) has a class imbalance of \(decimal: ratio, 0) to 1: '\(subject: rarest.value)' has "
-            + "\(count: rarest.rows) row\(plural: rarest.rows), and '\(subject: largest.value)' has \(count: largest.rows)"
+            "\(data.splits[split].name) has a class imbalance of \(decimal: ratio, 0) to 1: "
+            + "'\(subject: rarest.value)' has \(count: rarest.rows) row\(plural: rarest.rows), and "
+            + "'\(subject: largest.value)' has \(count: largest.rows)"
         return data.finding(
             Verdict(warns: ratio > data[Self.maxImbalance]), .init(ratio, unit: "ratio"), in: [split],
             column: data.labelColumn, kind: "imbalance", statement: statement,

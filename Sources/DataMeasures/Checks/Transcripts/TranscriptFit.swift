@@ -70,13 +70,14 @@ struct TranscriptFit: InMemoryCheck {
         let unrelated = shifts.isEmpty && errors == nil ? files.filter(LengthCorrelation.isMissing).joined().count : 0
         if unrelated > 0 {
             let statement: Message =
-                "in \(count: unrelated) rows, longer texts in '\(text)' do not have longer recordings, as after a bad join"
+                "in \(count: unrelated) rows, longer texts in '\(text)' do not have longer recordings, "
+                + "as after a bad join"
             findings.append(data.finding(.warn, rows: unrelated, kind: "unrelated", statement: statement))
         }
         if let errors, !errors.canJudge {
             let statement: Message =
-                "what the ASR model heard usually differs from '\(text)' in \(percent: errors.usualRate) of the characters: "
-                + "most transcripts are wrong, or the model is too weak to judge them"
+                "what the ASR model heard usually differs from '\(text)' in \(percent: errors.usualRate) of "
+                + "the characters: most transcripts are wrong, or the model is too weak to judge them"
             findings.append(data.finding(.warn, .whole, kind: "recogniser", statement: statement))
         }
         let unheard = rows.count - (errors?.ranked.count ?? rows.count)
@@ -135,7 +136,8 @@ struct TranscriptFit: InMemoryCheck {
         return data.finding(
             .warn, .init(rows: suspects.count, of: total), kind: fault.rawValue,
             statement: statement(fault, count: suspects.count, usualErrorRate: errors?.usualRate ?? 0),
-            advice: Message("Listen to the listed recordings, and correct their transcripts or drop the rows."))
+            advice: Message("Listen to the listed recordings, and correct their transcripts or drop the rows.")
+        ).namingFile(in: suspects.lazy.map { example($0, data) }, limit: data.settings.exampleLimit)
     }
 
     private func statement(_ fault: Fault, count: Int, usualErrorRate: Double) -> Message {
@@ -162,17 +164,21 @@ struct TranscriptFit: InMemoryCheck {
         }
         let distance = abs(shift.offset)
         return shift.offset > 0
-            ? "from \(ends[0]) to \(ends[1]), each recording fits the transcript \(count: distance) row\(plural: distance) below"
-            : "from \(ends[0]) to \(ends[1]), each recording fits the transcript \(count: distance) row\(plural: distance) above"
+            ? "from \(ends[0]) to \(ends[1]), each recording fits the transcript "
+                + "\(count: distance) row\(plural: distance) below"
+            : "from \(ends[0]) to \(ends[1]), each recording fits the transcript "
+                + "\(count: distance) row\(plural: distance) above"
     }
 
     private func overview(rows: Int, errors: RecogniserErrors?, origin: String?) -> String {
         guard let errors, let origin else {
             return
-                "no shift or impossible pace in \(Wording.count(rows, "row")); comparing the words takes \(option: .heard)"
+                "no shift or impossible pace in \(Wording.count(rows, "row")); "
+                + "comparing the words takes \(option: .heard)"
         }
         return
-            "\(origin) usually differs in \(Wording.percent(errors.usualRate)) of the characters, and far more in no row"
+            "\(origin) usually differs in \(Wording.percent(errors.usualRate)) of the characters, and far "
+            + "more in no row"
     }
 
     private func caveats(unheard: Int, unsearched: Int) -> [Message] {
