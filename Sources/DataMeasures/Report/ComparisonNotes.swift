@@ -21,9 +21,9 @@ enum ComparisonNotes {
     }
 
     private static func parts(_ schema: ExampleSchema) -> String {
-        let target = schema.target.isEmpty ? "" : ", and the target is \(names(schema.target.map(\.title)))"
+        let target = schema.target.isEmpty ? "" : ", and the target is \(names(schema.target.map(\.title.text)))"
         return
-            "the input is \(names(schema.joinedInput.map(\.title)))\(target); \(option: .input) and "
+            "the input is \(names(schema.joinedInput.map(\.title.text)))\(target); \(option: .input) and "
             + "\(option: .target) choose other columns"
     }
 

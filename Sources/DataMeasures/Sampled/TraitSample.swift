@@ -140,7 +140,7 @@ struct TraitSample {
                 part.source != chat
                 ? nil : part.reading == .prompts ? .user : part.reading == .replies ? .assistant : nil
             return Source(
-                column: speaker == nil ? part.column : part.source, name: part.source, title: "\(part.title)",
+                column: speaker == nil ? part.column : part.source, name: part.source, title: part.title,
                 speaker: speaker,
                 isUsed: part.role != .system, role: part.role,
                 isList: speaker == nil && part.role != .tokens && data.schema.shape != .translation

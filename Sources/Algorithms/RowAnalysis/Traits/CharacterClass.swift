@@ -1,4 +1,5 @@
 internal import CoreAlgorithms
+package import QuorumCore
 
 /// Small or accented Latin letters, capitals, digits, the letters of another script, symbols, or one other character.
 package struct CharacterClass: Sendable {
@@ -28,11 +29,14 @@ package struct CharacterClass: Sendable {
     /// Chinese and Japanese have no spaces, so each character counts as a word.
     var standsAlone: Bool { (0x3040...0x30FF).contains(example.value) || (0x3400...0x9FFF).contains(example.value) }
 
-    package var phrase: String {
+    package var phrase: Message {
         if code >= Self.firstScript {
             let script = Self.script(of: example)
-            return (script == "CJK" ? "Chinese" : script.prefix(1) + script.dropFirst().lowercased()) + " script"
+            let name = script.prefix(1) + script.dropFirst().lowercased()
+            return script == "CJK" ? "Chinese script" : "\(name) script"
         }
+        let digits = String(code, radix: 16, uppercase: true)
+        let codePoint = "U+" + String(repeating: "0", count: max(0, 4 - digits.count)) + digits
         return switch Unicode.Scalar(code)! {
         case "a": "a small letter"
         case "é": "an accented letter"
@@ -43,8 +47,9 @@ package struct CharacterClass: Sendable {
         case "\r": "a carriage return"
         case "\t": "a tab"
         case _ where code == Self.symbols: "a symbol or emoji"
-        case let other where other.properties.isGraphemeBase && !other.properties.isWhitespace: "'\(other)'"
-        default: "the invisible character U+" + String(code, radix: 16, uppercase: true)
+        case let other where other.properties.isGraphemeBase && !other.properties.isWhitespace:
+            "'\(String(other), as: .subject)'"
+        default: "the invisible character \(codePoint, as: .subject)"
         }
     }
 

@@ -2,17 +2,17 @@ internal import TableIO
 
 /// Checks answers in the layout of SQuAD, which have a `text` and the `answer_start` at which their context has it.
 enum AnswerOffsets {
-    /// The rows with an answer that none of their texts has at its offset.
-    static func wrongRows(_ answers: Column, contexts: [Column]) -> [Int] {
+    /// Returns the rows with an answer that none of their texts has at its offset, each with the first such answer.
+    static func wrongAnswers(_ answers: Column, contexts: [Column]) -> [(row: Int, text: String, start: Int)] {
         answers.asText().withCells { cells in
-            (0..<answers.count).filter { row in
+            (0..<answers.count).compactMap { row in
                 guard cells[row].first == UInt8(ascii: "{") || cells[row].first == UInt8(ascii: "["),
                     let cell = NestedCell(cells[row])
-                else { return false }
+                else { return nil }
                 lazy var texts = contexts.compactMap { $0.text(row) }
-                return spans(in: cell).contains { text, start in
+                return spans(in: cell).first { text, start in
                     start >= 0 && !texts.contains { has($0, text, at: start) }
-                }
+                }.map { (row, $0.text, $0.start) }
             }
         }
     }

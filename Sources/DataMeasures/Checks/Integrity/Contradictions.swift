@@ -17,26 +17,22 @@ struct Contradictions {
     let fault: ExampleFault
     let rows: Partitioned<[RowAddress]>
 
-    init?(_ data: PartitionedData) throws {
-        let reader: (MeasuredData) -> Reader
+    init?(_ data: PartitionedData, questions: Partitioned<[ChoiceQuestions]>, notation: AnswerNotation) throws {
+        let reader: (MeasuredData, [ChoiceQuestions]) -> Reader
         switch data.schema.shape {
         case .preference:
             fault = .reversed
-            reader = Self.preferences
+            reader = { part, _ in Self.preferences(part) }
         case .tokens where data.schema.targetColumn != nil && !data.roles.rowsAreAnswers:
             fault = .conflictingTags
-            reader = Self.tags
+            reader = { part, _ in Self.tags(part) }
         case .multipleChoice where data.schema.input.contains { $0.role != .choices } && !data.roles.rowsAreAnswers:
-            guard let label = data.labelColumn else { return nil }
-            let zeros = try data.parts.reduce("contradictions.zeros") {
-                $0.splits.count { $0.table[label]?.asNumbers()?.contains(0) == true }
-            }.get()
             fault = .conflictingChoice
-            reader = { Self.choices($0, first: zeros > 0 ? 0 : 1) }
+            reader = { Self.choices($0, $1, notation) }
         default: return nil
         }
-        rows = data.parts.map { part -> [Claim] in
-            let read = reader(part)
+        rows = data.parts.zip(questions).map { part, questions -> [Claim] in
+            let read = reader(part, questions)
             return part.splits.indices.flatMap { split in
                 (0..<part.splits[split].rowCount).compactMap { row in
                     read(split, row).map {
@@ -71,19 +67,14 @@ struct Contradictions {
     }
 
     /// The order of the choices does not matter.
-    ///
-    /// - Parameter first: The number that stands for the first choice.
-    private static func choices(_ part: MeasuredData, first: Int) -> Reader {
-        let questions = part.rowKeys(
-            by: part.schema.input.filter { $0.role != .choices }.map(\.column), normalised: false)
-        let choices = part.splits.map { FaultyRows.choices(in: $0.table, part.schema) }
-        let answers = part.splits.indices.map { part.hasLabels($0) ? part.splits[$0].table[part.labelColumn!] : nil }
+    private static func choices(_ part: MeasuredData, _ questions: [ChoiceQuestions], _ notation: AnswerNotation)
+        -> Reader
+    {
+        let keys = part.rowKeys(by: part.schema.input.filter { $0.role != .choices }.map(\.column), normalised: false)
         return { split, row in
-            guard let answer = answers[split]?.text(row), answer.utf8.count == 1 else { return nil }
-            let index = Int(answer).map { $0 - first } ?? Int(answer.utf8.first! | 0x20) - Int(UInt8(ascii: "a"))
-            let hashes = choices[split][row].map { $0.withUnsafeBytes { ByteHash.hash($0, seed: 0) } }
-            return hashes.indices.contains(index)
-                ? (questions[split][row].adding(hashes.reduce(0, &+)).low, hashes[index]) : nil
+            guard case .choice(let index) = questions[split].answer(row, in: notation) else { return nil }
+            let hashes = questions[split].choices[row].map { $0.withUnsafeBytes { ByteHash.hash($0, seed: 0) } }
+            return (keys[split][row].adding(hashes.reduce(0, &+)).low, hashes[index])
         }
     }
 }

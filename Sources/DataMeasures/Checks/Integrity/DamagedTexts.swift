@@ -59,7 +59,7 @@ struct DamagedTexts: Check {
         for (column, name, isAnswer) in columns(sample.data) {
             let texts = sample.texts(column)
             for case let damage? in [cut(texts, name, sample), isAnswer ? repeated(texts, name, sample) : nil] {
-                findings.append(finding(damage, texts, name, sample))
+                findings.append(makeFinding(damage, texts, name, sample))
                 // On one machine, the sample's data has all rows.
                 rowLists.append { [splits = sample.data.splits] in Self.flaggedRows(damage, column, name, in: splits) }
             }
@@ -111,13 +111,13 @@ struct DamagedTexts: Check {
         return Damage(
             kind: "repeated", isFaulty: { $0.elementsEqual(answer) },
             statement: {
-                "\(percent: $0) of the rows have the same '\(name)' for unrelated inputs: \(quoting: answer)"
+                Message("\(percent: $0) of the rows have the same '\(name)' for unrelated inputs: \(quoting: answer)")
             },
             advice: "If it is an error message or a placeholder, generate these answers again or drop the rows.",
             values: .init(["text": .text(Excerpt.of(String(decoding: answer, as: UTF8.self)))]))
     }
 
-    private func finding(_ damage: Damage, _ texts: [[UInt8]], _ name: String, _ sample: ModelSample) -> Finding {
+    private func makeFinding(_ damage: Damage, _ texts: [[UInt8]], _ name: String, _ sample: ModelSample) -> Finding {
         let found = texts.indices.filter { damage.isFaulty(texts[$0][...]) }
         var finding = sample.data.finding(
             .warn, .init(rows: found.count, of: texts.count), column: name, kind: damage.kind,

@@ -26,7 +26,7 @@ struct OddBlocks: InMemoryCheck {
         }
         let limit = "the rows of \(Wording.series(ordered)) are in some order, in which a batch cannot be told apart"
         guard ordered.count < samples.count else { return .skipped(limit) }
-        let findings = found.map { finding($0, data) }
+        let findings = found.map { makeFinding($0, data) }
         var measurement = Measurement(
             listing: findings, overview: "no batch of rows stands out" + (ordered.isEmpty ? "" : ", but " + limit),
             exampleLimit: data.settings.exampleLimit, addsUp: true,
@@ -36,7 +36,7 @@ struct OddBlocks: InMemoryCheck {
         return .measured(measurement)
     }
 
-    private func finding(_ batch: OddBatches.Batch, _ data: MeasuredData) -> Finding {
+    private func makeFinding(_ batch: OddBatches.Batch, _ data: MeasuredData) -> Finding {
         let (sample, block) = (batch.sample, batch.differences)
         let split = data.splits[sample.split]
         let cells = block[0].rows

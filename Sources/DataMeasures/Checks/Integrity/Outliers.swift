@@ -136,7 +136,7 @@ struct Outliers: Check {
         let sorted = RadixSort.sorted(scores[0])
         let distribution = Distribution(count: sorted.count) { sorted[$0] }
         let findings = found.map(\.column).distinct.map { column in
-            finding(found.filter { $0.column == column }, of: available, data)
+            makeFinding(found.filter { $0.column == column }, of: available, data)
         }
         return .measured(
             Measurement(
@@ -165,7 +165,7 @@ struct Outliers: Check {
     }
 
     /// - Parameter outliers: The outliers that stand out in one column, the strongest first.
-    private func finding(_ outliers: [ScoredRow], of total: Int, _ data: MeasuredData) -> Finding {
+    private func makeFinding(_ outliers: [ScoredRow], of total: Int, _ data: MeasuredData) -> Finding {
         let (strongest, count, split) = (outliers[0], outliers.count, data.splits[data.trainingSplit])
         let value = split.table[strongest.column]?.text(strongest.row) ?? ""
         return data.finding(

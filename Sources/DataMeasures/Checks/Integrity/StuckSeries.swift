@@ -81,7 +81,7 @@ struct StuckSeries: Check {
             ]
         }
         let findings =
-            groups.map { finding($0, data).with(examples: $0.prefix(min(1, shown.count)).map(example)) }
+            groups.map { makeFinding($0, data).with(examples: $0.prefix(min(1, shown.count)).map(example)) }
             + irregular.flatMap { self.findings($0.times, in: $0.split, time: time, data) }
         return .measured(
             Measurement(
@@ -113,7 +113,7 @@ struct StuckSeries: Check {
     }
 
     /// - Parameter stretches: The stretches of one column in one split, the longest first.
-    private func finding(_ stretches: [Stretch], _ data: PartitionedData) -> Finding {
+    private func makeFinding(_ stretches: [Stretch], _ data: PartitionedData) -> Finding {
         let (longest, others) = (stretches[0], stretches.count - 1)
         let first: Message =
             "'\(longest.column)' keeps the value \(subject: Wording.number(longest.value)) for \(count: longest.steps) "

@@ -4,10 +4,14 @@ internal import TableIO
 /// The rules for the tool calls of a chat.
 enum ToolCalls {
     static func faults(in turns: [ChatTurn]) -> [ExampleFault] {
+        (brokenArguments(in: turns) != nil ? [.callArguments] : []) + (lacksResult(turns) ? [.callWithoutResult] : [])
+    }
+
+    /// Returns the first arguments of a call that are not valid JSON.
+    static func brokenArguments(in turns: [ChatTurn]) -> [UInt8]? {
         // In ShareGPT's layout, the text of the message is the call.
-        let arguments = turns.filter(\.callsTool).flatMap { $0.calls.isEmpty ? [$0.text] : $0.calls.map(\.arguments) }
-        return (arguments.contains(where: isBrokenJSON) ? [.callArguments] : [])
-            + (lacksResult(turns) ? [.callWithoutResult] : [])
+        turns.filter(\.callsTool).flatMap { $0.calls.isEmpty ? [$0.text] : $0.calls.map(\.arguments) }.first(
+            where: isBrokenJSON)
     }
 
     /// Some tools take plain text, such as code.

@@ -55,7 +55,7 @@ struct BaselineModel: Check {
                 swapped.z >= sample.data[Self.failZ]
             {
                 swappedRows.append(swapped.rows)
-                return finding(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail)
+                return makeFinding(swapped, in: split, sample, isCertain: fit.correlation >= Self.minCorrelationToFail)
             }
             // A model may well fail on other people or at other times.
             return predicted.lackTheFit(of: heldOut) && SplitDesign(sample, split: split).isPlainlyRandom
@@ -114,7 +114,9 @@ struct BaselineModel: Check {
         ).with(values: ["split": .text(own)])
     }
 
-    private func finding(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool) -> Finding {
+    private func makeFinding(_ swapped: SwappedClasses, in split: Int, _ sample: ModelSample, isCertain: Bool)
+        -> Finding
+    {
         let data = sample.data
         let names = sample.classNames.map(Excerpt.of)
         let label = sample.label!.name

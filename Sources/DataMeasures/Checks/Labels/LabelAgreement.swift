@@ -86,7 +86,8 @@ struct LabelAgreement: InMemoryCheck {
                 ))
         }
         let pairwise: Message = "pairwise agreement \(percent: figure.whole.observed ?? 0) (\(extent(of: coded)))"
-        let finding = finding(verdict, coefficient: figure.value ?? 1, figures: pairwise).with(statistic: alpha(figure))
+        let finding = makeFinding(verdict, coefficient: figure.value ?? 1, figures: pairwise).with(
+            statistic: alpha(figure))
         return .measured(
             Measurement(
                 findings: [finding], overview: "\(alpha(figure)); \(pairwise)", caveats: caveats,
@@ -114,7 +115,7 @@ struct LabelAgreement: InMemoryCheck {
     }
 
     /// - Parameter figures: The agreement in plain words.
-    private func finding(_ verdict: Verdict, coefficient: Double, figures: Message) -> Finding {
+    private func makeFinding(_ verdict: Verdict, coefficient: Double, figures: Message) -> Finding {
         Finding(
             verdict: verdict, size: .init(1 - coefficient, unit: "1 - alpha"),
             statement: verdict == .pass ? figures : "the annotators agree too little: \(figures)")
@@ -139,7 +140,7 @@ struct LabelAgreement: InMemoryCheck {
         let mean = found.meanSimilarity ?? 1
         let statistic = alpha.map { "alpha \(Wording.decimal($0)) by similarity" }
         let similarity: Message = "two answers have a mean similarity of \(decimal: mean) (\(extent(of: coded)))"
-        let finding = finding(verdict(of: alpha ?? mean, votes), coefficient: alpha ?? mean, figures: similarity)
+        let finding = makeFinding(verdict(of: alpha ?? mean, votes), coefficient: alpha ?? mean, figures: similarity)
         let worst = found.tasks.filter { $0.similarity < 1 }.sorted { $0.similarity < $1.similarity }.prefix(limit)
         return Measurement(
             findings: [finding.with(statistic: statistic)],

@@ -99,22 +99,7 @@ struct PartOverlap: Check {
         var isDecisive: Bool { if case .text(let part) = self { part.isDecisive } else { true } }
 
         /// What a statement calls the part.
-        var name: Message {
-            guard case .text(let part) = self else { return "the first turns in '\(source)'" }
-            switch part.reading {
-            case .cell, .lines, .words: return "'\(source)'"
-            case .field: return "'\(column)'"
-            case .prompts: return "the user's messages in '\(source)'"
-            case .replies: return "the replies in '\(source)'"
-            case .system: return "the system message in '\(source)'"
-            case .opening: return "the first message in '\(source)'"
-            case .attachments: return "the attachments in '\(source)'"
-            case .sharedStart(let other): return "the shared start of '\(source)' and '\(other)'"
-            case .ownEnd: return "the end of '\(source)'"
-            case .pictures: return "the images in '\(source)'"
-            case .recordings: return "the recordings in '\(source)'"
-            }
-        }
+        var name: Message { if case .text(let part) = self { part.title } else { "the first turns in '\(source)'" } }
     }
 
     /// Returns the parts to compare, the decisive ones first, or nil if examples have fewer than two.

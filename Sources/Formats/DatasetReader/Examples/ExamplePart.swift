@@ -1,3 +1,5 @@
+package import QuorumCore
+
 /// One part of an example's input or target, such as a premise, or the replies in a chat.
 package struct ExamplePart: Codable, Equatable, Sendable {
     package enum Role: String, Codable, Sendable {
@@ -64,7 +66,7 @@ package struct ExamplePart: Codable, Equatable, Sendable {
     }
 
     /// What reports call the part.
-    package var title: String {
+    package var title: Message {
         switch reading {
         case .cell, .lines, .words: "'\(source)'"
         case .field: "'\(column)'"

@@ -1,0 +1,172 @@
+internal import TableIO
+
+/// The choices and the answer of each multiple-choice question in a split.
+///
+/// An answer may be a letter (`C`, `(c)`, `C.`), a number from 0 or from 1, or the text of a choice. `AnswerNotation`
+/// decides between these for the whole dataset, because `2` can be a position as well as a choice.
+package struct ChoiceQuestions {
+    package enum Answer: Equatable {
+        /// The row has no answer, or withholds it with a negative number.
+        case missing
+        /// An index into the row's choices.
+        case choice(Int)
+        /// The answer is written like the others, but the row has no such choice.
+        case noSuchChoice
+        /// Nothing connects the answer with the choices, or the choices cannot be told apart.
+        case undecodable
+    }
+
+    private enum Position {
+        /// Counted from 0.
+        case letter(Int)
+        case number(Int)
+    }
+
+    /// The two ways to read an answer's cell.
+    private struct Readings {
+        let position: Position?
+        /// The index of the choice with the answer's text.
+        let equalChoice: Int?
+    }
+
+    /// Each row's choices, without the letters in `A) 12` and `(b) 7` if all of them have theirs. An empty choice keeps
+    /// its position, unless only empty ones follow.
+    package let choices: [[[UInt8]]]
+    /// The column with the answers, or nil if the split has none.
+    package let answerColumn: String?
+    /// Nil for a row without an answer.
+    private let readings: [Readings?]
+
+    /// - Parameter label: The label column, if the split has labels.
+    package init(_ split: Dataset.Split, schema: ExampleSchema, label: String?) {
+        let columns = schema.input.filter { $0.role == .choices }.compactMap { split.original($0.source) }.map {
+            column in
+            column.asText().withCells { cells in (0..<column.count).map { Self.choices(in: cells[$0]) } }
+        }
+        let choices = (0..<split.rowCount).map { row in Self.trimmed(columns.flatMap { $0[row] }) }
+        self.choices = choices
+        guard let name = label ?? schema.part(.response)?.source, let read = split.table[name],
+            let written = split.original(name)
+        else {
+            answerColumn = nil
+            readings = choices.map { _ in nil }
+            return
+        }
+        answerColumn = name
+        readings = written.asText().withCells { cells in
+            choices.indices.map { read.isNull($0) ? nil : Self.readings(of: cells[$0], among: choices[$0]) }
+        }
+    }
+
+    /// The evidence that this split gives about the notation.
+    package var notation: AnswerNotation {
+        var notation = AnswerNotation()
+        for case (let readings?, let choices) in zip(readings, choices) where choices.count > 1 {
+            notation.answers += 1
+            if readings.equalChoice != nil { notation.texts += 1 }
+            switch readings.position {
+            case .letter(let index): if index < choices.count { notation.letters += 1 }
+            case .number(let number):
+                if number == 0 { notation.hasZero = true }
+                if number < choices.count { notation.numbersFromZero += 1 }
+                if number <= choices.count { notation.numbersFromOne += 1 }
+            case nil: break
+            }
+        }
+        return notation
+    }
+
+    /// Decodes the answer of a row.
+    ///
+    /// - Parameter notation: The merged notation of all splits.
+    package func answer(_ row: Int, in notation: AnswerNotation) -> Answer {
+        guard let readings = readings[row] else { return .missing }
+        guard choices[row].count > 1 else { return .undecodable }
+        func choice(at index: Int) -> Answer {
+            index < choices[row].count ? .choice(index) : readings.equalChoice.map(Answer.choice) ?? .noSuchChoice
+        }
+        switch (notation.form, readings.position) {
+        case (.positions, .letter(let index)): return choice(at: index)
+        case (.positions, .number(let number)): return choice(at: number - (notation.hasZero ? 0 : 1))
+        case (.texts, .letter(let index)) where readings.equalChoice == nil: return choice(at: index)
+        case (.texts, _): return readings.equalChoice.map(Answer.choice) ?? .noSuchChoice
+        case (.positions, nil), (nil, _): return readings.equalChoice.map(Answer.choice) ?? .undecodable
+        }
+    }
+
+    // MARK: - Cells
+
+    /// Reads a list, an object with a list of texts as in ARC, an object with a letter for each choice, or one choice.
+    private static func choices(in cell: UnsafeRawBufferPointer) -> [[UInt8]] {
+        guard let nested = NestedCell(cell) else { return [Array(cell)] }
+        guard nested.isObject else {
+            return nested.children.map { ($0.member("text") ?? $0).text(separator: " ") }
+        }
+        if let list = nested.member("text") ?? nested.member("choices") { return list.elements }
+        let members = nested.members.sorted { $0.key < $1.key }
+        return members.allSatisfy { $0.key.count == 1 }
+            ? members.map { $0.value.text(separator: " ") } : nested.elements
+    }
+
+    private static func trimmed(_ written: [[UInt8]]) -> [[UInt8]] {
+        let choices = Array(written.prefix(written.lastIndex { !$0.isEmpty }.map { $0 + 1 } ?? 0))
+        let bare = choices.enumerated().compactMap { index, choice -> [UInt8]? in
+            guard let (letter, rest) = leadingLetter(of: choice[...]), letter == index, !rest.isEmpty else {
+                return nil
+            }
+            return Array(rest)
+        }
+        return bare.count == choices.count ? bare : choices
+    }
+
+    /// Reads `C`, `(c)`, `C.` or `C: Paris` as the index of the letter and the text after it.
+    private static func leadingLetter(of text: ArraySlice<UInt8>) -> (index: Int, rest: ArraySlice<UInt8>)? {
+        let text = text.drop { $0 == UInt8(ascii: "(") }
+        guard let letter = text.first, letter.isASCIILetter, text.dropFirst().first.map(").:".utf8.contains) ?? true
+        else { return nil }
+        return (Int(letter | 0x20) - Int(UInt8(ascii: "a")), text.dropFirst(2).drop { $0 == 0x20 })
+    }
+
+    /// Returns nil if the cell has no answer.
+    private static func readings(of cell: UnsafeRawBufferPointer, among choices: [[UInt8]]) -> Readings? {
+        let answers = (NestedCell(cell)?.elements ?? [Array(cell)]).map(withoutBlanks).filter { !$0.isEmpty }
+        guard let answer = answers.first else { return nil }
+        guard answers.count == 1 else { return Readings(position: nil, equalChoice: nil) }
+        let key = comparable(answer)
+        var equalChoice = choices.firstIndex { $0[...] == answer } ?? choices.firstIndex { comparable($0[...]) == key }
+        if let number = number(answer.drop { $0 == UInt8(ascii: "(") }.prefix { $0 != UInt8(ascii: ")") }).flatMap(
+            Int.init(exactly:))
+        {
+            guard number >= 0 else { return equalChoice.map { Readings(position: nil, equalChoice: $0) } }
+            return Readings(position: .number(number), equalChoice: equalChoice)
+        }
+        guard let (letter, rest) = leadingLetter(of: answer) else {
+            return Readings(position: nil, equalChoice: equalChoice)
+        }
+        // The text decides in `C. Paris`, because the letter of `E. coli` is no position.
+        if !rest.isEmpty, equalChoice == nil {
+            equalChoice = choices.firstIndex { comparable($0[...]) == comparable(rest) }
+        }
+        return Readings(position: rest.isEmpty ? .letter(letter) : nil, equalChoice: equalChoice)
+    }
+
+    /// Returns the text without case, outer blanks and a final period, and a number in one spelling.
+    private static func comparable(_ text: ArraySlice<UInt8>) -> [UInt8] {
+        let text = withoutBlanks(Array(text))
+        if let number = number(text) { return Array(number.description.utf8) }
+        return text.dropLast(text.last == UInt8(ascii: ".") ? 1 : 0).map { $0.isASCIILetter ? $0 | 0x20 : $0 }
+    }
+
+    private static func number(_ text: ArraySlice<UInt8>) -> Double? {
+        text.last?.isASCIIDigit == true || text.first?.isASCIIDigit == true
+            ? Double(String(decoding: text, as: UTF8.self)) : nil
+    }
+
+    private static func withoutBlanks(_ text: [UInt8]) -> ArraySlice<UInt8> {
+        text.prefix(text.lastIndex { $0 > 0x20 }.map { $0 + 1 } ?? 0).drop { $0 <= 0x20 }
+    }
+}
+
+extension UInt8 {
+    fileprivate var isASCIILetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
+}
