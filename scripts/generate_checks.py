@@ -14,10 +14,12 @@ CATALOGUE, MANUAL = ROOT / "static/locales/en.json", ROOT / "docs/reference/chec
 def generate(quorum: str) -> dict[Path, str]:
     lines = subprocess.check_output([quorum, "measure", "--print-checks"], text=True).splitlines()
     catalogue, manual = json.loads(CATALOGUE.read_text()), MANUAL.read_text()
+    # The page's later tables name checks too.
+    listed = manual[manual.index("| check |") :].partition("\n\n")[0]
     for check, title, advice, _ in (line.split("\t") for line in lines):
         catalogue[f"finding.{check}.name"] = title
         # The checks of rules and changes have no row, and share their family's advice.
-        if row := re.search(rf"^(\| \[?`{re.escape(check)}`.* \| ).* \|$", manual, flags=re.MULTILINE):
+        if row := re.search(rf"^(\| \[?`{re.escape(check)}`.* \| ).* \|$", listed, flags=re.MULTILINE):
             catalogue[f"finding.{check}.advice"] = advice
             manual = manual.replace(row[0], f"{row[1]}{advice} |")
     return {CATALOGUE: json.dumps(catalogue, ensure_ascii=False, indent=2) + "\n", MANUAL: manual}

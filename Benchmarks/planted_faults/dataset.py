@@ -74,3 +74,16 @@ class Dataset:
             raise RuntimeError(f"{self.name}: {done.stderr}")
         checks = json.loads(done.stdout)["checks"]
         return {check["id"]: check for check in checks if check["verdict"] in ("warn", "fail")}
+
+
+def defects(checks: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    """The checks with defects, each with their verdict. An observation that `--checks` has promoted is none."""
+    found = {}
+    for name, check in checks.items():
+        verdicts = {
+            finding["verdict"] for finding in check["findings"]
+            if finding.get("tier", "defect") == "defect" and not finding.get("promoted")
+        }
+        if verdicts - {"pass"}:
+            found[name] = check | {"verdict": "fail" if "fail" in verdicts else "warn"}
+    return found

@@ -6,8 +6,10 @@ internal import TableScans
 
 /// The options for a measurement run.
 public struct MeasureSettings: Sendable {
-    /// The ids of the checks to run; nil for all.
+    /// The ids of the checks to run; nil for all. The observations of a chosen check count as defects.
     public internal(set) var checks: Set<String>?
+    /// Whether the observations of `checks` count as defects. False if the user has not chosen those checks.
+    package var promotesChecks = true
     public let threads: Int
     /// The memory budget in bytes, or nil for no limit. It does not affect results.
     public let memory: Int?

@@ -49,9 +49,13 @@ public enum Measures {
             + DataChange.allCases.map { "\($0.id)\t\($0.title)\t\($0.advice)\t\(CheckApproach.estimate)" }
     }
 
-    /// The ids that match `pattern`, which names one check or a family such as `leakage`.
+    /// The ids of the checks that `pattern` stands for. It names one check, a problem such as `leakage.copies`, or a
+    /// family such as `leakage`.
     public static func checkIDs(matching pattern: String) -> [String] {
-        knownCheckIDs.filter { $0 == pattern || $0.hasPrefix(pattern + ".") }
+        if let problem = ProblemFamily(rawValue: pattern) {
+            return checks.filter { $0.traits.contains(problem.trait) }.map(\.id)
+        }
+        return knownCheckIDs.filter { $0 == pattern || $0.hasPrefix(pattern + ".") }
     }
 
     /// Runs the checks selected in `settings`. The report is deterministic except for `seconds`.
@@ -68,7 +72,7 @@ public enum Measures {
 
     /// Runs the checks and writes the rows that each one flags to `folder`, which the caller then publishes.
     ///
-    /// - Parameter onFailure: Called as soon as a check has failed.
+    /// - Parameter onFailure: Called as soon as a check has failed on a defect.
     package static func run(
         _ input: Dataset, settings: MeasureSettings, writingRowsTo folder: FlaggedRowFolder?,
         onFailure: ((CheckResult) -> Void)? = nil,
@@ -126,11 +130,8 @@ public enum Measures {
             defer { releaseCaches(of: data, after: check) }
             let outcome = ofForm[check.id] ?? check.outcomeOrError(on: data)
             if let onFailure {
-                [check.result(of: outcome)].accepting(
-                    settings.acceptances, in: data, copiedRows: copiedRows
-                ).filter {
-                    $0.verdict == .fail
-                }.forEach(onFailure)
+                [check.result(of: outcome)].judged(in: data, copiedRows: copiedRows)
+                    .filter { $0.countedVerdict == .fail }.forEach(onFailure)
             }
             guard case .measured(var measurement) = outcome, let rows = measurement.rows else {
                 return (check, outcome)
@@ -223,8 +224,8 @@ extension Report {
         reading: ReadingReport, snapshot: DataSnapshot?,
         seconds: Double
     ) {
-        let results = results.accepting(data.settings.acceptances, in: data, copiedRows: copiedRows)
-        let notes = ReportNotes.sentences(data, results)
+        let results = results.judged(in: data, copiedRows: copiedRows)
+        let (notes, rareNotes) = ReportNotes.sentences(data, results)
         let repeated = ReportNotes.repeatingAccount(data, results)
         self.init(
             inputs: data.splits.map { split in
@@ -235,6 +236,7 @@ extension Report {
             settings: data.settings.reported(for: data.outline, checks: results.map(\.id)), checks: results,
             seconds: seconds, reading: reading, remarks: notes.filter { !repeated.contains($0) })
         self.copiedRows = copiedRows
+        self.rareNotes = rareNotes
         acceptances = data.settings.acceptances
         heldOutSplits = data.heldOutSplits
         labelColumn = data.labelColumn

@@ -103,6 +103,7 @@ package struct MeasuringGate: ExportGate {
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
         settings.pictures = FFmpegPictureReader()
         settings.takesSnapshot = false
+        settings.promotesChecks = false
         settings.accept(accepted)
         defer { status.clear() }
         let (report, ids) = try Measures.run(input, settings: settings, listingIDs: Self.maxExampleIDs) {
@@ -134,7 +135,7 @@ package struct MeasuringGate: ExportGate {
 extension GateResult.Check {
     /// Returns nil for a check that does not apply. A search that has left rows out warns, and says which.
     fileprivate init?(_ result: CheckResult) {
-        guard let verdict = GateResult.Verdict(rawValue: result.verdict.rawValue) else { return nil }
+        guard let verdict = GateResult.Verdict(rawValue: result.countedVerdict.rawValue) else { return nil }
         if let omissions = result.omissions {
             let summary = (verdict == .skipped ? "" : "\(result.summary). ") + omissions.dropLast()
             self.init(id: result.id, verdict: verdict == .fail ? .fail : .warn, summary: summary)

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 
 extension [CheckResult] {
     /// The results with verdicts that count only the findings that are not accepted.
@@ -10,15 +11,11 @@ extension [CheckResult] {
         guard !acceptances.isEmpty else { return self }
         let day = Acceptance.today
         var results = self
-        let groups = FindingGroup.all(
-            in: self, splits: data.outline.splits.map(\.name), textIsAnswer: data.roles.textIsAnswer
-        ) { $0.verdict > .pass }
-        for group in groups {
+        for group in alarmGroups(in: data) {
             guard let family = group.family else { continue }
             let size = group.size(copiedRows)
             for member in group.members {
-                let check = firstIndex { $0.id == member.check.id }!
-                results[check].findings[member.check.findings.firstIndex(of: member.finding)!].standing =
+                results[member].standing =
                     acceptances.compactMap { $0.standing(of: member.finding, in: family, size: size, on: day) }.best
             }
         }
@@ -82,46 +79,34 @@ extension CheckResult {
             return result
         }
         let open = findings.filter(\.isOpen)
-        let lapsed = open.compactMap {
-            $0.lapse(of: $0.label.isEmpty || findings.count == 1 ? "this" : "the finding \($0.label)")
-        }
-        let lead = findings.contains(where: \.isAccepted) ? summary(of: open) : summary
-        result.summary = ([lead] + lapsed).joined(separator: "; ")
+        let lapsed = open.compactMap { $0.lapse(isOnly: findings.count == 1) }
+        let lead = (findings.contains(where: \.isAccepted) ? "not accepted: " : "") + open.summary
+        result.summary = ([lead] + (caveats + lapsed).map(\.text)).joined(separator: "; ")
+        result.advice = open.advice?.text ?? generalAdvice ?? advice
         return result
-    }
-
-    /// A summary that starts with the findings that still count, for a check that also has accepted ones.
-    private func summary(of open: [Finding]) -> String {
-        let own = clauses.filter { clause in open.contains(where: clause.describes) }
-        if open.allSatisfy({ finding in own.contains { $0.describes(finding) } }) {
-            let named = own.prefix(Measurement.maxNamedSymptoms).map(\.text)
-            let more = own.count > named.count ? [Wording.count(own.count - named.count, "more finding")] : []
-            return "not accepted: " + (named + more).joined(separator: "; ")
-        }
-        let labels = open.map(\.label).filter { !$0.isEmpty }
-        guard !labels.isEmpty else { return summary }
-        let list = labels.prefix(5).joined(separator: ", ") + (labels.count > 5 ? ", …" : "")
-        return "not accepted: \(list); including what is accepted, \(summary)"
     }
 }
 
 extension Finding {
-    /// Why the acceptance that names it does not hold, if there is such a one.
-    func lapse(of subject: String) -> String? {
+    /// Says why the acceptance that names the finding does not hold. Returns nil if there is no such acceptance.
+    ///
+    /// - Parameter isOnly: Whether the reader knows which finding is meant.
+    func lapse(isOnly: Bool) -> Message? {
+        let name: Message = isOnly || label.isEmpty ? "this" : "the finding \(label)"
         switch standing {
-        case .expired(let acceptance): "\(subject) was accepted only until \(acceptance.until!)"
+        case .expired(let acceptance): return "\(name) was accepted only until \(acceptance.until!)"
         case .outgrown(let acceptance):
-            "\(subject) has outgrown its accepted size of \(acceptance.size!.text)"
-                + (ProblemFamily(rawValue: acceptance.check) == nil ? ": \(size.phrase)" : "")
-        case .accepted, nil: nil
+            // The accepted size of a problem is not that of one finding.
+            let actual: Message = ProblemFamily(rawValue: acceptance.check) == nil ? ": \(size.phrase)" : ""
+            return "\(name) has outgrown its accepted size of \(acceptance.size!.text)\(actual)"
+        case .accepted, nil: return nil
         }
     }
 
     /// The finding that accounts for this one: in its column and splits, and with at least as many rows.
     fileprivate func cause(among others: [Finding]) -> Finding? {
         others.first { other in
-            let columns = column.map { [$0] + $0.split(separator: ", ").map(String.init) }
-            guard other.verdict > .pass, other.column.map({ columns?.contains($0) ?? true }) ?? true,
+            guard other.verdict > .pass, other.column.map({ column == nil || isAbout($0) }) ?? true,
                 other.splits.isEmpty || Set(splits).isSubset(of: other.splits)
             else { return false }
             return !size.isInRows || !other.size.isInRows || size.value <= other.size.value

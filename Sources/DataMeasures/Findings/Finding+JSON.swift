@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 extension Finding {
     /// The members that a baseline keeps.
     var recorded: [ReportValue.Member] {
@@ -16,10 +18,13 @@ extension Finding {
             adding: [
                 "reason": ReportValue(acceptance?.reason), "until": ReportValue(acceptance?.until),
                 "accept": ReportValue(isOpen ? Acceptance.line(for: self, of: check) : nil),
+                "tier": .text((tier ?? .defect).rawValue), "promoted": .bool(isPromoted),
+"statement": .text(statement.text),
+                "subjects": .list(subjects.map { .text($0) }),
             ])
     }
 
-    /// Reads what `recorded` wrote.
+    /// Reads what `recorded` wrote. A baseline quotes no data, so it has no statements.
     init?(recorded value: ReportValue) {
         guard let verdict = value["verdict"]?.stringValue.flatMap(Verdict.init), let size = value["size"]?.doubleValue,
             let unit = value["unit"]?.stringValue
@@ -27,6 +32,6 @@ extension Finding {
         self.init(
             verdict: verdict, column: value["column"]?.stringValue,
             splits: value["splits"]?.arrayValue?.compactMap(\.stringValue) ?? [], kind: value["kind"]?.stringValue,
-            size: Size(size, unit: unit, total: value["of_rows"]?.intValue))
+            size: Size(size, unit: unit, total: value["of_rows"]?.intValue), statement: "")
     }
 }

@@ -30,7 +30,9 @@ struct Finding: Codable, Equatable, Sendable {
         /// The value without its unit.
         var figure: String { Wording.decimal(value, value == value.rounded() ? 0 : 3) }
 
-        var phrase: String { isInRows ? Wording.count(Int(value), "row") : "\(unit) \(figure)" }
+        var phrase: Message {
+            isInRows ? "\(count: Int(value)) row\(plural: Int(value))" : "\(unit) \(figure, as: .figure)"
+        }
     }
 
     /// `pass` if it is too small for an alarm. A baseline keeps it all the same, to see how much it grows.
@@ -43,7 +45,7 @@ struct Finding: Codable, Equatable, Sendable {
     var kind: String?
     var size: Size
     /// What was found, as a clause without a final period. It names the subject and the size, and needs no context.
-    @Stored var statement: Message = ""
+    @Stored var statement: Message
     /// The remedy in whole sentences, if the finding allows a more specific one than its check's advice.
     @Stored var advice: Message?
     /// A further clause, which a problem keeps even when it merges the statements of several checks.
@@ -52,6 +54,8 @@ struct Finding: Codable, Equatable, Sendable {
     var statistic: String?
     /// Nil for the tier of the finding's check.
     var tier: Tier?
+    /// Whether the finding is a defect only because the user has named its check.
+    var isPromoted = false
     /// The rows that show the subject. Without any, a problem quotes the examples of the check.
     var examples: [ReportValue] = []
     /// The finding's figures in the `findings` of its check's values; see `Measurement.init(listing:)`.
@@ -67,6 +71,11 @@ struct Finding: Codable, Equatable, Sendable {
     /// Whether it counts for the verdict and the gate.
     var isOpen: Bool { verdict > .pass && !isAccepted }
 
+    var isDefect: Bool { tier != .observation }
+
+    /// The labels, values, characters or files that the statement names.
+    var subjects: [String] { statement.arguments(.subject).distinct }
+
     /// Returns the finding with these optional parts.
     func with(
         statistic: String? = nil, tier: Tier? = nil, examples: [ReportValue]? = nil,
@@ -78,6 +87,10 @@ struct Finding: Codable, Equatable, Sendable {
         finding.examples = examples ?? self.examples
         finding.values = values.map { .init($0) } ?? self.values
         return finding
+    }
+
+    func isAbout(_ name: String) -> Bool {
+        column == name || column?.split(separator: ", ").contains(name[...]) == true
     }
 
     func isSame(as other: Finding) -> Bool { identity == other.identity }
@@ -99,20 +112,11 @@ struct Finding: Codable, Equatable, Sendable {
 }
 
 extension [Finding] {
-    /// Whether each alarm is about less than this share of the rows.
-    func affect(lessThan share: Double) -> Bool {
-        allSatisfy { $0.verdict == .pass || $0.size.value < share * Double($0.size.total ?? 0) }
-    }
-
     /// The findings as a report lists them: one for each identity, the worst first.
-    ///
-    /// None is worse than its check's verdict. If none is as bad, one for the whole check is added, so that
-    /// accepting the others cannot hide what caused that verdict.
-    func completed(for verdict: Verdict) -> [Finding] {
+    var merged: [Finding] {
         var merged = [Finding]()
         var indices = [Finding.Identity: Int]()
-        for var finding in self where finding.size.value > 0 || finding.verdict > .pass {
-            finding.verdict = Swift.min(finding.verdict, verdict)
+        for finding in self where finding.size.value > 0 || finding.verdict > .pass {
             guard let index = indices[finding.identity] else {
                 indices[finding.identity] = merged.count
                 merged.append(finding)
@@ -122,12 +126,11 @@ extension [Finding] {
                 (finding.isFallback || finding.size.value == 0 ? 0 : 1, finding.size.value)
             }
             let worst = Swift.max(finding.verdict, merged[index].verdict)
+            // A defect stays one, whichever of its findings gives the size.
+            let defect = [merged[index], finding].first { $0.verdict > .pass && $0.isDefect }
             if rank(finding) > rank(merged[index]) { merged[index] = finding }
             merged[index].verdict = worst
-        }
-        if verdict > .pass, !merged.contains(where: { $0.verdict == verdict }) {
-            merged.removeAll { $0.column == nil && $0.splits.isEmpty && $0.kind == nil }
-            merged.append(Finding(verdict: verdict, size: .whole))
+            if let defect { merged[index].tier = defect.tier }
         }
         return merged.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
             .map(\.element)
@@ -143,7 +146,7 @@ extension MeasurementContext {
     /// A finding about rows of the first of the splits or, without any, of all.
     func finding(
         _ verdict: Verdict, rows: Int, in splits: [Int] = [], column: String? = nil, kind: String? = nil,
-        statement: Message = "", advice: Message? = nil
+        statement: Message, advice: Message? = nil
     ) -> Finding {
         let total = splits.first.map { outline.tables[$0].rowCount } ?? outline.splits.reduce(0) { $0 + $1.rowCount }
         return finding(
@@ -153,7 +156,7 @@ extension MeasurementContext {
 
     func finding(
         _ verdict: Verdict, _ size: Finding.Size, in splits: [Int] = [], column: String? = nil, kind: String? = nil,
-        statement: Message = "", advice: Message? = nil
+        statement: Message, advice: Message? = nil
     ) -> Finding {
         Finding(
             verdict: verdict, column: column, splits: splits.map { outline.tables[$0].name }, kind: kind, size: size,
@@ -163,7 +166,7 @@ extension MeasurementContext {
     /// A finding about the rows of one split that match rows of another. Both directions are one finding, whose size
     /// is counted on the side that would lose the rows.
     func finding(
-        _ verdict: Verdict, rows: Int, from: Int, other: Int, column: String? = nil, statement: Message = "",
+        _ verdict: Verdict, rows: Int, from: Int, other: Int, column: String? = nil, statement: Message,
         advice: Message? = nil
     ) -> Finding {
         var finding = finding(

@@ -11,7 +11,7 @@ extension Report {
                 let acceptance = finding.standing!.acceptance
                 let subject = [check.id, finding.label].filter { !$0.isEmpty }.joined(separator: " ")
                 let terms = [
-                    finding.size == .whole ? nil : finding.size.phrase,
+                    finding.size == .whole ? nil : finding.size.phrase.text,
                     acceptance.check == check.id ? acceptance.until.map { "until " + $0 } : "with " + acceptance.check,
                 ].compactMap(\.self)
                 return subject + (terms.isEmpty ? "" : " (\(terms.joined(separator: ", ")))") + ": " + acceptance.reason

@@ -1,9 +1,26 @@
-/// One thing that is wrong with a dataset, however many checks have found it.
-struct Problem: Equatable, Sendable {
-    enum Severity: String, CaseIterable, Comparable {
-        case minor, warn, fail
+internal import QuorumCore
 
-        static func < (a: Self, b: Self) -> Bool { allCases.firstIndex(of: a)! < allCases.firstIndex(of: b)! }
+/// The defects, or the observations, that one id stands for, however many checks have found them.
+struct Problem: Equatable, Sendable {
+    /// What was found in one place, such as a pair of splits or a column.
+    struct Line: Equatable {
+        var tier: Tier
+        /// `pass` for a few rows that a check has noted without an alarm.
+        var verdict: Verdict
+        /// The checks that found it. The first one's evidence shows it best.
+        var checks: [String]
+        var splits: [String] = []
+        var column: String?
+        /// Nil if the line is not about particular rows.
+        var extent: Extent?
+        /// The statement, and then its details.
+        var clauses: [Message]
+        /// In a report of several subsets, the subset that the line is about.
+        var subset: String?
+
+        var sentences: [String] {
+            [(subset.map { $0 + ": " } ?? "") + clauses[0].sentence] + clauses.dropFirst().map(\.sentence)
+        }
     }
 
     /// The rows that a problem harms.
@@ -31,25 +48,36 @@ struct Problem: Equatable, Sendable {
         case solves, reduces, leaves
     }
 
-    /// That of its check, or of its `ProblemFamily`.
+    /// The id of its check, or of its `ProblemFamily`.
     var id: String
     var title: String
-    var severity: Severity
-    /// The checks that found it. The first one's evidence shows it best.
+    /// The worst line comes first.
+    var lines: [Line]
+    /// The checks that found it or only repeat it. The first one's evidence shows it best.
     var checks: [String]
     var splits: [String]
-    /// Nil if it is not about particular rows.
+    /// The rows that the first line is about.
     var extent: Extent?
-    /// Whole sentences.
-    var statement: String
-    var details: [String] = []
-    var quotes: [QuotedRow]
-    var advice: String?
-    var repair: Repair
+    /// Clauses about all lines, such as what cleaning would leave.
+    var remarks: [Message] = []
+    var quotes: [QuotedRow] = []
+    /// What to do, if the findings allow more specific advice than `generalAdvice`.
+    var remedy: Message?
+    /// The advice of its first check.
+    var generalAdvice: String?
+    var repair = Repair.leaves
     /// The entries of `accept` that would accept it.
-    var acceptances: [String]
+    var acceptances: [String] = []
     /// In a report of several subsets, the subsets that have the problem. It is empty if the problem is about the whole.
     var subsets: [String]?
+
+    var tier: Tier { lines[0].tier }
+    var isDefect: Bool { tier == .defect }
+    var verdict: Verdict { lines[0].verdict }
+    var advice: String? { remedy?.text ?? generalAdvice }
+
+    /// Orders problems: failing defects, other defects, and then observations. The names are those of the JSON report.
+    var severity: (rank: Int, name: String) { !isDefect ? (0, "minor") : verdict == .fail ? (2, "fail") : (1, "warn") }
 
     /// The title with the problem's size, such as `Duplicates, in 12 % of test`.
     var heading: String { title + (size.map { ", in " + $0 } ?? "") }
@@ -58,17 +86,21 @@ struct Problem: Equatable, Sendable {
         guard let subsets, !subsets.isEmpty else { return extent?.phrase }
         return Wording.count(subsets.count, "subset")
     }
+}
 
-    var verdict: Verdict { Verdict(fails: severity == .fail, warns: severity == .warn) }
-
-    var value: ReportValue {
-        func texts(_ texts: [String]) -> ReportValue { .list(texts.map { .text($0) }) }
-        let value: ReportValue = [
-            "id": .text(id), "title": .text(title), "severity": .text(severity.rawValue), "checks": texts(checks),
-            "splits": texts(splits), "rows": ReportValue(extent?.rows), "of_rows": ReportValue(extent?.total),
-            "statement": .text(statement), "details": texts(details), "quotes": .list(quotes.map(\.value)),
-            "advice": ReportValue(advice), "repair": .text(repair.rawValue), "accept": texts(acceptances),
-        ]
-        return value.adding(subsets.map { [.init(name: "subsets", value: texts($0))] } ?? [])
+extension Problem {
+    /// A problem that has one line and nothing else.
+    init(id: String, title: String, _ line: Line) {
+        self.init(id: id, title: title, lines: [line], checks: line.checks, splits: line.splits, extent: line.extent)
     }
+}
+
+extension [Problem] {
+    var defects: [Problem] { filter(\.isDefect) }
+    var observations: [Problem] { filter { !$0.isDefect } }
+}
+
+extension Message {
+    /// The clause as a sentence. A name at its start keeps its case.
+    var sentence: String { (startsWithArgument ? text : text.prefix(1).uppercased() + text.dropFirst()) + "." }
 }

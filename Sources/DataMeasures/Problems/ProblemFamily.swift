@@ -1,8 +1,19 @@
-/// The problems that several checks find by different methods. Each has an id that `accept` takes like a check's.
+internal import QuorumCore
+
+/// The problems that several checks find by different methods. Wherever an id is taken, theirs stands for those checks.
 enum ProblemFamily: String, CaseIterable, Sendable {
     case copies = "leakage.copies"
     case duplicates = "duplicates.rows"
     case drift = "drift.splits"
+
+    /// The trait of the family's checks.
+    var trait: CheckTrait {
+        switch self {
+        case .copies: .findsCopies
+        case .duplicates: .findsDuplicates
+        case .drift: .findsDrift
+        }
+    }
 
     /// Nil if the finding is a problem of its check alone.
     ///
@@ -25,19 +36,25 @@ enum ProblemFamily: String, CaseIterable, Sendable {
 enum Likeness: Sendable {
     case identical, sameInput, samePair, edited, close, reworded, sameSound, alteredImage
 
+    /// Whether nothing that a model gets tells the copy from its original.
+    var isExact: Bool {
+        switch self {
+        case .identical, .sameInput, .sameSound: true
+        case .samePair, .edited, .close, .reworded, .alteredImage: false
+        }
+    }
+
     /// Such as `71 seem to be reworded`.
-    func phrase(rows: Int) -> String {
-        let words: (one: String, many: String, rest: String) =
-            switch self {
-            case .identical: ("is", "are", "identical")
-            case .sameInput: ("has", "have", "the same input")
-            case .samePair: ("has", "have", "the same user and item")
-            case .edited: ("has", "have", "the same text or nearly so")
-            case .close: ("is", "are", "much closer than chance allows")
-            case .reworded: ("seems", "seem", "to be reworded")
-            case .sameSound: ("has", "have", "the same sound")
-            case .alteredImage: ("shows", "show", "an altered image")
-            }
-        return "\(Wording.count(rows)) \(rows == 1 ? words.one : words.many) \(words.rest)"
+    func phrase(rows: Int) -> Message {
+        switch self {
+        case .identical: "\(count: rows) \(rows == 1 ? "is" : "are") identical"
+        case .sameInput: "\(count: rows) \(rows == 1 ? "has" : "have") the same input"
+        case .samePair: "\(count: rows) \(rows == 1 ? "has" : "have") the same user and item"
+        case .edited: "\(count: rows) \(rows == 1 ? "has" : "have") the same text or nearly so"
+        case .close: "\(count: rows) \(rows == 1 ? "is" : "are") much closer than chance allows"
+        case .reworded: "\(count: rows) \(rows == 1 ? "seems" : "seem") to be reworded"
+        case .sameSound: "\(count: rows) \(rows == 1 ? "has" : "have") the same sound"
+        case .alteredImage: "\(count: rows) \(rows == 1 ? "shows" : "show") an altered image"
+        }
     }
 }

@@ -33,6 +33,20 @@ struct QuotedRow: Equatable, Sendable {
 }
 
 extension Report {
+    /// Up to two rows that show the first findings. A finding without examples of its own uses those of its check.
+    func quotes(of members: [ProblemMember]) -> [QuotedRow] {
+        let own = members.prefix([Finding].maxNamed).map(\.finding.examples)
+        guard own[0].isEmpty else { return quotes(from: own.compactMap(\.first) + own[0].dropFirst()) }
+        // The examples of the check's other findings would show something else.
+        let (check, lead) = (members[0].check, members[0].finding)
+        let others = check.findings.filter { !$0.isSame(as: lead) }.flatMap(\.examples)
+        return quotes(
+            from: check.examples.filter { example in
+                let column = example["column"]?.stringValue
+                return !others.contains(example) && (column == nil || lead.column == nil || lead.isAbout(column!))
+            })
+    }
+
     /// The first example with the row that it matches, or else up to two examples that differ.
     ///
     /// - Parameter splits: If there are any, the quoted rows are from exactly these.

@@ -1,3 +1,6 @@
+internal import DatasetReader
+internal import QuorumCore
+
 extension Report {
     /// Whether to train on the data.
     func conclusion(_ problems: [Problem]) -> String {
@@ -5,29 +8,29 @@ extension Report {
         if verdict == .skipped { return checks.isEmpty ? "No checks were run." : "Nothing could be measured." }
         if !isComplete { return "This report is incomplete." }
         if verdict == .fail { return "Do not train on this yet." }
-        if problems.first?.severity == .warn || inputs.count > 1 && skippedOverlapChecks {
+        if !problems.defects.isEmpty || inputs.count > 1 && skippedOverlapChecks {
             return "Look at this before you train."
         }
-        if skippedOverlapChecks { return "No check found a problem, but leakage was not checked." }
-        if acceptedCount > 0 { return "Every problem is accepted." }
-        return sentencesOnGaps.isEmpty ? "No check found a problem." : "No problem was found in what was searched."
+        let noun = problems.isEmpty ? "problem" : "defect"
+        if skippedOverlapChecks { return "No check found a \(noun), but leakage was not checked." }
+        if acceptedCount > 0 { return "Every \(noun) is accepted." }
+        return sentencesOnGaps.isEmpty ? "No check found a \(noun)." : "No \(noun) was found in what was searched."
     }
 
-    /// The sentences after the conclusion: the first problem and its size, and what was not searched.
+    /// The sentences after the conclusion: the first defect and its size, the observations, and what was not searched.
     func reason(_ problems: [Problem]) -> String {
-        ([doubtful?.reason ?? firstProblem(of: problems)] + sentencesOnGaps).filter { !$0.isEmpty }.joined(
-            separator: " ")
+        let findings = doubtful.map { [$0.reason] } ?? [firstDefect(of: problems), problems.countOfObservations]
+        return (findings + [problems.stop(by: gateFailures)] + sentencesOnGaps).filter { !$0.isEmpty }
+            .joined(separator: " ")
     }
 
-    private func firstProblem(of problems: [Problem]) -> String {
-        guard let first = problems.first, first.severity > .minor else {
-            if skippedOverlapChecks, inputs.count > 1 { return "No rows were compared between splits." }
-            return problems.isEmpty
-                ? "" : "There \(problems.count == 1 ? "is" : "are") \(Wording.count(problems.count, "minor note"))."
+    private func firstDefect(of problems: [Problem]) -> String {
+        guard let first = problems.defects.first else {
+            return skippedOverlapChecks && inputs.count > 1 ? "No rows were compared between splits." : ""
         }
-        let more = problems.count { $0.severity > .minor } - 1
+        let more = problems.defects.count - 1
         return headline(of: first)
-            + (more > 0 ? " \(Wording.count(more, "more problem")) \(more == 1 ? "follows" : "follow")." : "")
+            + (more > 0 ? " \(Wording.count(more, "more defect")) \(more == 1 ? "follows" : "follow")." : "")
     }
 
     private func headline(of first: Problem) -> String {
@@ -50,9 +53,25 @@ extension Report {
 }
 
 extension [Problem] {
+    /// The sentence that says how many observations there are. It is empty if there are none.
+    var countOfObservations: String {
+        let count = observations.count
+        return count == 0 ? "" : "There \(count == 1 ? "is" : "are") \(Wording.count(count, "observation"))."
+    }
+
+    /// The sentence that names the observations on which a gate has failed. It is empty if there are none.
+    func stop(by failures: [Gate.Failure]?) -> String {
+        let ids = (failures ?? []).filter(\.isObservation).map { failure in
+            let problems = filter { $0.checks.contains(failure.id) }
+            return (problems.observations.first ?? problems.first)?.id ?? failure.id
+        }.distinct
+        guard !ids.isEmpty else { return "" }
+        return "\(option: .failOn) stops the run at the observation\(ids.count == 1 ? "" : "s") \(Wording.series(ids))."
+    }
+
     /// What the repair achieves for these problems, by their numbers. Nil if that is nothing.
     var promiseOfRepair: String? {
-        let listed = filter { $0.severity > .minor }
+        let listed = defects
         let effects = [Problem.Repair.solves, .reduces].compactMap { effect -> String? in
             let numbers = listed.indices.filter { listed[$0].repair == effect }.map { String($0 + 1) }
             guard !numbers.isEmpty else { return nil }

@@ -1,35 +1,33 @@
+internal import DatasetReader
+internal import QuorumCore
+
 extension Report {
-    /// Everything that is wrong and not accepted: by severity, and then by the share of the rows that it harms.
+    /// Everything that was found and is not accepted: by severity, and then by the share of the rows that it harms.
+    ///
+    /// An id has at most one defect and one observation.
     var problems: [Problem] {
         let textIsAnswer = settings["text_is_the_answer"] == true
         let changes = comparison?.changes ?? []
         let groups = FindingGroup.all(
             in: checks + changes, splits: inputs.map(\.split), textIsAnswer: textIsAnswer, where: \.isOpen)
-        var problems = groups.filter { cause(of: $0) == nil }.map(problem)
+        var problems = groups.filter { cause(of: $0) == nil }.flatMap(problems)
         for group in groups {
             guard let cause = cause(of: group) else { continue }
-            let own = problem(group)
-            guard let index = problems.firstIndex(where: { $0.checks.contains(cause) && $0.severity >= own.severity })
-            else {
-                problems.append(own)
-                continue
-            }
-            problems[index].checks += own.checks.filter { !problems[index].checks.contains($0) }
-            problems[index].details.append(own.statement)
-            problems[index].acceptances += own.acceptances
+            for repetition in self.problems(of: group) { problems.add(repetition, repeating: cause) }
         }
         let hasDuplicates = groups.contains { $0.family == .duplicates }
         let notes = checks.filter { !hasDuplicates || !$0.traits.contains(.findsDuplicates) }.compactMap(smallMatter)
-        return checks.compactMap(interruption) + (problems + notes).sorted { rank($0) > rank($1) }
+        return checks.compactMap(interruption) + (problems + notes).sorted { rank($0) > rank($1) }.joinedByID
     }
 
     /// The problem of a check that stopped with an error.
     private func interruption(_ check: CheckResult) -> Problem? {
-        guard check.error != nil else { return nil }
-        return Problem(
-            id: check.id, title: "A check that did not finish", severity: .fail, checks: [check.id], splits: [],
-            extent: nil, statement: check.summary + ".", quotes: [], advice: check.advice, repair: .leaves,
-            acceptances: [])
+        guard let error = check.error else { return nil }
+        let statement: Message = "\(check.id) stopped with an error: \(error)"
+        let line = Problem.Line(tier: .defect, verdict: .fail, checks: [check.id], clauses: [statement])
+        var problem = Problem(id: check.id, title: "A check that did not finish", line)
+        problem.remedy = Message("Run the check again. If the error recurs, report it.")
+        return problem
     }
 
     /// The check outside a group whose alarm all of the group only repeats.
@@ -41,137 +39,69 @@ extension Report {
     }
 
     /// Doubts about the reading lead. A failure that is not about rows, such as a leaking column, harms all of them.
-    private func rank(_ problem: Problem) -> (Problem.Severity, Double) {
-        guard !ReadingCheck.ids.contains(problem.id) else { return (problem.severity, .infinity) }
+    private func rank(_ problem: Problem) -> (Int, Double) {
+        guard !ReadingCheck.ids.contains(problem.id) else { return (problem.severity.rank, .infinity) }
         let isDrift = self[check: problem.checks[0]]?.traits.contains(.findsDrift) == true
-        return (problem.severity, problem.extent?.share ?? (problem.severity == .fail && !isDrift ? 1 : 0))
+        return (problem.severity.rank, problem.extent?.share ?? (problem.verdict == .fail && !isDrift ? 1 : 0))
     }
 
-    private func severity(of member: ProblemMember) -> Problem.Severity {
-        let stopsGate = gateFailures?.contains { $0.id == member.check.id } == true
-        // A change since an earlier report fails only if the gate counts it.
-        if member.finding.verdict == .fail { return stopsGate || self[check: member.check.id] != nil ? .fail : .warn }
-        // A few duplicates only weigh their rows a little more, and a few paraphrases occur by chance.
-        let isSlight =
-            (member.check.traits.contains(.findsDuplicates) || member.check.likeness == .reworded)
-            && [member.finding].affect(lessThan: 0.01)
-        return (member.check.isMinor || isSlight) && ranAllChecks && !stopsGate ? .minor : .warn
+    /// The defect and the observation that a group's findings make.
+    private func problems(of group: FindingGroup) -> [Problem] {
+        guard group.family != .copies, group.family != .duplicates else { return [problem(ofCopies: group)] }
+        let id = group.checks.count > 1 ? group.family!.rawValue : group.checks[0].id
+        return [group.members.filter(\.finding.isDefect), group.members.filter { !$0.finding.isDefect }]
+            .filter { !$0.isEmpty }.map { problem(id, of: FindingGroup(family: group.family, members: $0)) }
     }
 
-    private func problem(_ group: FindingGroup) -> Problem {
-        let copies = group.copies(copiedRows)
-        let severity = group.members.map(severity).max()!
-        let worst = group.members.filter { self.severity(of: $0) == severity }
-        let lead =
-            copies.max { $0.rows < $1.rows }?.member
-            ?? worst.filter { $0.check.id == worst[0].check.id }.max { prominence($0) < prominence($1) }!
-        let others = group.checks.filter { $0.id != lead.check.id }
-        let isAboutRows = group.family == .copies || group.family == .duplicates
-        var problem = Problem(
-            id: others.isEmpty ? lead.check.id : group.family!.rawValue,
-            title: lead.check.problemTitle ?? lead.check.title, severity: severity,
-            checks: [lead.check.id] + others.map(\.id), splits: lead.finding.splits, extent: extent(lead.finding),
-            statement: sentence(
-                lead.check.findings.allSatisfy { $0.standing == nil }
-                    ? lead.check.statement ?? lead.check.summary : lead.check.summary),
-            quotes: quotes(
-                from: lead.check.examples + [copiedRows.example(of: lead)].compactMap(\.self),
-                in: isAboutRows ? lead.finding.splits : []),
-            advice: lead.check.advice, repair: repair(of: group, copies),
-            acceptances: group.members.filter { checks.needsOwnAcceptance($0.finding, of: $0.check) }.map {
-                Acceptance.line(for: $0.finding, of: $0.check.id)
-            })
-        if isAboutRows {
-            describeRows(of: group, copies, lead: lead, in: &problem)
-        } else {
-            problem.details = others.map { sentence($0.summary) }
-        }
+    /// A problem with a line for each finding.
+    private func problem(_ id: String, of group: FindingGroup) -> Problem {
+        let ids = group.checks.map(\.id)
+        // The findings of a check that repeats another of the group add nothing.
+        let members = group.members.filter { !ids.contains($0.check.cause ?? "") }
+            .sorted { $0.finding.verdict > $1.finding.verdict }
+        let lead = members[0]
+        var problem = Problem(id: id, title: lead.check.problemTitle ?? lead.check.title, line(of: lead))
+        var statements: Set<Message> = []
+        problem.lines = members.filter { statements.insert($0.finding.statement).inserted }.map(line)
+        problem.checks = ([lead.check.id] + ids).distinct
+        problem.remarks = lead.check.caveats
+        problem.quotes = quotes(of: members)
+        problem.remedy = members.map(\.finding).advice
+        problem.generalAdvice = lead.check.generalAdvice ?? lead.check.advice
+        problem.repair = Problem.Repair(group.members.map { effectOfRepair(on: $0.finding, of: $0.check) })
+        problem.acceptances = acceptances(of: group)
         return problem
     }
 
-    /// The finding that its check's summary is about comes first, and then the largest.
-    private func prominence(_ member: ProblemMember) -> (Int, Double) {
-        let isStated = member.check.summary.split(separator: " ").contains(
-            Wording.count(extent(member.finding)?.rows ?? -1)[...])
-        return (isStated ? 1 : 0, extent(member.finding)?.share ?? 0)
+    func line(of member: ProblemMember) -> Problem.Line {
+        let finding = member.finding
+        // A change since an earlier report fails only if the gate counts it.
+        let mayFail = self[check: member.check.id] != nil || gateFailures?.contains { $0.id == member.check.id } == true
+        return Problem.Line(
+            tier: finding.tier ?? .defect, verdict: mayFail ? finding.verdict : min(finding.verdict, .warn),
+            checks: [member.check.id], splits: finding.splits, column: finding.column, extent: extent(finding),
+            clauses: [finding.statement] + [finding.detail, finding.lapse(isOnly: true)].compactMap(\.self))
     }
 
-    private func describeRows(
-        of group: FindingGroup, _ copies: [(member: ProblemMember, rows: Int)], lead: ProblemMember,
-        in problem: inout Problem
-    ) {
-        let splits = lead.finding.splits
-        let rows = copies.isEmpty ? Int(lead.finding.size.value) : copies.reduce(0) { $0 + $1.rows }
-        let total = inputs.first { $0.split == splits[0] }!.rows
-        if !copies.isEmpty {
-            problem.id = group.family!.rawValue
-            problem.title = group.family == .copies ? "Copies across splits" : "Duplicates"
+    func acceptances(of group: FindingGroup) -> [String] {
+        group.members.filter { checks.needsOwnAcceptance($0.finding, of: $0.check) }.map {
+            Acceptance.line(for: $0.finding, of: $0.check.id)
         }
-        let whole = Finding(
-            verdict: group.verdict, splits: splits, size: .init(rows: Int(group.size(copiedRows)), of: total))
-        if problem.id != lead.check.id { problem.acceptances = [Acceptance.line(for: whole, of: problem.id)] }
-        // A check's own words are the most precise, if they are about this problem alone.
-        let hasOtherSplits = lead.check.findings.contains {
-            ($0.verdict > .pass || lead.check.likeness == .reworded) && Set($0.splits) != Set(splits)
-        }
-        if copies.count > 1 || hasOtherSplits {
-            let place = splits.count > 1 ? "in \(splits[1])" : "in an earlier row"
-            let fault = copies.isEmpty ? "a part that is also" : "a copy"
-            problem.extent = Problem.Extent(rows: rows, total: total, split: inputs.count > 1 ? splits[0] : nil)
-            problem.statement =
-                "\(Wording.count(rows)) of the \(Wording.count(total)) \(inputs.count > 1 ? splits[0] + " " : "")rows \(rows == 1 ? "has" : "have") \(fault) \(place)."
-            if !copies.isEmpty {
-                problem.details = [Wording.series(copies.map { $0.member.check.likeness!.phrase(rows: $0.rows) }) + "."]
-                problem.details += copies.compactMap { $0.member.check.details[splits[0]] }.map(sentence)
-            }
-            problem.advice =
-                splits.count > 1
-                ? "A model would look better on \(splits[0]) than it is. Remove these rows from it, or keep copies in one split."
-                : "Keep one row of each group, unless their differences matter."
-            problem.details += Set(group.members.compactMap { $0.finding.lapse(of: "This") }).sorted().prefix(1).map {
-                $0 + "."
-            }
-        }
-        problem.details += group.members.filter {
-            $0.check.likeness == nil && $0.check.id != lead.check.id
-                && !Measures.explains(rows, of: Int($0.finding.size.value))
-        }.prefix(1).map {
-            "\(Wording.count(Int($0.finding.size.value), "row")) of \($0.finding.splits[0]) share at least a passage or a part."
-        }
-        let remaining = copies.filter { effectOfRepair(on: $0.member.finding, of: $0.member.check) == .leaves }
-        if problem.repair == .reduces, group.members.contains(where: { $0.check.repair == .reduces }) {
-            problem.details.append("Cleaning keeps the rows that differ as stored, such as in another column.")
-        } else if problem.repair == .reduces, remaining.isEmpty {
-            problem.details.append("After cleaning, rows that share only a passage or a part may remain.")
-        } else if problem.repair == .reduces {
-            problem.details.append(
-                "After cleaning, these remain: "
-                    + Wording.series(remaining.map { $0.member.check.likeness!.phrase(rows: $0.rows) }) + ".")
-        }
-    }
-
-    private func repair(of group: FindingGroup, _ copies: [(member: ProblemMember, rows: Int)]) -> Problem.Repair {
-        let rows = copies.reduce(0) { $0 + $1.rows }
-        // Shared passages go with the copies, unless more rows have them. Shared parts are counted apart from copies.
-        let further = group.members.filter {
-            $0.check.likeness == nil && (!$0.check.traits.contains(.comparesTexts) || Int($0.finding.size.value) > rows)
-        }
-        let needed = copies.isEmpty ? group.members : copies.map(\.member) + further
-        let effects = Set(needed.map { effectOfRepair(on: $0.finding, of: $0.check) })
-        return effects.count == 1 ? effects.first! : .reduces
     }
 
     /// What a check that passed has found in a few rows.
     private func smallMatter(_ check: CheckResult) -> Problem? {
         guard check.verdict == .pass, check.traits.contains(.notesFewRows),
-            !check.findings.contains(where: \.isAccepted),
-            let finding = check.findings.filter(\.size.isInRows).max(by: { $0.size.value < $1.size.value })
+            !check.findings.contains(where: \.isAccepted)
         else { return nil }
-        return Problem(
-            id: check.id, title: check.title, severity: .minor, checks: [check.id], splits: finding.splits,
-            extent: extent(finding),
-            statement: sentence(check.statement ?? check.summary), quotes: quotes(from: check.examples),
-            repair: .leaves, acceptances: [])
+        let members = check.findings.indices.map { ProblemMember(check: check, index: $0) }
+            .filter(\.finding.size.isInRows).sorted { $0.finding.size.value > $1.finding.size.value }
+        guard let lead = members.first else { return nil }
+        var problem = Problem(id: check.id, title: check.title, line(of: lead))
+        problem.lines = members.map(line)
+        for index in problem.lines.indices { problem.lines[index].tier = .observation }
+        problem.quotes = quotes(of: [lead])
+        return problem
     }
 
     private func extent(_ finding: Finding) -> Problem.Extent? {
@@ -181,11 +111,43 @@ extension Report {
         return Problem.Extent(
             rows: Int(finding.size.value), total: total, split: inputs.count > 1 ? finding.splits.first : nil)
     }
+}
 
-    /// The names of splits and checks keep their case.
-    private func sentence(_ summary: String) -> String {
-        let first = summary.prefix { $0 != " " && $0 != ":" }
-        let isName = inputs.contains { $0.split == first } || first.contains(".")
-        return (isName ? summary : summary.prefix(1).uppercased() + summary.dropFirst()) + "."
+extension Problem.Repair {
+    /// The effect on a whole whose parts have these effects.
+    init(_ effects: [Self]) { self = Set(effects).count == 1 ? effects[0] : .reduces }
+}
+
+extension [Problem] {
+    /// Adds a problem as a remark of its cause or, if the cause is less severe, by itself.
+    fileprivate mutating func add(_ repetition: Problem, repeating cause: String) {
+        guard let index = firstIndex(where: { $0.checks.contains(cause) && $0.severity >= repetition.severity }) else {
+            return append(repetition)
+        }
+        self[index].checks = (self[index].checks + repetition.checks).distinct
+        self[index].remarks.append(repetition.brief)
+        self[index].acceptances += repetition.acceptances
+    }
+
+    /// Joins the problems of one id and tier, which are about different splits, in the place of the first.
+    ///
+    /// Copies across splits are one problem, even if they are too few for a defect in some pairs.
+    fileprivate var joinedByID: [Problem] {
+        var joined: [Problem] = []
+        for problem in self {
+            let isCopies = problem.id == ProblemFamily.copies.rawValue
+            guard let index = joined.firstIndex(where: { $0.id == problem.id && (isCopies || $0.tier == problem.tier) })
+            else {
+                joined.append(problem)
+                continue
+            }
+            joined[index].lines += problem.lines
+            joined[index].checks = (joined[index].checks + problem.checks).distinct
+            joined[index].remarks = (joined[index].remarks + problem.remarks).distinct
+            joined[index].acceptances += problem.acceptances
+            guard problem.tier == joined[index].tier else { continue }
+            joined[index].repair = Problem.Repair([joined[index].repair, problem.repair])
+        }
+        return joined
     }
 }

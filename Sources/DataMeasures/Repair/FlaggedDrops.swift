@@ -24,7 +24,7 @@ struct FlaggedDrops {
     /// Exact duplicates are left to `CopyRule`, because their check also finds rows that differ as stored.
     ///
     /// - Parameters:
-    ///   - names: Checks, families and the names of rules.
+    ///   - names: Checks, problems, families and the names of rules.
     ///   - kept: The splits that lose no rows. What leaks into one of them is dropped from the other side.
     init(_ names: [String], from input: Dataset, keeping kept: [String], settings: MeasureSettings) throws(DatasetError)
     {
@@ -66,10 +66,13 @@ struct FlaggedDrops {
                 throw DatasetError("untested_rule", "\(option: .drop)", "\(check.summary). Nothing was written")
             }
             warnings += check.gaps.sentences().map { "--drop \(check.id): \($0)" }
-            guard !listed.contains(check.id), names.contains(check.id) else { continue }
-            warnings.append(
-                "--drop: \(check.id) " + (check.verdict == .skipped ? "did not run: \(check.summary)" : "flags no rows")
-            )
+        }
+        // A family is expected to have checks that list no rows.
+        for name in Self.separated(names, settings).distinct where !Measures.families.contains(name) {
+            let ids = Self.checkIDs(droppedAs: name)
+            guard !ids.isEmpty, listed.isDisjoint(with: ids) else { continue }
+            let skipped = report[check: name].flatMap { $0.verdict == .skipped ? $0.summary : nil }
+            warnings.append("--drop: \(name) " + (skipped.map { "did not run: \($0)" } ?? "flags no rows"))
         }
     }
 
@@ -101,23 +104,20 @@ struct FlaggedDrops {
 
     func count(in split: Int) -> Int { reasons.keys.count { $0.table == split } }
 
-    /// - Throws: If a name is unknown, or nothing that it stands for can run.
+    /// - Throws: If a name is unknown, or stands for rules that the settings lack.
     static func resolve(_ names: [String], _ settings: MeasureSettings) throws(DatasetError)
         -> (checks: Set<String>, rules: [Rule])
     {
         var checks = Set<String>()
         var rules = [Rule]()
         let runnable = Set(Measures.checkIDs + settings.rules.map { RuleCheck($0).id })
-        // A rule's name may have commas.
-        for name in names.flatMap({ name in
-            settings.rules.contains { $0.name == name }
-                ? [name] : name.split(separator: ",").map { String($0.drop { $0 == " " }) }
-        }) {
-            let matching = Measures.checkIDs(matching: name)
+        for name in separated(names, settings) {
+            let matching = checkIDs(droppedAs: name)
             let named = settings.rules.filter { $0.name == name }
             checks.formUnion(runnable.intersection(matching))
             rules += named
-            guard named.isEmpty, runnable.isDisjoint(with: matching) else { continue }
+            let needsRule = matching.allSatisfy { id in RuleCheck.allCases.contains { $0.id == id } }
+            guard named.isEmpty, needsRule, runnable.isDisjoint(with: matching) else { continue }
             let rule = Suggestion.nearest(to: name, among: settings.rules.compactMap(\.name))
             let problem: Message =
                 !matching.isEmpty
@@ -127,6 +127,20 @@ struct FlaggedDrops {
             throw DatasetError("usage", "\(option: .drop)", problem)
         }
         return (checks, rules)
+    }
+
+    /// Divides lists at their commas. A rule's name may have commas.
+    private static func separated(_ names: [String], _ settings: MeasureSettings) -> [String] {
+        names.flatMap { name in
+            settings.rules.contains { $0.name == name }
+                ? [name] : name.split(separator: ",").map { String($0.drop { $0 == " " }) }
+        }
+    }
+
+    /// The checks whose rows a name drops. Copies are whole rows, and not those that share a passage or a part.
+    private static func checkIDs(droppedAs name: String) -> [String] {
+        guard ProblemFamily(rawValue: name) == .copies else { return Measures.checkIDs(matching: name) }
+        return Measures.checks.filter { $0.traits.contains(.findsCopies) && $0.likeness != nil }.map(\.id)
     }
 }
 

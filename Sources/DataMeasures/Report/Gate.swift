@@ -5,22 +5,29 @@ public struct Gate: Equatable, Sendable {
     fileprivate struct Rule: Equatable {
         /// The ids of the checks that the rule covers, or `nil` for all checks.
         var checks: Set<String>?
+        /// The check, problem or family that the rule names.
+        var name: String?
         var minVerdict = Verdict.warn
         var isForNewFindings = false
         /// Whether the rule names a single check, which is then required to run.
         var namesCheck = false
+
+        /// Only the plain rule `fail` lets observations pass.
+        var countsObservations: Bool { checks != nil || isForNewFindings || minVerdict < .fail }
     }
 
     /// A finding that fails the run, or a required check that could not run.
     public struct Failure: Equatable, Sendable {
-        /// The id of the check.
+        /// The id of the check, or of a problem that no check could look for.
         public let id: String
         public let couldRun: Bool
         /// A sentence without a final period.
         public let reason: String
+        /// Whether the check has found only observations, which the default gate would let pass.
+        public internal(set) var isObservation = false
     }
 
-    /// Fails a run if any check fails.
+    /// Fails a run if any check fails on a defect.
     public static let `default` = Gate(rules: [Rule(minVerdict: .fail)])
 
     private let rules: [Rule]
@@ -29,9 +36,9 @@ public struct Gate: Equatable, Sendable {
 
     /// Parses a comma-separated list of rules.
     ///
-    /// - `fail` or `warn` matches any check with that verdict or worse.
-    /// - A check or a family (`leakage`) matches a warning or worse. A check named individually must also run, while a
-    ///   family ignores checks that do not apply.
+    /// - `fail` matches the defects that fail. `warn` matches every warning and failure, including observations.
+    /// - A check, a problem (`leakage.copies`) or a family (`leakage`) matches a warning or worse, including
+    ///   observations. A check must also run, as must one of a problem's checks. A family ignores checks that do not apply.
     /// - `new` matches the findings that the earlier report lacks or that have grown since, and changes of the data.
     /// - The suffixes `:fail`, `:warn` and `:new` narrow a rule: `leakage:fail`, `new:fail`, `leakage:new`.
     /// - `none` matches no finding.
@@ -56,6 +63,7 @@ public struct Gate: Equatable, Sendable {
         let checks = Measures.checkIDs(matching: String(words[0]))
         if !checks.isEmpty {
             rule.checks = Set(checks)
+            rule.name = String(words[0])
             rule.namesCheck = checks == [String(words[0])]
             words = words.dropFirst()
         }
@@ -87,11 +95,22 @@ public struct Gate: Equatable, Sendable {
         Set(rules.filter(\.namesCheck).flatMap { $0.checks ?? [] }).subtracting(ReadingCheck.ids)
     }
 
-    /// The families that the rules name, but none of whose checks are among the chosen ones.
+    /// The families and problems that the rules name, but none of whose checks are among the chosen ones.
     package func families(without chosen: Set<String>) -> [String] {
         let chosen = chosen.union(DataChange.allCases.map(\.id)).union(ReadingCheck.ids)
-        let leftOut = rules.filter { !$0.namesCheck }.compactMap(\.checks).filter { $0.isDisjoint(with: chosen) }
-        return Set(leftOut.joined().map { String($0.prefix { $0 != "." }) }).sorted()
+        let leftOut = rules.filter { !$0.namesCheck && $0.checks?.isDisjoint(with: chosen) == true }
+        return Set(leftOut.compactMap(\.name)).sorted()
+    }
+
+    /// Returns the report in which the findings that a rule names and stops are defects.
+    func promotingNamedFindings(in report: Report) -> Report {
+        var promoted = report
+        for (index, check) in report.checks.enumerated() {
+            for rule in rules where rule.checks != nil && rule.failure(of: check, report.comparison) != nil {
+                promoted.checks[index].promote(from: rule.minVerdict)
+            }
+        }
+        return promoted
     }
 
     /// Returns the failures in report order. A check that stopped with an error is one, whatever the rules.
@@ -108,6 +127,7 @@ public struct Gate: Equatable, Sendable {
             + changes.filter { change in rules.contains { $0.counts(change) } }
             .map { Failure(id: $0.id, couldRun: true, reason: $0.summary) }
             + notChosen.map { Failure(id: $0, couldRun: false, reason: "it is not among the checks that were run") }
+            + rules.compactMap { $0.failureToRun(in: report) }
     }
 }
 
@@ -125,6 +145,14 @@ extension Gate.Rule {
         return checks.contains(change.id) || isForNewFindings && !namesCheck && !checks.isDisjoint(with: lost)
     }
 
+    /// A problem that a rule names must be looked for by at least one of its checks.
+    fileprivate func failureToRun(in report: Report) -> Gate.Failure? {
+        guard let name, ProblemFamily(rawValue: name) != nil, !isForNewFindings else { return nil }
+        let results = report.checks.filter { checks!.contains($0.id) }
+        guard let first = results.first, results.allSatisfy({ $0.verdict == .skipped }) else { return nil }
+        return Gate.Failure(id: name, couldRun: false, reason: first.summary)
+    }
+
     fileprivate func failure(of check: CheckResult, _ comparison: ReportComparison?) -> Gate.Failure? {
         // No check can vouch for data that was not read.
         let affectsAllChecks = ReadingCheck.ids.contains(check.id) && check.verdict == .fail
@@ -134,12 +162,11 @@ extension Gate.Rule {
             return namesCheck && !couldNotRunBefore
                 ? Gate.Failure(id: check.id, couldRun: false, reason: check.summary) : nil
         }
-        guard check.verdict >= minVerdict else { return nil }
-        guard isForNewFindings, let comparison else {
-            return Gate.Failure(id: check.id, couldRun: true, reason: check.summary)
-        }
-        return comparison.regression(of: check, from: minVerdict).map {
-            Gate.Failure(id: check.id, couldRun: true, reason: $0)
+        guard countsObservations ? check.verdict >= minVerdict : check.countedVerdict == .fail else { return nil }
+        var reason: String? = check.summary
+        if isForNewFindings, let comparison { reason = comparison.regression(of: check, from: minVerdict) }
+        return reason.map {
+            Gate.Failure(id: check.id, couldRun: true, reason: $0, isObservation: check.tier == .observation)
         }
     }
 }
@@ -158,7 +185,7 @@ public struct GateError: Error, Equatable, CustomStringConvertible {
             return "there is no check '\(name)'; did you mean \(suggestion)?"
         }
         return
-            "'\(part)' is not a valid rule; use fail, warn, new, none, a check or a family of checks, optionally "
+            "'\(part)' is not a valid rule; use fail, warn, new, none, a problem, a check or a family of checks, optionally "
             + "followed by :warn, :fail or :new; the checks are: \(Measures.checkIDs.joined(separator: ", "))"
     }
 }

@@ -12,7 +12,7 @@ package protocol GatedReport {
     func requireComplete() throws
     /// Adds the changes since an earlier report or baseline.
     mutating func compare(with path: String) throws
-    /// Sets `gateFailures`.
+    /// Sets `gateFailures`, and promotes the observations that the gate names to defects.
     mutating func apply(_ gate: Gate)
 
     func baseline() -> [UInt8]
@@ -30,5 +30,8 @@ extension Report: GatedReport {
 
     package mutating func compare(with path: String) throws { comparison = try ReportComparison(self, with: path) }
 
-    package mutating func apply(_ gate: Gate) { gateFailures = gate.failures(in: self) }
+    package mutating func apply(_ gate: Gate) {
+        self = gate.promotingNamedFindings(in: self)
+        gateFailures = gate.failures(in: self)
+    }
 }

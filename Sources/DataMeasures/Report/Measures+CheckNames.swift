@@ -13,14 +13,17 @@ extension Measures {
     ///
     /// - Parameter others: Other words that are valid in the same position.
     static func suggestion(for name: String, or others: [String] = []) -> String? {
-        if let whole = Suggestion.nearest(to: name, among: knownCheckIDs + families + others) { return whole }
+        let problems = ProblemFamily.allCases.map(\.rawValue)
+        if let whole = Suggestion.nearest(to: name, among: knownCheckIDs + problems + families + others) {
+            return whole
+        }
         let lastParts = knownCheckIDs.map { String($0.drop { $0 != "." }.dropFirst()) }
         return Suggestion.nearest(to: name, among: lastParts).flatMap { part in
             lastParts.firstIndex(of: part).map { knownCheckIDs[$0] }
         }
     }
 
-    /// Expands a comma-separated list of checks and families into check ids.
+    /// Expands a comma-separated list of checks, problems and families into check ids.
     public static func checkIDs(in list: String) throws(UnknownCheck) -> Set<String> {
         var chosen: Set<String> = []
         for part in list.split(separator: ",", omittingEmptySubsequences: false) {
@@ -38,10 +41,6 @@ public struct UnknownCheck: Error, Equatable, CustomStringConvertible {
     public let name: String
 
     public var description: String {
-        if ProblemFamily(rawValue: name) != nil {
-            return
-                "'\(name)' is a problem that several checks can find; name one of them, which measuring with --all lists"
-        }
         guard let suggestion = Measures.suggestion(for: name) else {
             return "there is no check '\(name)'; the checks are: \(Measures.checkIDs.joined(separator: ", "))"
         }

@@ -5,17 +5,10 @@ struct MissingInputNotes {
     /// Inputs that most datasets have. Each gets its own sentence, while all other inputs share one.
     private static let essential: [[MissingInput]] = [[.splits, .splitsOrReference], [.label]]
 
-    private static let (lacksInputs, hasOtherReasons) = (
-        "inputs that this dataset lacks", "could not run for other reasons"
-    )
-
-    /// Whether a sentence is about checks that few datasets need.
-    static func isDetail(_ sentence: String) -> Bool {
-        sentence.contains(lacksInputs) || sentence.contains(hasOtherReasons)
-    }
-
     /// Sentences without a final period. The essential input that blocks the most checks comes first.
     let sentences: [String]
+    /// The sentences about checks that few datasets need.
+    let rare: [String]
 
     /// - Parameters:
     ///   - skipped: The checks that could not run.
@@ -25,26 +18,27 @@ struct MissingInputNotes {
         /// Removes the checks that lack one of the inputs and returns their number.
         func take(_ inputs: [MissingInput]) -> Int {
             let count = remaining.count
-            remaining.removeAll { check in inputs.contains { $0.reason == check.summary } }
+            remaining.removeAll { check in check.missingInput.map(inputs.contains) == true }
             return count - remaining.count
         }
         func checks(_ count: Int) -> String { "\(Wording.count(count, "check")) \(count == 1 ? "needs" : "need")" }
         func option(_ input: MissingInput) -> String? { suggestsOptions ? input.option : nil }
 
         let missing = Self.essential.map { (input: $0[0], count: take($0)) }.filter { $0.count > 0 }
-        var sentences = missing.sorted { $0.count > $1.count }.map { input, count in
+        sentences = missing.sorted { $0.count > $1.count }.map { input, count in
             "\(checks(count)) \(input.name)" + (option(input).map { ": " + $0 } ?? "")
         }
         let others = MissingInput.allCases.map { (input: $0, count: take([$0])) }.filter { $0.count > 0 }
+        var rare: [String] = []
         if !others.isEmpty {
             let list = others.map { input, _ in input.name + (option(input).map { " (\($0))" } ?? "") }
             let count = others.reduce(0) { $0 + $1.count }
-            sentences.append("\(checks(count)) \(Self.lacksInputs): \(list.joined(separator: ", "))")
+            rare.append("\(checks(count)) inputs that this dataset lacks: \(list.joined(separator: ", "))")
         }
         if !remaining.isEmpty {
             let reasons = remaining.map { "\($0.id) (\($0.summary))" }.joined(separator: ", ")
-            sentences.append("\(Wording.count(remaining.count, "check")) \(Self.hasOtherReasons): \(reasons)")
+            rare.append("\(Wording.count(remaining.count, "check")) could not run for other reasons: \(reasons)")
         }
-        self.sentences = sentences
+        self.rare = rare
     }
 }

@@ -1,4 +1,5 @@
 public import DatasetReader
+internal import QuorumCore
 
 /// The results of running checks on a dataset.
 public struct Report: Equatable, Sendable {
@@ -20,7 +21,7 @@ public struct Report: Equatable, Sendable {
     /// sentence without a final period.
     public let notes: [String]
     public let settings: ReportValue
-    public let checks: [CheckResult]
+    public internal(set) var checks: [CheckResult]
     /// The running time. This is the only part of a report that differs between runs on the same input.
     public let seconds: Double
     let reading: ReadingReport
@@ -46,6 +47,8 @@ public struct Report: Equatable, Sendable {
     /// What the settings file declared, if one was used.
     var declared: Declarations?
     var acceptances: [Acceptance] = []
+    /// The notes about checks that few datasets need, which a short report leaves out.
+    var rareNotes: [String] = []
     /// These three are for the comparison with an earlier report.
     var snapshot: DataSnapshot?
     var thresholds: [String: Double] = [:]
@@ -54,11 +57,11 @@ public struct Report: Equatable, Sendable {
 
     /// The worst verdict of the checks that ran, or `skipped` if none did.
     ///
-    /// A pass becomes `warn` if there are several splits and their rows could not be compared, or if the data
+    /// An observation counts at most as a warning. A pass becomes `warn` if there are several splits and their rows could not be compared, or if the data
     /// has changed since an earlier report. A change that fails a gate counts like a check.
     public var verdict: Verdict {
         let counted = comparison?.changes.filter { change in gateFailures?.contains { $0.id == change.id } == true }
-        let worst = (checks + (counted ?? [])).map(\.verdict).max() ?? .skipped
+        let worst = (checks + (counted ?? [])).map(\.countedVerdict).max() ?? .skipped
         return worst == .pass && (inputs.count > 1 && skippedOverlapChecks || hasChanged) ? .warn : worst
     }
 
@@ -68,12 +71,19 @@ public struct Report: Equatable, Sendable {
     var checksBySeverity: [CheckResult] {
         let isReading = { (check: CheckResult) in ReadingCheck.ids.contains(check.id) }
         let ordered = checks.filter(isReading) + checks.filter { !isReading($0) }
-        return ordered.enumerated().sorted { ($1.element.verdict, $0.offset) < ($0.element.verdict, $1.offset) }
-            .map(\.element)
+        return ordered.enumerated().sorted {
+            ($1.element.countedVerdict, $0.offset) < ($0.element.countedVerdict, $1.offset)
+        }
+        .map(\.element)
     }
 
     /// What the examples are, such as "chats".
     var shape: String? { settings["examples"]?["description"]?.stringValue }
+
+    /// The notes that a report shows, without or with those that few readers need.
+    func shownNotes(isComplete: Bool) -> [String] {
+        (shape.map { ["the examples are \($0)"] } ?? []) + remarks.filter { isComplete || !rareNotes.contains($0) }
+    }
 
     public subscript(check id: String) -> CheckResult? { checks.first { $0.id == id } }
 }
@@ -98,7 +108,7 @@ public enum Verdict: String, Codable, Sendable, CaseIterable, Comparable {
 public struct CheckResult: Equatable, Sendable {
     public let id: String
     public let title: String
-    /// Accepted findings do not count.
+    /// Accepted findings do not count. A check that fails on an observation does not fail its report.
     public internal(set) var verdict: Verdict
     /// One sentence with the key number, or the reason why the check was skipped.
     public internal(set) var summary: String
@@ -118,13 +128,12 @@ public struct CheckResult: Equatable, Sendable {
     /// What cleaning would do about the findings that involve the training split.
     var repair = Problem.Repair.leaves
     var findings: [Finding] = []
-    var clauses: [Clause] = []
-    var isMinor = false
-    var statement: String?
-    var details: [String: String] = [:]
+    var caveats: [Message] = []
     var notes: [String] = []
     var gaps: [SearchGap] = []
     var problemTitle: String?
+    /// The advice for findings that have none of their own.
+    var generalAdvice: String?
     var traits: Set<CheckTrait> = []
     var likeness: Likeness?
 }

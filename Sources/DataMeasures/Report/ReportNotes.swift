@@ -5,8 +5,9 @@ internal import QuorumCore
 enum ReportNotes {
     private static let maxFiles = 5
 
-    /// Returns sentences without a final period, starting with the dataset reader's notes.
-    static func sentences(_ data: PartitionedData, _ checks: [CheckResult]) -> [String] {
+    /// Returns sentences without a final period, starting with the dataset reader's notes. `rare` repeats the
+    /// last of them, which are about checks that few datasets need.
+    static func sentences(_ data: PartitionedData, _ checks: [CheckResult]) -> (all: [String], rare: [String]) {
         let comparesRows = checks.contains { check in
             ["duplicates.", "leakage."].contains { check.id.hasPrefix($0) }
         }
@@ -15,11 +16,13 @@ enum ReportNotes {
         let skipped = checks.filter { check in
             check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
         }
-        return (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + questions(data.outline)
+        let missing = MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil)
+        let notes =
+            (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + questions(data.outline)
             + leftOut(data.outline)
             + (comparesRows ? ComparisonNotes.sentences(data) : [])
             + label(data) + kindOfSplit(checks) + checks.flatMap(\.notes) + reference(data)
-            + MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil).sentences
+        return (notes + missing.sentences + missing.rare, missing.rare)
     }
 
     /// Those of the sentences that the account of files and roles states too.

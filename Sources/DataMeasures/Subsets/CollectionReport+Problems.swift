@@ -13,12 +13,12 @@ extension CollectionReport {
                 report.problems.map { Self.ofWhole($0, unitedAs: report.subset) }
             }
         let found = subsets.flatMap { report in report.problems.map { (subset: report.subset, problem: $0) } }
-        let groups = Dictionary(grouping: found) { [$0.problem.id, $0.problem.severity.rawValue] }.values.map(
+        let groups = Dictionary(grouping: found) { [$0.problem.id, $0.problem.severity.name] }.values.map(
             Self.grouped
         )
         .sorted { ($1.subsets!.count, $0.id) < ($0.subsets!.count, $1.id) }
         let all = (ofWhole + groups).enumerated().sorted {
-            ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)
+            ($1.element.severity.rank, $0.offset) < ($0.element.severity.rank, $1.offset)
         }
         return all.map { _, problem in
             var problem = problem
@@ -60,19 +60,18 @@ extension CollectionReport {
         var problem = ordered[0].problem
         let names = ordered.map(\.subset).distinct
         problem.subsets = names
-        problem.statement = "\(names[0]): \(problem.statement)"
+        for index in problem.lines.indices { problem.lines[index].subset = names[0] }
         problem.checks = ordered.flatMap(\.problem.checks).distinct
         problem.splits = ordered.flatMap(\.problem.splits).distinct
         problem.acceptances = members.flatMap { subset, own in
             own.acceptances.map { "{subset: \(YAMLNode.inline(subset)), " + $0.dropFirst() }
         }
-        let effects = Set(members.map(\.problem.repair))
-        problem.repair = effects.count == 1 ? problem.repair : .reduces
-        let others = ordered.dropFirst().map { subset, own in subset + (own.extent.map { " (\($0.phrase))" } ?? "") }
-            .distinct
+        problem.repair = Problem.Repair(members.map(\.problem.repair))
+        let others = ordered.dropFirst().prefix(maxNamed).map { subset, own -> Message in
+            own.extent.map { "\(subset) (\(percent: $0.share))" } ?? "\(subset)"
+        }
         if !others.isEmpty {
-            let more = others.count > maxNamed ? ["\(Wording.count(others.count - maxNamed)) more"] : []
-            problem.details.append("Also in \(Wording.series(others.prefix(maxNamed) + more)).")
+            problem.remarks.append(Message("also in \(Message(series: others, of: ordered.count - 1))"))
         }
         let extents = members.compactMap(\.problem.extent)
         if members.count > 1 {
@@ -95,11 +94,13 @@ extension CollectionReport {
                 "In \(Wording.list(gaps.map(\.subset), limit: 3)), not all was searched. "
                     + first.sentencesOnGaps.joined(separator: " ")
             }
-        let (conclusion, reason) = verdictInWords(problems.filter { $0.severity > .minor })
-        return (conclusion, ([reason] + notSearched).filter { !$0.isEmpty }.joined(separator: " "))
+        let (conclusion, reason) = verdictInWords(problems.defects, noun: problems.isEmpty ? "problem" : "defect")
+        let observations = [doubtful == nil ? problems.countOfObservations : "", problems.stop(by: gateFailures)]
+        return (conclusion, ([reason] + observations + notSearched).filter { !$0.isEmpty }.joined(separator: " "))
     }
 
-    private func verdictInWords(_ problems: [Problem]) -> (String, String) {
+    /// - Parameter noun: What was not found, if there are no defects.
+    private func verdictInWords(_ problems: [Problem], noun: String) -> (String, String) {
         let count = subsets.count + unreadable.count
         func names(_ names: [String]) -> String {
             names.count > 3 ? "" : ": " + TerminalText.plain(Wording.series(names))
@@ -114,12 +115,12 @@ extension CollectionReport {
         }
         if !isComplete { return ("This report is incomplete.", "") }
         if verdict == .skipped { return (checkIDs.isEmpty ? "No checks were run." : "Nothing could be measured.", "") }
-        let failed = Set(problems.filter { $0.severity == .fail }.flatMap { $0.subsets! })
+        let failed = Set(problems.filter { $0.verdict == .fail }.flatMap { $0.subsets! })
         let warned = Set(problems.flatMap { $0.subsets! }).subtracting(failed)
         let main =
             problems.first.map { "The main problem: \($0.title.prefix(1).lowercased() + $0.heading.dropFirst())." }
             ?? ""
-        if problems.contains(where: { $0.severity == .fail && $0.subsets == [] }) {
+        if problems.contains(where: { $0.verdict == .fail && $0.subsets == [] }) {
             return ("Do not train on this yet.", main)
         }
         if !failed.isEmpty {
@@ -134,14 +135,14 @@ extension CollectionReport {
         if !problems.isEmpty { return ("Look at this before you train.", main) }
         let unchecked = subsets.count { $0.skippedOverlapChecks }
         let leakage = unchecked == 0 ? "" : "Leakage was not checked in \(share(unchecked))."
-        if allReports.contains(where: { $0.acceptedCount > 0 }) { return ("Every problem is accepted.", leakage) }
+        if allReports.contains(where: { $0.acceptedCount > 0 }) { return ("Every \(noun) is accepted.", leakage) }
         let wasSearched = allReports.allSatisfy(\.sentencesOnGaps.isEmpty)
-        return (wasSearched ? "No check found a problem." : "No problem was found in what was searched.", leakage)
+        return (wasSearched ? "No check found a \(noun)." : "No \(noun) was found in what was searched.", leakage)
     }
 
     /// A row for each subset: its name, its rows, and its verdict with the numbers of its problems.
     func rows(_ problems: [Problem]) -> [(subset: String, rows: String, verdict: Verdict, problems: String)] {
-        let listed = problems.filter { $0.severity > .minor && (doubtful == nil || $0.id != ReadingCheck.files.id) }
+        let listed = problems.defects.filter { doubtful == nil || $0.id != ReadingCheck.files.id }
         var numbers: [String: [Int]] = [:]
         for (index, problem) in listed.enumerated() {
             for name in problem.subsets! { numbers[name, default: []].append(index) }
@@ -184,14 +185,7 @@ extension CollectionReport {
     /// The notes of the subsets, each once.
     func notes(isComplete: Bool) -> [String] {
         let idle = Set(subsets.flatMap { $0.declared?.notesOnIdleAcceptances($0.checks) ?? [] })
-        let notes = subsets.map { report in
-            (
-                report.subset,
-                ([report.shape.map { "the examples are \($0)" }].compactMap(\.self) + report.remarks).filter {
-                    !MissingInputNotes.isDetail($0)
-                }
-            )
-        }
+        let notes = subsets.map { ($0.subset, $0.shownNotes(isComplete: false)) }
         // An acceptance for all subsets is only idle if no subset needs it.
         let counts = Dictionary(notes.flatMap(\.1).map { ($0, 1) }, uniquingKeysWith: +)
         let kept = notes.map { name, own in (name, own.filter { !idle.contains($0) || counts[$0] == subsets.count }) }

@@ -24,7 +24,7 @@ extension CollectionReport {
         text.addTable(
             [["subset", "rows", "problems"]]
                 + rows(problems).map { [$0.subset, $0.rows, "\(words[$0.verdict]!)  \($0.problems)"] })
-        text.add(problems, assuming: doubtful)
+        text.add(problems, assuming: doubtful, isComplete: listsAllChecks)
         text.add([across.sentences.joined(separator: " ")].filter { !$0.isEmpty }, under: "Across")
         text.add(acceptedLines, under: "Accepted")
         text.add(notes(isComplete: listsAllChecks), under: "Notes")
@@ -62,11 +62,12 @@ extension CollectionReport {
         func named(_ value: ReportValue, _ report: Report) -> ReportValue {
             value.adding([.init(name: "subset", value: report.subset.isEmpty ? .null : .text(report.subset))])
         }
-        func texts(_ texts: [String]) -> ReportValue { .list(texts.map { .text($0) }) }
         let results = allReports.flatMap { report in report.checks.map { (check: $0, report: report) } }
         let byCheck = Dictionary(grouping: results, by: \.check.id)
         let worst = results.map(\.check.id).distinct.map { id in
-            byCheck[id]!.reduce(byCheck[id]![0]) { $1.check.verdict > $0.check.verdict ? $1 : $0 }
+            byCheck[id]!.reduce(byCheck[id]![0]) {
+                ($1.check.countedVerdict, $1.check.verdict) > ($0.check.countedVerdict, $0.check.verdict) ? $1 : $0
+            }
         }
         let errors: FindingTable<Unreadable> = [
             .text("subset") { $0.subset }, .text("code") { $0.error.code }, .text("message") { $0.error.description },
@@ -82,11 +83,12 @@ extension CollectionReport {
         ]
         let value: ReportValue = [
             "schema": .text(Report.schema), "quorum_version": .text(QuorumVersion.current),
-            "notes": texts(notes(isComplete: true)),
+            "notes": ReportValue(texts: notes(isComplete: true)),
             "inputs": .list(subsets.flatMap { report in report.inputs.map { named($0.value, report) } }),
             "reading": reading,
-            "settings": subsets[0].settings, "not_searched": texts(allReports.flatMap(\.sentencesOnGaps).distinct),
-            "problems": .list(problems.map(\.value)), "checks": .list(worst.map { named($0.check.value, $0.report) }),
+            "settings": subsets[0].settings,
+            "not_searched": ReportValue(texts: allReports.flatMap(\.sentencesOnGaps).distinct),
+            "problems": problems.value, "checks": .list(worst.map { named($0.check.value, $0.report) }),
             "verdict": .text(verdict.rawValue), "seconds": .number(seconds),
             "subsets": .object(subsets.map { .init(name: $0.subset, value: $0.value) }),
             "unreadable": errors.values(unreadable),
@@ -133,7 +135,7 @@ extension CollectionReport {
                 """
         }
         let (columns, rows) = table(problems)
-        let listed = problems.filter { $0.severity > .minor }
+        let listed = problems.defects
         let look = doubtful != nil ? .warn : listed.map(\.verdict).max() ?? (isComplete ? min(verdict, .pass) : .fail)
         let body: HTML = """
             <header class="top">
@@ -145,7 +147,7 @@ extension CollectionReport {
             <section><h2>Subsets</h2>\(HTML.table(columns: columns, rows: rows, maxRows: .max))</section>
             \(doubtful?.html(introducing: problems))
             \(zip(1..., listed).map { $1.html(number: $0, evidence: []) })
-            \(list("Minor notes", problems.filter { $0.severity == .minor }.map(\.line)))
+            \(list("Observations", problems.observations.map(\.briefLine)))
             \(list("Across subsets", across.sentences))
             \(whole.comparison.flatMap { list("Since \($0.path)", changeLines) })
             \(list("Accepted findings", acceptedLines))

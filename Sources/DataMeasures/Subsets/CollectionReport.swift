@@ -110,15 +110,18 @@ package struct CollectionReport: GatedReport {
 
     /// A gate that requires a check to run requires that of every subset.
     package mutating func apply(_ gate: Gate) {
-        func ofChecksThatRan(_ report: Report) -> [Gate.Failure] {
-            gate.failures(in: report).filter { $0.couldRun || report[check: $0.id]?.error != nil }
+        func applyToChecksThatRan(in report: inout Report) {
+            report.apply(gate)
+            report.gateFailures = report.gateFailures!.filter { $0.couldRun || report[check: $0.id]?.error != nil }
         }
         for index in subsets.indices { subsets[index].apply(gate) }
-        for index in united.indices { united[index].gateFailures = ofChecksThatRan(united[index]) }
-        whole.gateFailures = ofChecksThatRan(whole)
+        for index in united.indices { applyToChecksThatRan(in: &united[index]) }
+        applyToChecksThatRan(in: &whole)
         let ofSubsets = subsets.flatMap { report in
             report.gateFailures!.map {
-                Gate.Failure(id: $0.id, couldRun: $0.couldRun, reason: "\(report.subset): \($0.reason)")
+                Gate.Failure(
+                    id: $0.id, couldRun: $0.couldRun, reason: "\(report.subset): \($0.reason)",
+                    isObservation: $0.isObservation)
             }
         }
         gateFailures =

@@ -55,6 +55,7 @@ package struct CollectionSurvey {
                 "there is no column '\(name)' in any subset; correct the name, or remove it")
         }
         var ofUnited = settings
+        ofUnited.promotesChecks = settings.promotesChecks && settings.checks != nil
         ofUnited.checks = UnitedSubsets.checkIDs.intersection(settings.checks ?? UnitedSubsets.checkIDs)
         (ofUnited.takesSnapshot, ofUnited.triesRepair, ofUnited.embeddings, ofUnited.heard) = (false, false, nil, nil)
         let united = try UnitedSubsets.all(of: ofUnited.checks == [] ? [] : kept, threads: settings.threads).map {

@@ -10,7 +10,7 @@ extension Report {
     public func markdown() -> String {
         let problems = problems
         var lines = ["# \(title)", "", "**\(conclusion(problems))** \(Self.escaped(reason(problems)))", ""]
-        let notes = [shape.map { "the examples are \($0)" }].compactMap { $0 } + remarks
+        let notes = shownNotes(isComplete: true)
         lines += Self.markdown(
             of: accountLines(isComplete: false), doubtful: doubtful, shownProblems, repair: repair(problems))
         lines += ["## What was measured", "", "Checks: \(tally).", ""]
@@ -25,7 +25,7 @@ extension Report {
             })
         lines += ["Column roles: \(Self.escaped(roles)).", ""]
         lines += Self.table(
-            ["Verdict", "Check", "Finding"], checksBySeverity.map { [$0.verdict.rawValue, $0.id, $0.summary] })
+            ["Verdict", "Check", "Finding"], checksBySeverity.map { [$0.countedVerdict.rawValue, $0.id, $0.summary] })
         if let comparison {
             lines += ["## Since \(Self.escaped(comparison.path))", ""]
             lines += comparison.lines.map { "- " + Self.escaped($0) } + [""]
@@ -42,7 +42,8 @@ extension Report {
         }
         for check in checksBySeverity where check.verdict != .skipped {
             lines += [
-                "## \(check.title) (`\(check.id)`): \(check.verdict.rawValue)", "", Self.escaped(check.summary), "",
+                "## \(check.title) (`\(check.id)`): \(check.countedVerdict.rawValue)", "", Self.escaped(check.summary),
+                "",
             ]
             if let cause = check.cause { lines += ["This has the same cause as `\(cause)`.", ""] }
             for case .table(let title, let columns, let rows) in check.figures {
@@ -68,21 +69,21 @@ extension Report {
             lines += ["## Please check", ""] + zip(1..., doubtful.questions).map { "\($0). " + escaped($1.text) }
             lines += [
                 "", escaped(doubtful.nextStep), "",
-                doubtful.heading(ofProblems: problems.count { $0.severity > .minor }), "",
+                doubtful.heading(ofProblems: problems.defects.count), "",
             ]
         }
-        for (index, problem) in problems.enumerated() where problem.severity > .minor {
+        for (index, problem) in problems.defects.enumerated() {
             let size = problem.size.map { ", in " + Self.escaped($0) } ?? ""
-            lines += ["## \(index + 1). \(problem.title)\(size) (`\(problem.id)`): \(problem.severity.rawValue)", ""]
-            lines += [Self.escaped(([problem.statement] + problem.details).joined(separator: " ")), ""]
+            lines += ["## \(index + 1). \(problem.title)\(size) (`\(problem.id)`): \(problem.verdict.rawValue)", ""]
+            lines += problem.paragraphs().flatMap { [Self.escaped($0.joined(separator: " ")), ""] }
             lines += problem.quotes.flatMap { ["> " + Self.escaped("\($0.place): \($0.phrase)"), ""] }
             if let advice = problem.advice { lines += ["**What to do:** \(Self.escaped(advice))", ""] }
         }
         if let (promise, command) = repair {
             lines += [promise + ":", "", "    " + TerminalText.plain(command), ""]
         }
-        let minor = problems.filter { $0.severity == .minor }.map { "- " + Self.escaped($0.line) }
-        return lines + (minor.isEmpty ? [] : ["## Minor notes", ""] + minor + [""])
+        let observations = problems.observations.map { "- " + Self.escaped($0.briefLine) }
+        return lines + (observations.isEmpty ? [] : ["## Observations", ""] + observations + [""])
     }
 
     static func rows(_ comparison: ReportComparison) -> [[String]] {

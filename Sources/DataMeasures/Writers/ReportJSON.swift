@@ -65,6 +65,7 @@ extension Report {
     static func gateValue(_ failures: [Gate.Failure]) -> ReportValue {
         let table: FindingTable<Gate.Failure> = [
             .text("id") { $0.id }, .text("reason") { $0.reason }, .json("could_run") { .bool($0.couldRun) },
+            .json("observation") { .bool($0.isObservation) },
         ]
         return ["passed": .bool(failures.isEmpty), "failures": table.values(failures)]
     }
@@ -78,7 +79,7 @@ extension Report {
             "reading": reading.value,
             "settings": settings,
             "not_searched": .list(sentencesOnGaps.map { .text($0) }),
-            "problems": .list(problems.map(\.value)),
+            "problems": problems.value,
             "checks": .list(checks.map(\.value)),
             "verdict": .text(verdict.rawValue),
             "seconds": .number(seconds),
@@ -105,6 +106,7 @@ extension CheckResult {
             "cause": ReportValue(cause), "values": values, "examples": .list(examples),
             "traits": .list(CheckTrait.allCases.filter(traits.contains).map { .text($0.rawValue) }),
             "findings": .list(findings.map { $0.reported(check: id) }), "not_searched": .list(gaps.map(\.value)),
+            "tier": ReportValue(tier?.rawValue),
         ]
     }
 }

@@ -27,7 +27,8 @@ struct ReportOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "When to exit with 1: a comma-separated list of fail, warn, new, none, checks or check families. "
+            "When to exit with 1: a comma-separated list of fail, warn, new, none, or the ids of problems, checks or "
+                + "families. fail lets observations pass; an id matches them too. "
                 + "For example, leakage matches warnings and failures, leakage:fail only failures, and leakage:new "
                 + "only findings that are not in the --compare report. (default: fail)",
             valueName: "list"))
@@ -133,10 +134,10 @@ struct ReportOptions: ParsableArguments {
         try report.requireComplete()
         try check(gate, against: report.checkIDs)
         let failures = report.gateFailures ?? []
-        for failure in failures where !failure.couldRun || (gate.needsComparison && !quiet) {
+        for failure in failures where !failure.couldRun || ((gate.needsComparison || failure.isObservation) && !quiet) {
             let message =
                 failure.couldRun
-                ? "failed: \(failure.id): \(failure.reason)"
+                ? "failed: \(failure.id): \(failure.reason)" + (failure.isObservation ? " (an observation)" : "")
                 : "error: --fail-on names \(failure.id), which could not run: \(failure.reason)"
             FileHandle.standardError.write(Data((TerminalText.plain(message) + "\n").utf8))
         }

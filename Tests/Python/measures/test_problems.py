@@ -61,7 +61,7 @@ def test_a_problem_is_accepted_up_to_its_size(size, code, tmp_path):
     assert ("outgrown" in run(leaky(tmp_path), "--settings", settings, expect=(code,)).stdout) == bool(code)
 
 
-def test_a_minor_note_still_stops_a_gate_that_names_its_check(tmp_path):
+def test_an_observation_still_stops_a_gate_that_names_its_check(tmp_path):
     data = leaky(tmp_path, exact=0, edited=0)
     for gate, severity in (("fail", "minor"), ("privacy.pii", "warn")):
         report = measure(data, "--fail-on", gate)

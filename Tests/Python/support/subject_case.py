@@ -1,5 +1,6 @@
 """A dataset with one planted fault, and what a report must say about the fault."""
 
+import runpy
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,3 +15,8 @@ class Case:
     subject: str
     # "defect" or "observation".
     tier: str
+
+
+def all_cases():
+    folder = Path(__file__).parents[1] / "measures" / "subjects"
+    return [case for path in sorted(folder.glob("*.py")) for case in runpy.run_path(str(path))["CASES"]]

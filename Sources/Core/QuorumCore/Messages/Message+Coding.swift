@@ -15,7 +15,7 @@ extension Message: Codable {
 
     package func encode(to encoder: any Encoder) throws { try encoded.encode(to: encoder) }
 
-    package var tree: JSONTree {
+    private var tree: JSONTree {
         var parts = [JSONTree.string(literals[0])]
         for (argument, literal) in zip(arguments, literals.dropFirst()) {
             switch argument {

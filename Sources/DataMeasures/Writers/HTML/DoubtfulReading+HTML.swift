@@ -18,6 +18,6 @@ extension DoubtfulReading {
     }
 
     func html(introducing problems: [Problem]) -> HTML {
-        "<section><h2>\(heading(ofProblems: problems.count { $0.severity > .minor }))</h2></section>"
+        "<section><h2>\(heading(ofProblems: problems.defects.count))</h2></section>"
     }
 }

@@ -27,7 +27,7 @@ extension Report {
             #"<p class="repair">\#(repair.promise): <code>\#(repair.command)</code></p>"#
         }
         let look =
-            doubtful != nil ? .warn : problems.first?.severity == .minor && !skippedOverlapChecks ? .pass : verdict
+            doubtful != nil ? .warn : problems.first?.isDefect == false && !skippedOverlapChecks ? .pass : verdict
         var source: HTML?
         if case .text(let name) = settings["source"] { source = #"<p class="source" tabindex="0">\#(name)</p>"# }
         return """
@@ -48,10 +48,10 @@ extension Report {
                 number: number,
                 evidence: problem.checks.filter { shown.insert($0).inserted }.compactMap { self[check: $0]?.html() })
         }
-        let count = problems.count { $0.severity > .minor }
-        let minor: HTML? =
-            count == parts.count ? nil : "<section><h2>Minor notes</h2>\(Array(parts[count...]))</section>"
-        return "\(Array(parts[..<count]))\(minor)"
+        let count = problems.defects.count
+        let observations: HTML? =
+            count == parts.count ? nil : "<section><h2>Observations</h2>\(Array(parts[count...]))</section>"
+        return "\(Array(parts[..<count]))\(observations)"
     }
 
     private var readingSection: HTML? {
@@ -81,7 +81,7 @@ extension Report {
             <h2>What was compared</h2>
             \(shape.map { shape -> HTML in "<p>The examples are \(shape).</p>" })
             <div class="splits">\(splits)</div>
-            <ul class="notes">\(Self.listItems(remarks.filter { !MissingInputNotes.isDetail($0) }))</ul>
+            <ul class="notes">\(Self.listItems(remarks.filter { !rareNotes.contains($0) }))</ul>
             </section>
             """
     }
@@ -135,7 +135,7 @@ extension Report {
         return """
             <section>
             <details class="group"><summary><h2 class="verdict skipped">\(skipped.count) skipped</h2></summary>
-            <ul class="notes">\(Self.listItems(notes.filter(MissingInputNotes.isDetail)))</ul>
+            <ul class="notes">\(Self.listItems(rareNotes))</ul>
             <ul class="skips">\(skipped)</ul>
             </details>
             </section>

@@ -18,11 +18,10 @@ extension Report {
         text.addProposal(doubtful)
         addReading(to: &text, isComplete: listsAllChecks)
         text.addQuestions(doubtful)
-        text.add(shownProblems, assuming: doubtful)
+        text.add(shownProblems, assuming: doubtful, isComplete: listsAllChecks)
         text.add(acceptedLines, under: "Accepted")
         let isComplete = listsAllChecks || checks.count <= Self.maxListedChecks
-        let notes = [shape.map { "the examples are \($0)" }].compactMap(\.self) + remarks
-        text.add(notes.filter { isComplete || !MissingInputNotes.isDetail($0) }, under: "Notes")
+        text.add(shownNotes(isComplete: isComplete), under: "Notes")
         if account.isEmpty || listsAllChecks { text.add(roles, under: "Roles") }
         text.add(
             "\(tally) in \(Wording.decimal(seconds, 2)) s" + (isComplete ? "" : "; \(option: .all) lists them"),
@@ -36,13 +35,19 @@ extension Report {
         text.addNextSteps(
             doubtful: doubtful, repair: repair(problems), acceptance: (instructionToAccept, linesToAccept),
             showsAcceptance: declared != nil, listsAll: listsAllChecks,
-            hint: problems.contains { $0.severity > .minor } ? Self.hint(page: page) : nil)
+            hint: hint(on: problems, page: page))
         return text.lines.joined(separator: "\n") + "\n"
     }
 
-    static func hint(page: String?) -> String {
-        let step = page.map { "open \($0)" } ?? "add --html report.html"
-        return "To see the rows behind each problem, \(step). \(option: .all) shows how to accept one."
+    private func hint(on problems: [Problem], page: String?) -> String? {
+        guard problems.defects.isEmpty else {
+            let step = page.map { "open \($0)" } ?? "add --html report.html"
+            return "To see the rows behind each problem, \(step). \(option: .all) shows how to accept one."
+        }
+        guard gateFailures?.isEmpty != false, let alarm = problems.first(where: { $0.verdict > .pass }) else {
+            return nil
+        }
+        return "To fail on an observation, name it: \(option: .failOn, "fail," + alarm.id)"
     }
 
     /// What was read and noted about it, for a command that runs no checks.
@@ -67,7 +72,7 @@ extension Report {
         let skipped = checks.filter { $0.verdict == .skipped }
         let width = shown.map(\.id.count).max() ?? 0
         if shown.count + skipped.count > 0 { text.addBlank() }
-        for check in shown { text.add(check.summary, after: check.verdict, name: check.id, nameWidth: width) }
+        for check in shown { text.add(check.summary, after: check.countedVerdict, name: check.id, nameWidth: width) }
         if !skipped.isEmpty { text.add(skipped.map(\.id).joined(separator: ", "), after: .skipped) }
     }
 
@@ -77,7 +82,7 @@ extension Report {
             (.fail, "failed"), (.warn, "warned"), (.pass, "passed"), (.skipped, "skipped"),
         ]
         let counts = words.compactMap { verdict, word -> String? in
-            let ids = checks.filter { $0.verdict == verdict }.map(\.id)
+            let ids = checks.filter { $0.countedVerdict == verdict }.map(\.id)
             return ids.isEmpty
                 ? nil : "\(ids.count) \(word)" + (verdict == .fail ? " (\(ids.joined(separator: ", ")))" : "")
         }
@@ -102,14 +107,5 @@ extension Report {
     private static func role(_ name: String, _ value: ReportValue) -> String {
         guard case .text(let column) = value["column"], case .text(let chosen) = value["chosen"] else { return name }
         return "\(name) '\(column)' (\(chosen))"
-    }
-}
-
-extension Problem {
-    /// A minor matter in one line.
-    var line: String {
-        let cell = quotes.first { $0.column != nil }.map { " See \($0.place): \(Excerpt.quoted(Array($0.text.utf8)))." }
-        let others = details.suffix(subsets?.count ?? 0 > 1 ? 1 : 0).map { " " + $0 }.joined()
-        return "\(statement)\(cell ?? "")\(others) [\(id)]"
     }
 }

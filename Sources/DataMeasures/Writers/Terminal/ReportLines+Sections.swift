@@ -34,12 +34,12 @@ extension ReportLines {
         }
     }
 
-    /// Adds the problems, and then the minor ones in a line each.
+    /// Adds the defects, and then the observations in a line each.
     ///
     /// - Parameter doubtful: The reading that must be right for the problems to hold. They then get no advice.
-    mutating func add(_ problems: [Problem], assuming doubtful: DoubtfulReading?) {
+    mutating func add(_ problems: [Problem], assuming doubtful: DoubtfulReading?, isComplete: Bool) {
         let isConditional = doubtful != nil
-        let listed = problems.filter { $0.severity > .minor }
+        let listed = problems.defects
         // A run that fails for unread files does so whatever they hold.
         let (unread, found) = (
             listed.filter { $0.id == ReadingCheck.files.id }, listed.filter { $0.id != ReadingCheck.files.id }
@@ -50,21 +50,27 @@ extension ReportLines {
         }
         let shown = isConditional ? found : listed
         for (number, problem) in zip(1..., shown) {
-            add(problem, number: shown.count > 1 ? number : nil, withAdvice: !isConditional)
+            add(problem, number: shown.count > 1 ? number : nil, withAdvice: !isConditional, isComplete: isComplete)
         }
         if isConditional, !unread.isEmpty {
             addBlank()
             add("Until you confirm that so much may be left out, the run fails. [\(unread[0].id)]")
         }
         addBlank()
-        add(problems.filter { $0.severity == .minor }.map(\.line), under: "Minor")
+        guard !problems.observations.isEmpty else { return }
+        add("Observations (true of the data, and perhaps intended)", hanging: 2)
+        for problem in problems.observations { add(problem.briefLine, indent: indent(nameWidth: 0), hanging: 2) }
+        addBlank()
     }
 
-    private mutating func add(_ problem: Problem, number: Int?, withAdvice: Bool) {
+    private mutating func add(_ problem: Problem, number: Int?, withAdvice: Bool, isComplete: Bool) {
         let indent = indent(nameWidth: 0)
         addBlank()
         add((number.map { "\($0). " } ?? "") + "\(problem.heading) [\(problem.id)]", after: problem.verdict)
-        add(([problem.statement] + problem.details).joined(separator: " "), indent: indent)
+        let paragraphs = problem.paragraphs(isComplete: isComplete)
+        for sentences in paragraphs {
+            add(sentences.joined(separator: " "), indent: indent, hanging: paragraphs.count > 1 ? 2 : 0)
+        }
         let width = problem.quotes.map(\.place.count).max() ?? 0
         for quote in problem.quotes {
             let padding = String(repeating: " ", count: width - quote.place.count + 2)

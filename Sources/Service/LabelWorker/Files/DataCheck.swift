@@ -102,7 +102,7 @@ package struct DataCheck: Codable, Sendable {
     package struct RemainingProblem: Codable, Sendable {
         /// Its id, as in a report.
         package let id: String
-        /// `fail`, `warn` or `minor`.
+        /// `fail` or `warn` for a defect, and `minor` for an observation.
         package let severity: String
         /// The checks that found it.
         package let checks: [String]
