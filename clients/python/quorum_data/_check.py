@@ -11,12 +11,13 @@ from ._errors import AmbiguousIndexWarning
 from ._frames.base import ColumnValues
 from ._inputs import Inputs, select
 from ._output import parse_table
-from ._types import FrameT, Verdict
+from ._types import FrameT, Tier, Verdict
 
 #: The columns that `rows` has for every check. The others appear if they have values, or if there are no rows.
 _COMMON_COLUMNS = ("split", "position", "group", "surplus")
 #: The columns that list the values of all of a row's findings. The others show those of its main finding.
 _LISTED_COLUMNS = ("kind", "column", "other_split")
+_VERDICTS: tuple[Verdict, ...] = ("skipped", "pass", "warn", "fail")
 
 
 class CheckResult(Generic[FrameT]):
@@ -25,6 +26,8 @@ class CheckResult(Generic[FrameT]):
     Attributes:
         id: The name of the check, such as `duplicates.exact`.
         verdict: `pass`, `warn`, `fail` or `skipped`.
+        tier: `defect` or `observation`, or None if nothing is open. Observations pass the default gate even if the
+            verdict is `fail`.
         subset: In the report of a collection, the subset whose result this is: the first with the worst verdict.
         summary: What was found, or why the check was skipped.
         advice: What to do about it, if anything.
@@ -49,6 +52,7 @@ class CheckResult(Generic[FrameT]):
         """If the rows cannot be listed, `inputs` is the reason."""
         self.id: str = result["id"]
         self.verdict: Verdict = result["verdict"]
+        self.tier: Tier | None = result.get("tier")
         self.subset: str | None = result.get("subset")
         self.summary: str = result["summary"]
         self.advice: str | None = result["advice"]
@@ -139,20 +143,30 @@ class CheckResult(Generic[FrameT]):
         return _html.container(_html.check_table([self]))
 
     @property
+    def _counted_verdict(self) -> Verdict:
+        """The verdict that a report counts. Observations are at most a warning."""
+        failing = {each.get("tier") for each in self.findings if each["verdict"] == "fail" and not each["accepted"]}
+        return "warn" if self.verdict == "fail" and failing == {"observation"} else self.verdict
+
+    @property
     def _inputs(self) -> Inputs:
         if isinstance(self._local_inputs, str):
             raise TypeError(f"{self.id}: {self._local_inputs}")
         return self._local_inputs
 
+    def _flagged_lines(self) -> ColumnValues:
+        """Return a line for each finding about a row, in the order of the rows."""
+        return parse_table(self._rows_csv) if self._rows_csv else {}
+
     @cached_property
     def _details(self) -> ColumnValues:
-        findings = self._inputs.without_redundant_files(parse_table(self._rows_csv)) if self._rows_csv else {}
+        findings = self._flagged_lines()
         if not findings.get("split"):
             return {name: [] for name in (*_COMMON_COLUMNS, *_LISTED_COLUMNS, "score", "suggested_label")}
         return _one_line_per_row(
             {
                 name: values
-                for name, values in findings.items()
+                for name, values in self._inputs.without_redundant_files(findings).items()
                 if name in _COMMON_COLUMNS or any(value is not None for value in values)
             }
         )
@@ -184,6 +198,67 @@ class CheckResult(Generic[FrameT]):
         return cast(FrameT, frame)
 
 
+class JointResult(CheckResult[FrameT]):
+    """The checks that a problem's id such as `leakage.copies` stands for, as one check with their worst verdict.
+
+    `values` has those of each check by its id. Each of the `findings` and `rows` names its `check`.
+    """
+
+    def __init__(self, problem_id: str, checks: Sequence[CheckResult[FrameT]]) -> None:
+        ranked = sorted(checks, key=lambda check: (_VERDICTS.index(check.verdict), check.tier == "defect"), reverse=True)
+        worst = ranked[0]
+        alarms = [check for check in ranked if check.verdict in ("warn", "fail")]
+        tiers = {check.tier for check in checks}
+        result = {
+            "id": problem_id,
+            "verdict": worst.verdict,
+            "tier": next((tier for tier in ("defect", "observation") if tier in tiers), None),
+            "subset": worst.subset,
+            "summary": "; ".join(dict.fromkeys(check.summary for check in alarms or [worst])),
+            "advice": worst.advice,
+            "values": {check.id: check.values for check in checks},
+            "examples": [example for check in ranked for example in check.examples],
+            "findings": [finding | {"check": check.id} for check in ranked for finding in check.findings],
+            "not_searched": [gap for check in checks for gap in check.not_searched],
+        }
+        super().__init__(result, None, worst._local_inputs, worst._splits)
+        self._checks = checks
+
+    def _flagged_lines(self) -> ColumnValues:
+        joined: ColumnValues = {}
+        for check in self._checks:
+            lines = check._flagged_lines()
+            lines["check"] = [check.id] * len(lines.get("split", []))
+            for name, values in lines.items():
+                joined.setdefault(name, []).extend(values)
+        if not joined["check"]:
+            return {}
+        rows = [(self._splits.index(split), at) for split, at in zip(joined["split"], joined["position"], strict=True)]
+        order = sorted(range(len(rows)), key=rows.__getitem__)
+        joined = select(joined, order)
+        joined["group"] = _joined_groups(joined)
+        return joined
+
+
+def _joined_groups(lines: ColumnValues) -> list[int | None]:
+    """Number the groups of several checks anew, from 0. Groups that share a row become one."""
+    parents: dict[object, object] = {}
+
+    def root(key: object) -> object:
+        while (parent := parents.setdefault(key, key)) != key:
+            parents[key] = parents[parent]
+            key = parent
+        return key
+
+    rows = list(zip(lines["split"], lines["position"], strict=True))
+    first_rows: dict[tuple[str, int], object] = {}
+    for row, check, group in zip(rows, lines["check"], lines["group"], strict=True):
+        if group is not None:
+            parents[root(row)] = root(first_rows.setdefault((check, group), row))
+    numbers: dict[object, int] = {}
+    return [numbers.setdefault(root(row), len(numbers)) if row in parents else None for row in rows]
+
+
 def _one_line_per_row(findings: ColumnValues) -> ColumnValues:
     """Merge the findings about each row, which are adjacent. A row is surplus if any of them says so."""
     splits, positions = findings["split"], findings["position"]
@@ -191,7 +266,7 @@ def _one_line_per_row(findings: ColumnValues) -> ColumnValues:
     if len(rows) == len(splits):
         return findings
     merged = select(findings, [max(lines, key=findings["surplus"].__getitem__) for lines in rows])
-    for name in findings.keys() & _LISTED_COLUMNS:
+    for name in findings.keys() & {*_LISTED_COLUMNS, "check"}:
         values = findings[name]
         merged[name] = [", ".join(sorted({values[line] for line in lines} - {None})) or None for lines in rows]
     return merged

@@ -138,7 +138,7 @@ def clean(
     Args:
         train: The training split or, if no other split is passed, the whole dataset. A table without splits is
             divided 8:1:1 into train, validation and test. Leave it out if the settings name the data.
-        drop: Checks, families such as `rules`, or names of rules, whose flagged rows are dropped too.
+        drop: Checks, problems, families such as `rules`, or names of rules, whose flagged rows are dropped too.
         keep: Splits that must not change, such as a benchmark's test set.
         divide: Whether to divide a table without splits. If not, the result has the one split `data`.
         max_loss: The share of its distinct rows that a split may lose. The default is 0.5.

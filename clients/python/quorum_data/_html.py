@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import reprlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from html import escape
 from typing import TYPE_CHECKING, Any
 
-from ._problem import Problem, quoted_lines
+from ._problem import Problem, observation_line, quoted_lines
 
 if TYPE_CHECKING:
     from ._check import CheckResult
 
-_COLORS = {"pass": "#0b6a66", "warn": "#8a4b00", "fail": "#b3261e", "skipped": "#4b5e5a", "minor": "#4b5e5a"}
+_COLORS = {"pass": "#0b6a66", "warn": "#8a4b00", "fail": "#b3261e", "skipped": "#4b5e5a"}
 _CELL = '<td style="text-align:left;vertical-align:top;padding:.4em .6em;max-width:none">'
 
 
@@ -31,7 +31,7 @@ def paragraph(text: str, verdict: str | None = None) -> str:
 
 
 def check_table(checks: Iterable[CheckResult[Any]]) -> str:
-    return _table(_row(check.verdict, check.id, [check.summary], check.advice) for check in checks)
+    return _table(_row(check._counted_verdict, check.id, [check.summary], check.advice) for check in checks)
 
 
 def problem_table(problems: Iterable[Problem], has_advice: bool) -> str:
@@ -39,6 +39,11 @@ def problem_table(problems: Iterable[Problem], has_advice: bool) -> str:
         _row(each.severity, each.id, [each.statement, *quoted_lines(each)], each.advice if has_advice else None)
         for each in problems
     )
+
+
+def observation_list(heading: str, observations: Sequence[Problem]) -> str:
+    items = (f"<li>{escape(observation_line(each))} <code>{escape(each.id)}</code></li>" for each in observations)
+    return f'{paragraph(heading)}<ul style="margin:.4em 0">{"".join(items)}</ul>' if observations else ""
 
 
 def subset_table(subsets: Iterable[tuple[str, str, str]]) -> str:

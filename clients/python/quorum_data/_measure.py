@@ -99,8 +99,10 @@ def measure(
         recogniser_endpoint: The ASR model's server.
         thorough: Search all rows, even where that takes over a minute.
         exact_labels: Distinguish labels that differ only in case or whitespace, or as 1 and 1.0.
-        checks: The checks or families to run, such as `["leakage", "duplicates.exact"]`. The default is all.
-        fail_on: What makes the report false: `fail` (the default), `warn`, `new`, `none`, checks or families.
+        checks: The checks, problems or families to run, such as `["leakage.copies", "duplicates"]`. Their
+            observations become defects. The default is all.
+        fail_on: What makes the report false: `fail` (the default), `warn`, `new`, `none`, or the ids of problems,
+            checks or families. Only `fail` lets observations pass.
         compare: An earlier report, its JSON file or a baseline, to find what changed.
         thresholds: Overrides such as `{"drift.columns": {"psi_warn": 0.05}}`, or a YAML file with them.
         terms: A file of identity terms for `bias.npmi`, one per line.

@@ -7,15 +7,21 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Generic
 
-from ._check import CheckResult
+from ._check import CheckResult, JointResult
 from ._command import Command
 from ._inputs import Inputs
-from ._problem import Problem, read_problem
+from ._problem import Problem, read_observations, read_problem
 from ._proposal import Proposal
 from ._report_view import ReportView
 from ._types import FrameT, StrPath, Verdict
 
 _MAX_REASONS = 5
+#: The problems that several checks find, with the trait of those checks.
+_JOINT_PROBLEMS = {
+    "leakage.copies": "finds_copies",
+    "duplicates.rows": "finds_duplicates",
+    "drift.splits": "finds_drift",
+}
 #: Why a report lists no rows.
 _FROM_SPARK = (
     "a report from Spark has no complete list of rows; see .examples, or remove duplicates and leakage with "
@@ -28,14 +34,17 @@ _UNITED = "the rows of all subsets together are not listed; see .examples, or re
 class Report(Generic[FrameT]):
     """The results of all checks. It is true if the data passes the `fail_on` gate.
 
-    Index it by a check's name, or iterate over its checks. For a collection of subsets, each check has the worst result
-    of any subset. The page, Markdown and baseline of a subset are those of its whole collection.
+    Index it by the id of a check or a problem, or iterate over its checks. `leakage.copies`, `duplicates.rows` and
+    `drift.splits` give the result of all their checks together. For a collection of subsets, each check has the worst
+    result of any subset. The page, Markdown and baseline of a subset are those of its whole collection.
 
     Attributes:
-        verdict: The worst verdict, whatever the gate.
+        verdict: The worst verdict, whatever the gate. Observations count as a warning at most.
         passed: Whether the data passes the gate.
         failures: The reason for each check that fails the gate, by its name.
-        problems: What is wrong and not accepted, the worst first.
+        problems: What was found and is not accepted, the worst first.
+        defects: The problems that nobody can have meant.
+        observations: What is true of the data and may be intended. An id can have a defect and an observation.
         not_searched: Sentences on what the searches have left out, if anything.
         notes: What was compared, and what was inferred about the data.
         reading: The files that were `read` and `left_out`, the `rewritten` cells and the columns' `roles`.
@@ -71,6 +80,8 @@ class Report(Generic[FrameT]):
         self.passed: bool = document["gate"]["passed"]
         self.failures: dict[str, str] = _failures(document["gate"]["failures"])
         self.problems: list[Problem] = [read_problem(entry) for entry in document.get("problems", [])]
+        self.defects: list[Problem] = [problem for problem in self.problems if problem.tier == "defect"]
+        self.observations: list[Problem] = read_observations(document)
         self.not_searched: list[str] = document.get("not_searched", [])
         self.notes: list[str] = document["notes"]
         self.reading: dict[str, Any] = document["reading"]
@@ -118,13 +129,20 @@ class Report(Generic[FrameT]):
             change | {"subset": name}
             for name, report in [(None, self), *((None, each) for each in self.together), *self.subsets.items()]
             for change in report._document.get("comparison", {}).get("changes", [])
-            if change["verdict"] in ("warn", "fail")
         ]
         self.changes: dict[str, CheckResult[FrameT]] = {}
-        for change in changes:
+        for change in (change for change in changes if change["verdict"] in ("warn", "fail")):
             known = self.changes.get(change["id"])
             if known is None or (known.verdict, change["verdict"]) == ("warn", "fail"):
                 self.changes[change["id"]] = CheckResult(change, None, inputs, splits)
+        self._results: dict[str, CheckResult[FrameT]] = {
+            change["id"]: CheckResult(change, None, inputs, splits) for change in changes
+        }
+        self._results |= self.changes | self._checks
+        for name, trait in _JOINT_PROBLEMS.items():
+            checks = [self._checks[each["id"]] for each in self._document["checks"] if trait in each.get("traits", ())]
+            if checks:
+                self._results[name] = JointResult(name, checks)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the report as `quorum measure --json` writes it.
@@ -189,14 +207,14 @@ class Report(Generic[FrameT]):
         return self.passed
 
     def __getitem__(self, name: str) -> CheckResult[FrameT]:
-        if name not in self._checks:
-            similar = difflib.get_close_matches(str(name), self._checks, n=1)
-            hint = f"did you mean '{similar[0]}'?" if similar else f"it has: {', '.join(self._checks)}"
+        if name not in self._results:
+            similar = difflib.get_close_matches(str(name), self._results, n=1)
+            hint = f"did you mean '{similar[0]}'?" if similar else f"it has: {', '.join(self._results)}"
             raise KeyError(f"the report has no check {name!r}; {hint}")
-        return self._checks[name]
+        return self._results[name]
 
     def __contains__(self, name: object) -> bool:
-        return name in self._checks
+        return name in self._results
 
     def __iter__(self) -> Iterator[CheckResult[FrameT]]:
         return iter(self._checks.values())
@@ -211,7 +229,7 @@ class Report(Generic[FrameT]):
         return self._view.html(self._html)
 
     def _ipython_key_completions_(self) -> list[str]:
-        return list(self._checks)
+        return list(self._results)
 
 
 def read_report(command: Command, inputs: Inputs | None, progress: bool | None = False) -> Report[Any]:

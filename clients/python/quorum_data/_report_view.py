@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from . import _html
 from ._check import CheckResult
-from ._problem import Problem, quoted_lines
+from ._problem import Problem, observation_line, quoted_lines
 from ._types import Verdict
 
 if TYPE_CHECKING:
@@ -16,6 +16,9 @@ if TYPE_CHECKING:
 
 _OUTCOMES: dict[Verdict, str] = {"fail": "failed", "warn": "warned", "pass": "passed", "skipped": "skipped"}
 _DOUBTFUL = "Check the reading first. The folder can be read in more than one way. This is the likeliest."
+_OBSERVATIONS = "Observations (true of the data, and perhaps intended)"
+#: The kinds of finding of `reading.choices` that are not among the questions of a doubtful reading.
+_UNASKED_KINDS = ("alternatives", "renamed")
 _NEXT_STEP = "To keep this description, and edit it if needed: pass settings=report.proposal"
 
 
@@ -33,7 +36,9 @@ class ReportView:
         rows = self._subset_rows()
         width = max((len(name) for _, name, _ in rows), default=0)
         lines = [f"  {verdict:7} {name:{width}}  {summary}" for verdict, name, summary in rows]
-        lines += ["\n      ".join([repr(problem), *quoted_lines(problem)]) for problem in self._problems()]
+        lines += ["\n      ".join([repr(problem), *quoted_lines(problem)]) for problem in self._defects()]
+        if report.observations:
+            lines += [_OBSERVATIONS, *(f"      {observation_line(each)} [{each.id}]" for each in report.observations)]
         lines += [f"accepted  {line}" for line in _accepted(report)]
         # The notes of a collection say what the examples are.
         shape = [] if report.subsets else [f"the examples are {self._document['settings']['examples']['description']}"]
@@ -56,7 +61,8 @@ class ReportView:
             *map(_html.paragraph, self._gate_notes()),
             *map(_html.paragraph, self._reading_notes()),
             _html.subset_table(self._subset_rows()) if report.subsets else "",
-            _html.problem_table(self._problems(), has_advice=not report.doubts),
+            _html.problem_table(self._defects(), has_advice=not report.doubts),
+            _html.observation_list(_OBSERVATIONS, report.observations),
             *(_html.paragraph(f"Accepted: {line}") for line in _accepted(report)),
             _html.paragraph(_NEXT_STEP) if report.doubts else "",
             _html.collapsed("What was compared", "".join(map(_html.paragraph, report.notes))),
@@ -77,32 +83,33 @@ class ReportView:
         doubts = enumerate(self._report.doubts, 1)
         return ["Please check:", *(f"  {number}. {doubt['question']}" for number, doubt in doubts)]
 
-    def _problems(self) -> list[Problem]:
-        """Leave out a problem that only repeats the questions."""
-
-        def says_more(statement: str) -> bool:
-            for doubt in self._report.doubts:
-                statement = statement.replace(doubt["question"].rstrip("."), "")
-            return any(map(str.isalpha, statement))
-
-        return [each for each in self._report.problems if each.id != "reading.choices" or says_more(each.statement)]
+    def _defects(self) -> list[Problem]:
+        """Return the defects without the one that only repeats the questions."""
+        report, choices = self._report, "reading.choices"
+        parts = [part for part in (report, *report.subsets.values()) if choices in part]
+        findings = [finding for part in parts for finding in part[choices].findings]
+        only_repeats = bool(report.doubts) and not any(finding["kind"] in _UNASKED_KINDS for finding in findings)
+        return [defect for defect in report.defects if defect.id != choices or not only_repeats]
 
     def _subset_rows(self) -> list[tuple[str, str, str]]:
         """Return the verdict and the name of each subset, and its rows with the names of its problems."""
         rows: list[tuple[str, str, str]] = []
         for name, report in self._report.subsets.items():
-            problems = ", ".join(dict.fromkeys(each.id for each in report.problems if each.severity != "minor"))
+            problems = ", ".join(dict.fromkeys(each.id for each in report.defects))
             rows.append((report.verdict, name, "; ".join(filter(None, [_row_counts(report), problems]))))
         return rows + [("fail", each["subset"], "unreadable") for each in self._document.get("unreadable", [])]
 
     def _headline(self) -> str:
         report = self._report
-        counts = Counter([each.verdict for each in report.subsets.values()] or [check.verdict for check in report])
+        verdicts = [each.verdict for each in report.subsets.values()] or [check._counted_verdict for check in report]
+        counts = Counter(verdicts)
         outcomes = [f"{counts[verdict]} {outcome}" for verdict, outcome in _OUTCOMES.items() if counts[verdict]]
         if unreadable := self._document.get("unreadable"):
             outcomes.append(f"{len(unreadable)} unreadable")
         counted = f"{'Subsets' if report.subsets else 'Checks'}: {', '.join(outcomes) or 'none'}."
-        return " ".join([counted, f"Rows: {_row_counts(report)}.", *report.not_searched])
+        observed = len(report.observations)
+        tiers = [f"Defects: {len(self._defects())}. Observations: {observed}."] if observed else []
+        return " ".join([counted, f"Rows: {_row_counts(report)}.", *tiers, *report.not_searched])
 
     def _reading_notes(self) -> list[str]:
         # Frames reach the program as temporary files, whose names would mean nothing.
@@ -115,7 +122,9 @@ class ReportView:
         report = self._report
         if report.passed == (report.verdict != "fail"):
             return []
-        return ["the fail_on gate " + ("passes" if report.passed else f"fails on {', '.join(report.failures)}")]
+        observed = {each["id"] for each in self._document["gate"]["failures"] if each.get("observation")}
+        names = [f"{name} (an observation)" if name in observed else name for name in report.failures]
+        return ["the fail_on gate " + ("passes" if report.passed else f"fails on {', '.join(names)}")]
 
 
 def _row_counts(report: Report[Any]) -> str:

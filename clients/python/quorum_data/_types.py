@@ -54,4 +54,5 @@ Data: TypeAlias = Table[FrameT] | Mapping[str, Split[FrameT]]
 #: A column name. pandas also allows numbers, and tuples for several header levels.
 Column: TypeAlias = str | int | tuple[str | int, ...]
 Columns: TypeAlias = str | int | Sequence[Column]
+Tier = Literal["defect", "observation"]
 Verdict: TypeAlias = Literal["pass", "warn", "fail", "skipped"]

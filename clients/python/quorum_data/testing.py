@@ -32,10 +32,11 @@ def assert_passes(report: Report[Any]) -> None:
     document = report.to_dict()
     lines = [f"the data fails {', '.join(report.failures)}"]
     lines += [f"check the reading first: {doubt['question']}" for doubt in report.doubts]
+    observations = {failure["id"] for failure in document["gate"]["failures"] if failure.get("observation")}
     for name, reason in report.failures.items():
-        lines += ["", f"{name}: {reason}"]
-        check = report[name] if name in report else report.changes.get(name)
-        if check is not None:
+        lines += ["", f"{name}: {reason}" + (" (an observation)" if name in observations else "")]
+        if name in report:
+            check = report[name]
             lines += [f"  example: {_describe(example)}" for example in check.examples[:_MAX_EXAMPLES]]
             if check.advice:
                 lines.append(f"  advice: {check.advice}")

@@ -5,11 +5,12 @@ import { formatCount, formatList } from "../i18n/format.js";
 import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
 import { acceptButton, acceptedList } from "../report/acceptance.js";
-import { describeCheck, problemName, splitName } from "../report/checks.js";
+import { isDefect, observationsOf, problemName, splitName } from "../report/checks.js";
 import { quotedRows } from "../report/examples.js";
-import { explanationOf, headingOf } from "../report/problem-text.js";
+import { fitnessOf } from "../report/headline.js";
+import { adviceOf, wordingOf, wordingOfObservation } from "../report/problem-sentences.js";
 import { headed, withoutQuestions } from "../report/reading.js";
-import { fitnessOf, problemsTitle } from "../report/report-view.js";
+import { observationsSection, problemsTitle } from "../report/report-view.js";
 import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
@@ -37,7 +38,7 @@ export const openSubset = ({ run }, { settings }, subset) =>
 /** @type {(context: Context, check: any, report: Report, findings: import("../report/checks.js").Findings) => unknown[]} */
 export function collectionBody(context, check, report, findings) {
   const problems = withoutQuestions(report.problems ?? [], findings);
-  const [listed, notes] = [false, true].map((isMinor) => problems.filter(({ severity }) => (severity === "minor") === isMinor));
+  const listed = problems.filter(isDefect);
   const decisions = decisionsOf(context, check, report);
   /** @type {(name: string, look: string) => HTMLElement} */
   const open = (name, look) => busyButton(`button small ${look}`, element("bdi", {}, name), () => openSubset(context, check, name), {
@@ -48,7 +49,7 @@ export function collectionBody(context, check, report, findings) {
     // The API names a problem by its id and its splits.
     const isUnique = problems.filter(({ id }) => id === problem.id).length === 1;
     const { accept } = decisions;
-    if (accept && isUnique && problem.severity !== "minor" && problem.accept.length > 0) {
+    if (accept && isUnique && isDefect(problem) && problem.accept.length > 0) {
       article.lastElementChild?.append(acceptButton(article, (reason) => accept({ problem: problem.id, reason })));
     }
     return article;
@@ -57,7 +58,7 @@ export function collectionBody(context, check, report, findings) {
   return [
     headed(t("check.subsets"), t("check.subsets.hint"), subsetTable(report, listed, (name) => open(name, "quiet")), across(report)),
     (listed.length > 0 || report.doubts) && headed(problemsTitle(report, listed.length), null, listed.map(view)),
-    notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
+    observationsSection(observationsOf(problems).map(view)),
     element("div", { class: "folds" }, acceptedList({ ...report, checks }, decisions)),
     element("p", {}, element("a", { href: resultURL(context, "report.json"), download: true }, t("report.save-json"))),
   ];
@@ -90,28 +91,42 @@ function across({ across: found }) {
 
 /** @type {(problem: Problem, report: Report, open: (name: string) => Node) => HTMLElement} quotes the subset that is harmed most */
 function groupView(problem, report, open) {
-  const { id, severity, subsets: names = [] } = problem;
+  const { id, severity } = problem;
   const name = problemName(id);
+  const names = subsetsWith(problem, report);
   const worst = report.subsets?.[names[0]];
-  const own = worst?.problems?.find((each) => each.id === id && each.severity === severity);
+  const own = (worst && counterpart(problem, worst)) ?? problem;
+  const wording = (isDefect(problem) ? wordingOf : wordingOfObservation)(own, worst ?? report);
+  const statement = [worst && [element("b", {}, element("bdi", {}, names[0])), ": "], wording.heading];
   const total = Object.keys(report.subsets ?? {}).length;
   const heading = worst ? t("check.subsets.problem", { name, part: names.length, total }) : t("check.subsets.problem-of-all", { name });
   const rest = names.slice(MAX_BUTTONS);
   const details = [
-    element("p", {}, worst && [element("b", {}, element("bdi", {}, names[0])), ": "], headingOf(own ?? problem, worst ?? report)),
-    element("p", { class: "muted" }, explanationOf(own ?? problem)),
-    quotedRows(problem.quotes ?? [], { locate: locateRow }),
-    element("p", { class: "muted" }, describeCheck(problem.checks[0], "advice")),
+    wording.paragraphs,
+    quotedRows(own.quotes ?? [], { locate: locateRow }),
+    element("p", { class: "muted" }, adviceOf(own)),
     names.length > 0 && flexRow(t("check.subsets.in-full"), names.slice(0, MAX_BUTTONS).map(open)),
     rest.length > 0 && element("p", { class: "caption" }, t("check.subsets.also", { names: formatList(rest) })),
   ];
   const article = element("article", { class: `finding grouped ${severity}`, "aria-label": name });
   if (severity === "minor") {
-    article.append(element("div", {}, folded(heading, details)));
+    article.append(element("div", {}, folded(statement, element("p", {}, heading), details)));
   } else {
     const mark = element("p", { class: "finding-share" }, verdict(severity, t(`report.mark.${severity}`)));
-    article.append(mark, element("div", {}, element("h3", {}, heading), details));
+    article.append(mark, element("div", {}, element("h3", {}, heading), element("p", {}, statement), details));
   }
   article.append(element("div", { class: "finding-actions" }));
   return article;
+}
+
+/** @type {(problem: Problem, subset: Report) => Problem | undefined} returns a subset's own form of a problem */
+function counterpart({ id, severity }, { problems = [] }) {
+  return [...problems, ...observationsOf(problems)].find((each) => each.id === id && each.severity === severity);
+}
+
+/** @type {(problem: Problem, report: Report) => string[]} an observation beside a defect names only its first subset */
+function subsetsWith(problem, { subsets = {} }) {
+  const first = problem.observation?.subset;
+  if (!problem.defect || !first) return problem.subsets ?? [];
+  return [first, ...Object.keys(subsets).filter((name) => name !== first && counterpart(problem, subsets[name]))];
 }

@@ -1,10 +1,11 @@
 import { element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
-import { describeCheck, hasTrait, problemsOf } from "../report/checks.js";
+import { describeCheck, hasTrait, isDefect, observationBeside, problemsOf } from "../report/checks.js";
+import { showVerdict } from "../report/headline.js";
 import { headingOf, splitWord } from "../report/problem-text.js";
 import { briefLine } from "../report/problem-view.js";
-import { reportBody, showVerdict } from "../report/report-view.js";
+import { reportBody } from "../report/report-view.js";
 import { busyButton } from "../ui/row-action.js";
 import { shownPath } from "./file-names.js";
 import { describeChanges, hasChanges, openProjectDialog, resultURL } from "./outcomes.js";
@@ -24,6 +25,8 @@ export class FileReport {
   #findings;
   /** @type {Problem[] | undefined} those of the cleaned files, once the user has asked for cleaning */
   #remaining;
+  /** @type {Problem[]} those that the cleaned files no longer have */
+  #solved = [];
 
   /**
    * @param {Context} context
@@ -43,9 +46,15 @@ export class FileReport {
     // The cleaned files are not compared with a baseline, so its changes stay.
     remaining.push(...before.filter(({ id }) => id.startsWith("changes.")));
     this.#remaining = remaining.sort(bySeverity);
-    // A problem is as serious as what is left of it.
-    const problems = before.map((problem) =>
-      ({ ...problem, severity: (remaining.find((other) => isSame(problem, other)) ?? problem).severity }));
+    const problems = before.flatMap((problem) => {
+      const left = remaining.find((other) => isSame(problem, other));
+      // If only an observation is left, it is the one that stood beside the defect.
+      const observation = left && !isDefect(left) && observationBeside(problem);
+      // A problem is as serious as what is left of it.
+      if (left && !observation) return [{ ...problem, severity: left.severity }];
+      this.#solved.push(problem);
+      return observation ? [problem, observation] : [problem];
+    });
     this.#report = { ...report, problems: problems.sort(bySeverity) };
   }
 
@@ -101,8 +110,10 @@ export class FileReport {
     const isRepairable = problem.repair !== undefined && problem.repair !== "leaves";
     const joins = this.#report.checks.some(({ id, traits }) => problem.checks.includes(id) && traits?.includes("repaired_by_joining"));
     if (isAboutCopies && isRepairable && (!settings.check_cleaned || (joins && !settings.join_similar))) {
-      const place = problem.splits.find((split) => !settings.keep_test || split !== "test");
-      const text = problem.splits.length > 1 && place ? t("check.step.remove-from", { place: splitWord(place) }) : t("check.step.copies");
+      const losing = (/** @type {string[]} */ splits) => splits.find((split) => !settings.keep_test || split !== "test");
+      const [place, ...others] = new Set((problem.lines ?? [problem]).map(({ splits }) => losing(splits)));
+      const hasOnePlace = problem.splits.length > 1 && place && others.length === 0;
+      const text = hasOnePlace ? t("check.step.remove-from", { place: splitWord(place) }) : t("check.step.copies");
       return this.#runButton(text, joins ? { join_similar: true } : {});
     }
     const respells = rows?.kinds.variant && outcome.cleaned.relabeled > 0;
@@ -110,16 +121,20 @@ export class FileReport {
     if ((respells || (isRepairable && !needsDrop)) && !settings.check_cleaned) return this.#runButton(t("check.step.cleaned"), {});
     const drop = settings.drop ?? [];
     // Nobody should lose a row for the spelling of a value.
-    if (!rows?.surplus || rows.kinds.variant || drop.includes(check.id)) return false;
-    const count = this.#findings.checks[check.id]?.surplus ?? 0;
-    const text = hasTrait(check, "finds_duplicates") ? t("check.step.copies") : t("check.step.drop", { count });
-    return this.#runButton(text, { drop: [...drop, check.id] });
+    if (!rows?.surplus || rows.kinds.variant) return false;
+    // In each pair of splits, another check may have found the most copies.
+    const leading = isAboutCopies && problem.lines ? problem.lines.map(({ checks }) => checks[0]) : [check.id];
+    const ids = [...new Set(leading)].filter((id) => !drop.includes(id) && this.#findings.checks[id]?.surplus);
+    if (ids.length === 0) return false;
+    const count = this.#findings.checks[ids[0]]?.surplus ?? 0;
+    const text = hasTrait(check, "finds_duplicates") || ids.length > 1 ? t("check.step.copies") : t("check.step.drop", { count });
+    return this.#runButton(text, { drop: [...drop, ...ids] });
   }
 
   /** @param {Problem} problem */
   #leftover(problem) {
     const count = this.#remaining?.find((other) => isSame(problem, other))?.rows;
-    return count && count !== problem.rows ? element("p", {}, t("check.cleaned.left", { count })) : undefined;
+    return count && count !== problem.rows && !problem.defect ? element("p", {}, t("check.cleaned.left", { count })) : undefined;
   }
 
   #repaired() {
@@ -132,14 +147,13 @@ export class FileReport {
       return { lines: [briefLine("warn", text, undoAll)], solved: [], added: 0 };
     }
     const before = problemsOf(this.#report);
-    const solved = before.filter((problem) => !remaining.some((other) => isSame(problem, other)));
-    const added = remaining.filter((problem) =>
-      problem.severity !== "minor" && !before.some((other) => isSame(problem, other)));
+    const solved = this.#solved;
+    const added = remaining.filter((problem) => isDefect(problem) && !before.some((other) => isSame(problem, other)));
     const describe = (/** @type {Problem} */ problem) => ({ problem: headingOf(problem, this.#report) });
     /** @type {string[]} */
     const drop = settings.drop ?? [];
-    const undo = (/** @type {Problem} */ { checks: [id] }) =>
-      drop.includes(id) && this.#runButton(t("common.undo"), { drop: drop.filter((other) => other !== id) }, "quiet");
+    const undo = (/** @type {Problem} */ { checks }) =>
+      drop.some((id) => checks.includes(id)) && this.#runButton(t("common.undo"), { drop: drop.filter((id) => !checks.includes(id)) }, "quiet");
     const lines = [
       briefLine("pass", describeChanges(outcome.cleaned), undoAll),
       ...solved.map((problem) => briefLine("pass", t("check.cleaned.solved", describe(problem)), undo(problem))),
@@ -180,8 +194,9 @@ function bySeverity(a, b) {
   return order.indexOf(a.severity) - order.indexOf(b.severity);
 }
 
-/** @type {(a: Problem, b: Problem) => boolean} copies have a problem for each pair of splits, other checks only one */
+/** @type {(a: Problem, b: Problem) => boolean} in a report of an earlier release, each pair of splits with copies is a problem */
 function isSame(a, b) {
-  if (a.id === "leakage.copies" && `${[...a.splits].sort()}` !== `${[...b.splits].sort()}`) return false;
+  const isByPair = a.id === "leakage.copies" && !a.lines && !b.lines;
+  if (isByPair && `${[...a.splits].sort()}` !== `${[...b.splits].sort()}`) return false;
   return a.id === b.id || a.checks.includes(b.checks[0]);
 }

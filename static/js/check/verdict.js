@@ -3,7 +3,7 @@
 import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { hasAccepted, incompleteSearches, leakageGap, problemName } from "../report/checks.js";
-import { fitnessOf, showVerdict } from "../report/report-view.js";
+import { fitnessOf, showVerdict, tallyKey, withObservationCount } from "../report/headline.js";
 import { verdict } from "../ui/status.js";
 
 /**
@@ -16,8 +16,9 @@ export function showCheckVerdict(heading, report) {
   if (!report.doubts && !report.subsets) return showVerdict(heading, report);
   /** @type {Headline} */
   const headline = report.doubts ? ["warn", t("check.doubtful"), t("check.doubtful.why")] : ofCollection(report);
-  const [look, answer, sequel] = headline;
-  renderIfChanged(heading, headline, () => [verdict(look, answer), element("span", {}, " ", sequel)]);
+  const [look, answer, reason] = headline;
+  const sequel = report.doubts ? reason : withObservationCount(reason, report.problems ?? []);
+  renderIfChanged(heading, [look, answer, sequel], () => [verdict(look, answer), element("span", {}, " ", sequel)]);
 }
 
 /** @type {(report: Report) => Headline} */
@@ -35,11 +36,12 @@ function ofCollection({ subsets = {}, unreadable = [], problems = [], together =
     const part = new Set(found.flatMap((problem) => problem.subsets)).size;
     return [severity, t(`check.subsets.${severity}`, { part, total }), main];
   }
-  const unchecked = reports.filter(leakageGap).length;
-  if (unchecked > 0) return ["warn", t("check.subsets.unchecked", { part: unchecked, total }), t("report.tally.unchecked")];
   const all = [...reports, ...together];
-  if (all.some((each) => incompleteSearches(each).length > 0)) return ["pass", t("report.verdict.partial"), t("report.tally.partial")];
-  if (reports.every((each) => fitnessOf(each) === "small")) return ["skipped", t("report.verdict.small"), t("report.tally.small")];
-  const tally = all.some(({ checks }) => checks.some(hasAccepted)) ? "accepted" : problems.length > 0 ? "minor" : "pass";
-  return ["pass", t("report.verdict.pass"), t(`report.tally.${tally}`)];
+  const isAccepted = all.some(({ checks }) => checks.some(hasAccepted));
+  const tally = (/** @type {string} */ state) => t(tallyKey(problems, isAccepted && state === "pass", state));
+  const unchecked = reports.filter(leakageGap).length;
+  if (unchecked > 0) return ["warn", t("check.subsets.unchecked", { part: unchecked, total }), tally("unchecked")];
+  if (all.some((each) => incompleteSearches(each).length > 0)) return ["pass", t("report.verdict.partial"), tally("partial")];
+  if (reports.every((each) => fitnessOf(each) === "small")) return ["skipped", t("report.verdict.small"), tally("small")];
+  return ["pass", t("report.verdict.pass"), tally("pass")];
 }

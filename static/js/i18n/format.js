@@ -31,6 +31,15 @@ export function formatRate(value) {
   return formatter(Intl.NumberFormat, { style: "percent", ...fixed(1) }).format(value);
 }
 
+/** Rewrites a figure in English notation, such as `1,200`, `7.9 %` or `< 0.001`. Its digits and grouping stay. */
+export function formatFigure(figure) {
+  const [, bound = "", whole, fraction = "", percent] = figure.match(/^([<>] )?(-?\d[\d,]{0,18})(?:\.(\d{1,15}))?( ?%)?$/) ?? [];
+  const value = Number(`${whole?.replaceAll(",", "")}.${fraction}`);
+  if (!Number.isSafeInteger(Math.trunc(value))) return figure;
+  const options = { style: percent ? "percent" : "decimal", useGrouping: whole.includes(","), ...fixed(fraction.length) };
+  return bound + formatter(Intl.NumberFormat, options).format(percent ? value / 100 : value);
+}
+
 /** For example `4.6 sec`. `unit` is one that `Intl.NumberFormat` knows. */
 export function formatUnit(value, unit, digits = 0) {
   const unitDisplay = unit === "byte" ? "long" : "short";

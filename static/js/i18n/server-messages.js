@@ -1,4 +1,4 @@
-// The server translates its own messages. This is for the few that a page finds in a file, or has to recognise.
+// The server translates its own messages. This is for those that a page finds in a file, or has to recognise.
 
 import { language } from "./language.js";
 import { loadCatalogue } from "./messages.js";
@@ -7,5 +7,17 @@ const templates = await loadCatalogue(`messages/${language}`);
 
 /** @param {string} id that of a message without arguments, which is its English text */
 export function serverMessage(id) {
-  return Object.hasOwn(templates, id) ? templates[id] : id;
+  return serverTemplate(id) ?? id;
+}
+
+/**
+ * Returns the wording of a message with its numbered placeholders, or undefined if the English of its ID applies.
+ *
+ * @param {string} id
+ * @returns {string | undefined}
+ */
+export function serverTemplate(id) {
+  if (Object.hasOwn(templates, id)) return templates[id];
+  // A sentence loses its period when it becomes a clause of another.
+  return /\p{L}/u.test(id) && Object.hasOwn(templates, `${id}.`) ? templates[`${id}.`].replace(/\.$/, "") : undefined;
 }

@@ -6,7 +6,7 @@ import { hasMessage, t } from "../i18n/messages.js";
 
 /**
  * @typedef {"pass" | "warn" | "fail" | "skipped"} Verdict
- * @typedef {{column: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
+ * @typedef {{column: string | null, kind: string | null, accepted: boolean, reason: string | null, accept: string | null}} Finding
  * @typedef {{id: string, verdict: Verdict, summary: string, cause: string | null, values: any, examples: any[],
  *   findings?: Finding[], missing?: string | null, traits?: string[],
  *   not_searched?: {cause: string, rows: number | null, of_rows: number | null}[]}} Check
@@ -15,15 +15,36 @@ import { hasMessage, t } from "../i18n/messages.js";
  *   reading?: import("./reading.js").Reading, problems?: Problem[], doubts?: import("./reading.js").Doubt[],
  *   subset?: string, subsets?: Record<string, Report>, together?: Report[], unreadable?: {subset: string, message: string}[],
  *   across?: {summary: string, equal_inputs: {rows: number}[]}}} Report
- * @typedef {{id: string, severity: "fail" | "warn" | "minor", checks: string[], splits: string[], rows: number | null,
- *   of_rows: number | null, accept: string[], statement?: string, details?: string[],
- *   advice?: string | null, repair?: string, quotes?: Example[], columns?: string[], subsets?: string[]}} Problem
+ * @typedef {import("../i18n/stored-messages.js").Sentence} Sentence
+ * @typedef {{checks: string[], splits: string[], sentences: Sentence[]}} Line what was found in one place
+ *
+ * @typedef {object} Problem the reports of earlier releases lack `tier`, `lines`, `remarks`, `remedy` and `observation`
+ * @property {string} id
+ * @property {"fail" | "warn" | "minor"} severity `minor` for an observation
+ * @property {"defect" | "observation"} [tier]
+ * @property {string[]} checks
+ * @property {string[]} splits those of the first line, like `rows` and `of_rows`
+ * @property {number | null} rows
+ * @property {number | null} of_rows
+ * @property {string[]} accept
+ * @property {Line[]} [lines]
+ * @property {Sentence[]} [remarks]
+ * @property {Sentence | null} [remedy]
+ * @property {Sentence & {checks: string[], subset: string | null} | null} [observation] its observations in one line
+ * @property {Problem} [defect] for an observation, the defect whose entry in the report it shares
+ * @property {string} [statement]
+ * @property {string[]} [details]
+ * @property {string} [repair]
+ * @property {Example[]} [quotes]
+ * @property {string[]} [columns]
+ * @property {string[]} [subsets]
  *
  * @typedef {object} Example
  * @property {string} split
  * @property {number} row
  * @property {boolean} is_recording
  * @property {string} [file]
+ * @property {string | null} [path] that of its recording or image
  * @property {string | null} [column]
  * @property {number} [task]
  * @property {string} [text]
@@ -99,8 +120,27 @@ export function problemsOf({ problems, checks }) {
   return alarms.map((check) => problemOf(check, checks.filter((other) => other.cause === check.id)));
 }
 
+/** @param {Problem} problem */
+export function isDefect({ severity }) {
+  return severity !== "minor";
+}
+
+/** @type {(problems: Problem[]) => Problem[]} returns the observations, including those that share a defect's id */
+export function observationsOf(problems) {
+  const shared = problems.flatMap((problem) => observationBeside(problem) ?? []);
+  return [...problems.filter((problem) => !isDefect(problem)), ...shared];
+}
+
+/** @type {(defect: Problem) => Problem | null} returns the observation that has the defect's id, as a problem of its own */
+export function observationBeside(defect) {
+  const { id, tier, observation } = defect;
+  if (tier !== "defect" || !observation) return null;
+  const place = { splits: [], rows: null, of_rows: null };
+  return { id, severity: "minor", tier: "observation", checks: observation.checks, ...place, accept: [], observation, defect };
+}
+
 /** @type {(check: Check, repeats?: Check[]) => Problem} */
-export function problemOf({ id, verdict, findings = [] }, repeats = []) {
+export function problemOf({ id, verdict, summary, findings = [] }, repeats = []) {
   return {
     id,
     severity: verdict === "fail" || verdict === "warn" ? verdict : "minor",
@@ -109,6 +149,7 @@ export function problemOf({ id, verdict, findings = [] }, repeats = []) {
     rows: null,
     of_rows: null,
     accept: findings.flatMap(({ accept }) => accept ?? []),
+    statement: isAlarm(verdict) ? summary : undefined,
   };
 }
 

@@ -43,16 +43,18 @@ export function quotedRows(examples, origin) {
  * @param {Origin} origin
  */
 function quotedRow(example, twin, { locate, recordingURL, labelText = String }) {
-  const { column, text, label, suggested_label: suggested } = example;
+  const { column, text, path, label, suggested_label: suggested } = example;
+  // A version's recordings are played, and their paths are the server's own.
+  const file = path && !recordingURL && element("code", { dir: "ltr" }, path);
   const content = example.is_recording && recordingURL
     ? playButton(recordingURL(example), t("report.play"))
-    : text?.trim() ? said(markDifferences(text, twin?.text ?? "")) : element("i", {}, t("report.no-text"));
+    : text?.trim() ? !(file && text === path) && said(markDifferences(text, twin?.text ?? "")) : !file && element("i", {}, t("report.no-text"));
   const remark = label && t(suggested ? "report.reads-like" : "report.labeled", { label: labelText(label), suggested: suggested ?? "" });
   return element(
     "li",
     {},
     element("span", { class: "caption" }, locate(example)),
-    element("span", {}, column && [element("bdi", {}, column), ": "], content, " ", element("span", { class: "caption" }, remark)),
+    element("span", {}, file && [file, " "], column && [element("bdi", {}, column), ": "], content, " ", element("span", { class: "caption" }, remark)),
   );
 }
 

@@ -5,10 +5,12 @@ import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
 import { acceptButton } from "./acceptance.js";
-import { comparesTranscripts, describeCheck, problemName } from "./checks.js";
+import { comparesTranscripts, describeCheck, isDefect, problemName } from "./checks.js";
+import { copiedRows } from "./copied-rows.js";
 import { evidence } from "./evidence.js";
 import { exampleList, quotedRows } from "./examples.js";
-import { adviceOf, explanationOf, headingOf, shareOf } from "./problem-text.js";
+import { adviceOf, wordingOf, wordingOfObservation } from "./problem-sentences.js";
+import { shareOf } from "./problem-text.js";
 
 /**
  * @typedef {import("./checks.js").Report} Report
@@ -19,22 +21,22 @@ import { adviceOf, explanationOf, headingOf, shareOf } from "./problem-text.js";
  * @typedef {import("./report-view.js").Subject} Subject
  */
 
-/** Only their own summaries can say what these checks have found. */
-const NEEDS_SUMMARY = /^(rules|changes|reading)\.|\.(minority|blocks|writing|agreement)$/;
 const QUOTED_ROWS = 2;
 
 /** @type {(problem: Problem, report: Report, findings: Findings, subject: Subject) => HTMLElement} */
 export function problemView(problem, report, findings, subject) {
   const [check, ...others] = problem.checks.flatMap((id) => report.checks.filter((each) => each.id === id));
-  const copies = findings.copies?.find((each) => each.problem === problem.id && `${each.splits}` === `${problem.splits}`);
-  const rows = copies?.rows ?? findings.checks[check.id];
-  const { main, status, more } = subject.actions(problem, check, rows);
-  const explanation = explanationOf(problem);
+  // A defect and an observation of one check cannot tell their flagged rows apart, so the defect has them all.
+  const isCovered = problem.defect?.lines?.some(({ checks }) => checks.includes(check.id));
+  const rows = copiedRows(problem, findings) ?? (isCovered ? undefined : findings.checks[check.id]);
+  /** @type {import("./report-view.js").Actions} */
+  const { main, status, more } = isCovered && !rows ? {} : subject.actions(problem, check, rows);
+  const { heading, paragraphs } = (isDefect(problem) ? wordingOf : wordingOfObservation)(problem, report);
   const meaning = describeCheck(check.id, "meaning");
+  const lead = paragraphs.length > 0 ? paragraphs : element("p", { class: "muted" }, meaning);
   const names = others.map(({ id }) => problemName(id));
   const words = stack(
-    explanation !== meaning && element("p", {}, meaning),
-    explanation === meaning && NEEDS_SUMMARY.test(check.id) && element("p", { lang: "en", dir: "ltr" }, check.summary),
+    paragraphs.length > 0 && element("p", {}, meaning),
     check.verdict !== "pass" && element("p", {}, adviceOf(problem)),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
     names.length > 0 && element("p", { class: "muted" }, t("report.repeats", { findings: formatList(names) })),
@@ -47,18 +49,20 @@ export function problemView(problem, report, findings, subject) {
     others.filter(({ cause }) => !cause).map((other) => evidence(other, undefined, report, subject.titleOf)),
     rows && exampleList(rows.examples, subject),
   ];
-  const [heading, lead] = [headingOf(problem, report), element("p", { class: "muted" }, explanation)];
   const article = element("article", { class: `finding ${problem.severity}`, "aria-label": problemName(problem.id) });
   const { accept } = subject;
-  const actions = element("div", { class: "finding-actions" }, main);
-  if (problem.severity === "minor") {
-    article.append(element("div", {}, folded(heading, lead, details), status), actions);
+  const acceptance = accept && report.problems && problem.accept.length > 0
+    && acceptButton(article, (reason) => accept({ problem: problem.id, splits: problem.splits, reason }));
+  const actions = element("div", { class: "finding-actions" }, main, isDefect(problem) && acceptance);
+  const quoted = quotesOf(problem, check, rows);
+  if (!isDefect(problem)) {
+    // The flagged rows are listed with the details.
+    const quotes = quoted === problem.quotes && quotedRows(quoted, subject);
+    const fold = folded(heading, lead, quotes, details, acceptance && element("p", {}, acceptance));
+    article.append(element("div", {}, fold, status), actions);
     return article;
   }
-  if (accept && report.problems && problem.accept.length > 0) {
-    actions.append(acceptButton(article, (reason) => accept({ problem: problem.id, splits: problem.splits, reason })));
-  }
-  const quotes = quotedRows(quotesOf(problem, rows), subject);
+  const quotes = quotedRows(quoted, subject);
   const fold = folded(t(rows ? "problem.more-rows" : "problem.more"), details);
   const body = element("div", {}, element("h3", {}, heading), lead, quotes, status, fold);
   article.append(shareView(problem, report), body, actions);
@@ -87,16 +91,21 @@ function shareView(problem, report) {
 }
 
 /**
- * The flagged rows know their tasks and recordings, but only the report's quotes single out a cell.
+ * Returns the rows to quote. The flagged rows know their tasks and recordings, but only the report's quotes single out
+ * a cell, or one finding among those of a check.
  *
  * @param {Problem} problem
+ * @param {Check} check
  * @param {Rows | undefined} rows
  */
-function quotesOf({ quotes = [], splits }, rows) {
+function quotesOf({ quotes = [], splits }, { findings = [] }, rows) {
   const isOwn = (/** @type {{split: string}} */ { split }) => splits.length === 0 || split === splits[0];
   const sets = rows?.examples.filter((set) => set.some(isOwn)) ?? [];
-  if (sets.length === 0 || quotes.some(({ column }) => column)) return quotes;
-  return sets.flat().slice(0, QUOTED_ROWS).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+  if (sets.length === 0 || quotes.some(({ column, path }) => column || (path && !rows?.tasks))) return quotes;
+  const quoted = sets.filter((set) => set.some(({ split, row }) => quotes.some((quote) => quote.split === split && quote.row === row)));
+  const hasSeveralKinds = new Set(findings.map(({ column, kind }) => `${column} ${kind}`)).size > 1;
+  if (quoted.length === 0 && quotes.length > 0 && hasSeveralKinds) return quotes;
+  return (quoted.length > 0 ? quoted : sets).flat().slice(0, QUOTED_ROWS).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
 }
 
 /** @param {Problem} problem */

@@ -1,16 +1,15 @@
 // Draws a report from its JSON, for a project's version and for a data set from elsewhere.
 
-import { element, renderIfChanged } from "../dom.js";
+import { element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { helpTip } from "../ui/help-tip.js";
-import { verdict } from "../ui/status.js";
 import { acceptedList } from "./acceptance.js";
 import {
-  MIN_EXAMPLES, describeCheck, hasAccepted, hasTrait, incompleteSearches, isTooSmall, leakageGap, problemOf, problemsOf,
-  reasonForSkipping,
+  MIN_EXAMPLES, describeCheck, hasAccepted, hasTrait, incompleteSearches, isDefect, isTooSmall, leakageGap, observationsOf,
+  problemOf, problemsOf, reasonForSkipping,
 } from "./checks.js";
-import { headingOf } from "./problem-text.js";
+import { fitnessOf } from "./headline.js";
 import { problemView } from "./problem-view.js";
 import { headed, withoutQuestions } from "./reading.js";
 
@@ -26,40 +25,6 @@ import { headed, withoutQuestions } from "./reading.js";
  */
 
 const MAX_NAMED_COLUMNS = 3;
-
-/**
- * Whether to train on the data. Data that is too small, or whose leakage was not checked, is never fit.
- *
- * @param {Report} report
- */
-export function fitnessOf(report) {
-  const worst = ["fail", "warn"].find((name) => problemsOf(report).some(({ severity }) => severity === name));
-  return worst ?? (leakageGap(report) ? "unchecked" : isTooSmall(report) ? "small" : "pass");
-}
-
-/**
- * Fills the page's headline with the report's verdict.
- *
- * @param {HTMLElement} heading
- * @param {Report} report
- * @param {"uploaded" | "cleaned"} [files] which of a data check's files it is about
- */
-export function showVerdict(heading, report, files = "uploaded") {
-  const fitness = fitnessOf(report);
-  const [first] = problemsOf(report);
-  const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
-  const isPartial = fitness === "pass" && incompleteSearches(report).length > 0;
-  const tally = report.checks.some(hasAccepted) ? "accepted" : first ? "minor" : isPartial ? "partial" : fitness;
-  // The uploaded files can have had further problems, which cleaning has removed.
-  const summary = files === "cleaned" && tally === "accepted" ? "check.cleaned.accepted" : `report.tally.${tally}`;
-  const sequel = first && first.severity !== "minor" ? headingOf(first, report) : t(summary);
-  const plain = files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`;
-  const answer = t(isPartial ? "report.verdict.partial" : plain);
-  renderIfChanged(heading, [answer, sequel, files], () => [
-    verdict(/** @type {any} */ (look), answer),
-    element("span", {}, " ", files === "cleaned" && `${t("check.cleaned.after")} `, sequel),
-  ]);
-}
 
 /**
  * The paragraphs below the headline, which say what the checks could not tell.
@@ -95,12 +60,11 @@ export function reportBody(report, findings, subject) {
   const passed = report.checks.filter((check) =>
     check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
   const withRows = passed.filter(({ id }) => findings.checks[id]);
-  const noteOf = (/** @type {Check} */ check) => minorNote(check, findings.checks[check.id]);
+  const noteOf = (/** @type {Check} */ check) => noteOnRows(check, findings.checks[check.id]);
   // A few wrong labels are worth correcting, so they are not folded away with the rest.
   const doubts = withRows.filter((check) => hasTrait(check, "doubts_labels"));
-  const problems = open.filter(({ severity }) => severity !== "minor");
-  const notes = [...open.filter(({ severity }) => severity === "minor"), ...doubts.map(noteOf)];
-  const count = problems.length + added;
+  const [defects, observations] = [open.filter(isDefect), observationsOf(open)];
+  const count = defects.length + added;
   const title = subject.repaired && count > 0 ? t("problem.left", { count }) : problemsTitle(report, count);
   const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
   const silent = passed.filter((check) => !withRows.includes(check));
@@ -113,10 +77,16 @@ export function reportBody(report, findings, subject) {
     skippedChecks(report),
   ];
   return [
-    (count + lines.length > 0 || report.doubts) && headed(title, [subject.remark, " ", tip], lines, problems.map(view)),
-    notes.length > 0 && headed(t("problem.minor"), t("problem.minor.hint"), notes.map(view)),
+    (count + lines.length > 0 || report.doubts) && headed(title, [subject.remark, " ", tip], lines, defects.map(view)),
+    observationsSection(observations.map(view)),
+    doubts.length > 0 && headed(t("problem.doubts"), t("problem.doubts.hint"), doubts.map(noteOf).map(view)),
     element("div", { class: "folds" }, folds),
   ].filter(Boolean);
+}
+
+/** @param {HTMLElement[]} views */
+export function observationsSection(views) {
+  return views.length > 0 && headed(t("problem.observations"), t("problem.observations.hint"), views);
 }
 
 /** @type {(report: Report, count: number) => string} what a doubtful reading has found holds only if the reading does */
@@ -126,7 +96,7 @@ export function problemsTitle({ doubts }, count) {
 }
 
 /** @type {(check: Check, rows?: Rows) => Problem} the rows that a passed check has flagged */
-function minorNote(check, rows) {
+function noteOnRows(check, rows) {
   const columns = check.id === "stats.columns" ? Object.keys(rows?.columns ?? {}) : [];
   return { ...problemOf(check), rows: rows?.rows ?? null, columns: columns.length <= MAX_NAMED_COLUMNS ? columns : [] };
 }

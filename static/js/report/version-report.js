@@ -11,10 +11,11 @@ import { showToast } from "../ui/toast.js";
 import { isActive } from "../versions/verdict.js";
 import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
+import { fitnessOf, showVerdict } from "./headline.js";
 import { showResolved, showTies } from "./history.js";
 import { versionReading } from "./reading.js";
 import { Repairs } from "./repairs.js";
-import { fitnessOf, progressOf, reportBody, reportSummary, showVerdict } from "./report-view.js";
+import { progressOf, reportBody, reportSummary } from "./report-view.js";
 
 /** The report of the version in the address. It checks a version that has none. */
 export class VersionReport {

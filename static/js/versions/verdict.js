@@ -3,7 +3,7 @@
 
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { MIN_EXAMPLES, describeCheck, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
+import { MIN_EXAMPLES, describeCheck, isAlarm, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
 /** @param {"pass" | "warn" | "fail" | "skipped" | "small" | "unchecked" | "unmeasured" | "outdated"} name */
@@ -41,7 +41,8 @@ export function verdictOfReport({ verdict: name, checks }, version) {
   if (name === "fail") return name;
   // An older release did not record which checks ran.
   if (!checks) return name === "pass" ? "unmeasured" : name;
-  if (Object.values(checks).includes("warn")) return "warn";
+  // A check that fails although the report does not has found only observations.
+  if (Object.values(checks).some(isAlarm)) return "warn";
   if (!isLeakageChecked(checks)) return "unchecked";
   return version && version.examples - version.erased < MIN_EXAMPLES ? "small" : "pass";
 }
