@@ -62,7 +62,7 @@ struct TextFile {
             case .encoding where encoding.hasPrefix("utf-"): nil
             // Drop advice about options that `quorum chunk` does not have.
             default:
-                note.code != .encoding && note.message.contains("--") ? note.reason.withoutFix : note.reason
+                note.code != .encoding && note.reason.namesOption ? note.reason.withoutFix : note.reason
             }
         }
     }

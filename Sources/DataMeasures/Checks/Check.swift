@@ -39,7 +39,7 @@ protocol NamedCheck: Sendable {
 /// The outcome of running a check.
 enum CheckOutcome: Codable {
     /// The check does not apply to the dataset, for the stated reason.
-    case skipped(String)
+    case skipped(String, SkipCause? = nil)
     /// The search applies to the dataset, but did not run, for the stated reason.
     case omitted(String, SearchGap)
     case measured(Measurement)
@@ -58,7 +58,7 @@ enum CheckOutcome: Codable {
     func adding(_ gap: SearchGap?) -> CheckOutcome {
         guard let gap else { return self }
         switch self {
-        case .skipped(let reason): return .omitted(reason, gap)
+        case .skipped(let reason, _): return .omitted(reason, gap)
         case .measured(var measurement):
             measurement.gaps.append(gap)
             return .measured(measurement)
@@ -77,7 +77,7 @@ extension Check {
         switch needs.first(where: data.lacks) {
         case nil: try measure(data)
         case .recordings: try data.parts.whole?.outcomeWithoutRecordings(of: self) ?? .missingInput(.recordings)
-        case .texts where !needs.contains(.recordings): .skipped(data.reasonForNoTexts)
+        case .texts where !needs.contains(.recordings): data.outcomeWithoutTexts
         case let input?: .missingInput(input)
         }
     }
@@ -103,10 +103,10 @@ extension NamedCheck {
     /// The result, which names no cause yet; see `Measures.results(of:)`.
     func plainResult(of outcome: CheckOutcome) -> CheckResult {
         switch outcome {
-        case .skipped(let reason):
+        case .skipped(let reason, let cause):
             return CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),
-                examples: [], figures: [])
+                examples: [], figures: [], skipCause: cause)
         case .omitted(let reason, let gap):
             return CheckResult(
                 id: id, title: title, verdict: .skipped, summary: reason, advice: nil, values: .object([]),

@@ -55,23 +55,23 @@ struct FormOutcomes {
         guard let worst = all.max(by: { $0.result.verdict < $1.result.verdict }) else { return outcomes[0].outcome }
         var merged = worst.result
         merged.gaps = outcomes.flatMap(\.outcome.gaps)
-        merged.summary = "question '\(worst.name)': \(merged.summary)"
+        merged.overview = "question '\(worst.name)': \(merged.overview)"
         let values = all.map { name, result in
             ReportValue.Member(
                 name: name,
                 value: [
-                    "verdict": .text(result.verdict.rawValue), "summary": .text(result.derived.summary),
+                    "verdict": .text(result.verdict.rawValue), "summary": .text(result.summary),
                     "values": result.values,
                 ])
         }
         if case .object(let members) = merged.values {
             merged.values = ReportValue(members, adding: ["question": .text(worst.name), "questions": .object(values)])
         }
-        let rows = all.map { [$0.name, $0.result.verdict.rawValue, $0.result.derived.summary] }
+        let rows = all.map { [$0.name, $0.result.verdict.rawValue, $0.result.summary] }
         merged.figures.insert(
             .table(title: "By question", columns: ["Question", "Result", "Finding"], rows: rows), at: 0)
         merged.findings = ([worst] + all.filter { $0.name != worst.name }).flatMap { name, result in
-            result.findings.completed(for: result.verdict).map { finding in
+            result.findings.merged.map { finding in
                 var finding = finding
                 finding.column = [name, finding.column == name ? nil : finding.column].compactMap(\.self).joined(
                     separator: ", ")

@@ -57,7 +57,7 @@ extension TranscriptFit {
 extension SemanticDuplicates {
     func omittedSubject(in data: PartitionedData) throws -> String? {
         let areTexts = !data.roles.textIsAnswer && (data.schema.hasInputText || !data.schema.hasParts)
-        return try areTexts && data.reasonForNoProse() == nil ? "paraphrases" : nil
+        return try areTexts && data.outcomeWithoutProse() == nil ? "paraphrases" : nil
     }
 }
 
@@ -81,7 +81,7 @@ extension OddMinorities {
     func omittedSubject(in data: PartitionedData) throws -> String? {
         guard data.splits.contains(where: { $0.rowCount >= Minority.minCells }), try data.reasonRowsAreVotes() == nil
         else { return nil }
-        return try data.schema.hasParts && !data.textColumns.isEmpty || data.reasonForNoProse() == nil
+        return try data.schema.hasParts && !data.textColumns.isEmpty || data.outcomeWithoutProse() == nil
             ? "texts unlike the rest" : nil
     }
 }

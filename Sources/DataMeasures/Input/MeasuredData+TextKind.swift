@@ -6,6 +6,5 @@ extension MeasuredData {
         return text.choice == .given || textSample([trainingSplit], maxTexts: TextSample.sizeForProse).isProse
     }
 
-    /// The reason to skip a check that needs prose, or nil if the dataset has prose.
-    var reasonForNoProse: String? { reasonForNoProse { textIsProse } }
+    var outcomeWithoutProse: CheckOutcome? { outcomeWithoutProse { textIsProse } }
 }

@@ -74,7 +74,7 @@ final class MeasuredData: MeasurementContext {
     }
 
     /// The near-duplicate inputs, or nil if there is no prose to compare.
-    var similarRows: SimilarRows? { reasonForNoProse == nil ? similarRows(.inputs) : nil }
+    var similarRows: SimilarRows? { outcomeWithoutProse == nil ? similarRows(.inputs) : nil }
 
     /// - Precondition: There is a text column.
     func similarRows(_ scope: SimilarityScope) -> SimilarRows {

@@ -92,18 +92,23 @@ extension MeasurementContext {
 
     // MARK: - Reasons to skip a check
 
-    var reasonForNoTexts: String { outline.comparisonNote ?? MissingInput.texts.reason }
+    var outcomeWithoutTexts: CheckOutcome {
+        outline.comparisonNote == nil ? .missingInput(.texts) : outcomeWithoutComparison
+    }
+
+    var outcomeWithoutComparison: CheckOutcome { .skipped(reasonForNoComparison, .incomparableRows) }
 
     var reasonForNoComparison: String {
         outline.comparisonNote
             ?? (outline.hasRecordingPaths ? Dataset.rowsAreRecordings : "there is no column to compare rows by")
     }
 
-    func reasonForNoProse(textIsProse: () throws -> Bool) rethrows -> String? {
+    /// Returns the outcome of a check that needs prose, or nil if the dataset has prose.
+    func outcomeWithoutProse(textIsProse: () throws -> Bool) rethrows -> CheckOutcome? {
         guard outline.comparisonNote == nil, let text = roles.text?.column, hasColumn(text) else {
-            return reasonForNoTexts
+            return outcomeWithoutTexts
         }
-        return try textIsProse() ? nil : "'\(text)' holds names or short phrases, not sentences"
+        return try textIsProse() ? nil : .skipped("'\(text)' holds names or short phrases, not sentences")
     }
 }
 

@@ -16,7 +16,7 @@ extension PartitionedData {
     /// Runs a check that needs prose, or skips it. On long texts it starts while the sample that decides is drawn.
     func ifProse(_ measure: (PartitionedData) throws -> CheckOutcome) throws -> CheckOutcome {
         do {
-            if let reason = try reasonForNoProse() { return .skipped(reason) }
+            if let outcome = try outcomeWithoutProse() { return outcome }
         } catch let pending as Pending {
             if try meanBytes(of: [roles.text!.column]) >= Self.likelyProseBytes { try startEarly { try measure(self) } }
             throw pending

@@ -77,5 +77,5 @@ final class PartitionedData: MeasurementContext {
     }
 
     /// The reason to skip a check that needs prose, or nil if the dataset has prose.
-    func reasonForNoProse() throws -> String? { try reasonForNoProse(textIsProse: textIsProse) }
+    func outcomeWithoutProse() throws -> CheckOutcome? { try outcomeWithoutProse(textIsProse: textIsProse) }
 }

@@ -69,7 +69,7 @@ struct CleanRules {
             {
                 try together(
                     { try Strata(data, column: divides ? data.labelColumn : nil) },
-                    { try !data.roles.textIsAnswer && data.reasonForNoProse() == nil })
+                    { try !data.roles.textIsAnswer && data.outcomeWithoutProse() == nil })
             })
         copyRule = try CopyRule(data, comparesIdentifier: chance.needsIdentifier, comparesOnlyText: dropsDuplicates)
         let names = splits.map(\.name)

@@ -22,7 +22,7 @@ struct Resemblances {
         for gap in data.similarPictures?.gaps ?? [] {
             warnings.append("cleaning did not look for \(gap.phrase); see stats.pictures")
         }
-        var obstacle = Rewordings.reasonToSkip(data)
+        var obstacle = Rewordings.outcomeIfSkipped(data)
         if obstacle == nil, !add(data.rewordings(within: SemanticOverlap.maxBytes), splitCount: data.splits.count) {
             obstacle = Rewordings.reasonForTooFew
         }
@@ -38,7 +38,7 @@ struct Resemblances {
 
     /// Adds the rewordings that measuring the cleaned data would find, and returns whether any is new.
     mutating func addLeaks(of plan: CleanPlan) -> Bool {
-        guard Rewordings.reasonToSkip(data) == nil else { return false }
+        guard Rewordings.outcomeIfSkipped(data) == nil else { return false }
         let known = alike.count + likeReference.count
         let splits = plan.rows.map { $0.map { numbers.number(split: $0.split, row: $0.row) } }
         _ = add(Rewordings(data, splits: splits), splitCount: splits.count)

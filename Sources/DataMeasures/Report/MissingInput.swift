@@ -2,7 +2,7 @@ internal import DatasetReader
 internal import QuorumCore
 
 /// An input that a check requires and the dataset lacks.
-enum MissingInput: String, CaseIterable {
+enum MissingInput: String, CaseIterable, Codable {
     case splits
     case splitsOrReference = "splits_or_reference"
     case label, texts, recordings, pictures, times, groups, identifiers, votes
@@ -64,15 +64,19 @@ enum MissingInput: String, CaseIterable {
     }
 }
 
+/// A reason for skipping that several checks share, and that a report's notes therefore state only once.
+enum SkipCause: Codable, Equatable {
+    case missing(MissingInput)
+    case incomparableRows
+}
+
 extension CheckOutcome {
-    static func missingInput(_ input: MissingInput) -> CheckOutcome { .skipped(input.reason) }
+    static func missingInput(_ input: MissingInput) -> CheckOutcome { .skipped(input.reason, .missing(input)) }
 }
 
 extension CheckResult {
-    /// What the check was skipped for lack of. Some reasons go on after that of the missing input.
-    var missingInput: MissingInput? {
-        verdict == .skipped ? MissingInput.allCases.last { summary.hasPrefix($0.reason) } : nil
-    }
+    /// What the check was skipped for lack of.
+    var missingInput: MissingInput? { if case .missing(let input) = skipCause { input } else { nil } }
 }
 
 extension MeasurementContext {

@@ -136,4 +136,5 @@ public struct CheckResult: Equatable, Sendable {
     var generalAdvice: String?
     var traits: Set<CheckTrait> = []
     var likeness: Likeness?
+    var skipCause: SkipCause?
 }

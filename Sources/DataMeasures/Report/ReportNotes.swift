@@ -14,7 +14,7 @@ enum ReportNotes {
         // Omit a skip reason that `ComparisonNotes` already states.
         let isCompared = !data.outline.comparedColumns.isEmpty
         let skipped = checks.filter { check in
-            check.verdict == .skipped && (isCompared || !comparesRows || check.summary != data.reasonForNoComparison)
+            check.verdict == .skipped && (isCompared || !comparesRows || check.skipCause != .incomparableRows)
         }
         let missing = MissingInputNotes(skipped, suggestsOptions: data.outline.source == nil)
         let notes =

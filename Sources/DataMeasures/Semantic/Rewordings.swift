@@ -29,11 +29,12 @@ final class Rewordings {
     /// By the two tables. They outlast the search, because the trial of a repair asks for them again.
     private var cachedPairs: [[Int]: [Pair]?] = [:]
 
-    static func reasonToSkip(_ data: MeasuredData) -> String? {
+    /// Returns nil if the search applies to the dataset.
+    static func outcomeIfSkipped(_ data: MeasuredData) -> CheckOutcome? {
         guard data.settings.embeddings == nil else { return nil }
-        if let reason = data.reasonForNoProse { return reason }
+        if let outcome = data.outcomeWithoutProse { return outcome }
         if data.roles.textIsAnswer || data.schema.hasParts && !data.schema.hasInputText {
-            return "the inputs are not texts"
+            return .skipped("the inputs are not texts")
         }
         return nil
     }

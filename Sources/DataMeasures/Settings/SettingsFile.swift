@@ -104,7 +104,7 @@ package struct SettingsFile {
     /// Adds the line to an error about a column that this file gives a role.
     package func locating(_ error: any Error) -> any Error {
         guard let error = error as? DatasetError, error.code == "unknown_column",
-            let named = roleFields.first(where: { error.message.hasPrefix("there is no column '\($0.column)'") })
+            let named = roleFields.first(where: { error.reason.arguments(.subject).contains($0.column) })
         else { return error }
         let located = named.field.error("in \(error.path), \(error.reason)")
         return DatasetError(error.code, located.path, located.reason)

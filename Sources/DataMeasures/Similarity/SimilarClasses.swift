@@ -23,7 +23,7 @@ struct SimilarClasses {
     private let splitCount: Int
     private let scope: SimilarityScope
 
-    /// - Precondition: `data.reasonForNoProse()` is nil.
+    /// - Precondition: `data.outcomeWithoutProse()` is nil.
     init(_ data: PartitionedData, scope: SimilarityScope = .inputs) {
         self.scope = scope
         splitCount = data.splits.count

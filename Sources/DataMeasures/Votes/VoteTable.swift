@@ -150,7 +150,8 @@ package struct VoteTable: Sendable {
     ) -> DatasetError {
         let names = table.columns.map { "'\($0.name)'" }.joined(separator: ", ")
         for name in [chosen.task, chosen.worker, chosen.label].compactMap({ $0 }) where table[name] == nil {
-            return DatasetError("unknown_column", path, "there is no column '\(name)'; the columns are \(names)")
+            return DatasetError(
+                "unknown_column", path, "there is no column '\(name, as: .subject)'; the columns are \(names)")
         }
         return DatasetError(
             "unknown_column", path,

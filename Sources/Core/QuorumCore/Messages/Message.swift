@@ -23,6 +23,8 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
     private(set) var arguments: [Argument] = []
     /// The whole message in English.
     package private(set) var text = ""
+    /// Whether an argument is a command-line option. A message that was stored or cut no longer knows.
+    package private(set) var namesOption = false
 
     /// Makes a message of an expression that would otherwise be inferred to be a string.
     package init(_ message: Message) { self = message }
@@ -48,7 +50,9 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
         literals.append("")
         switch argument {
         case .text(let value), .marked(_, let value): text += value
-        case .message(let message): text += message.text
+        case .message(let message):
+            text += message.text
+            namesOption = namesOption || message.namesOption
         }
     }
 
@@ -108,6 +112,7 @@ package struct Message: Sendable, Hashable, Comparable, CustomStringConvertible 
     /// Continues a literal on the next line. Interpolate anything else, so that the ID does not vary.
     package static func + (lhs: Message, rhs: Message) -> Message {
         var result = lhs
+        result.namesOption = lhs.namesOption || rhs.namesOption
         result.append(literal: rhs.literals[0])
         for (argument, literal) in zip(rhs.arguments, rhs.literals.dropFirst()) {
             result.append(argument)
@@ -145,6 +150,7 @@ extension Message: ExpressibleByStringInterpolation {
 
         package mutating func appendInterpolation(option: OptionName, _ value: String? = nil) {
             message.append(.text(option.spelled(with: value)))
+            message.namesOption = true
         }
     }
 

@@ -56,7 +56,7 @@ struct TermAssociation: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
+        guard let name = data.roles.text?.column, data.hasColumn(name) else { return data.outcomeWithoutTexts }
         let sample = try data.textSample(
             Array(data.splits.indices), maxTexts: Self.maxTexts / data.splits.count,
             distinct: data.reasonRowsAreVotes() != nil)

@@ -35,7 +35,7 @@ struct UnsafeContent: Check {
     private typealias SplitMatches = LexiconMatches.Summary
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
+        guard let name = data.roles.text?.column, data.hasColumn(name) else { return data.outcomeWithoutTexts }
         let lexicon = data.settings.lexicon.merging(UnsafeLexicon.defaults) { custom, defaults in
             defaults + custom.filter { !defaults.contains($0) }
         }

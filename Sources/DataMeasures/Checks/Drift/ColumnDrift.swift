@@ -46,7 +46,7 @@ struct ColumnDrift: Check {
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let pairs = data.driftPairs
-        guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
+        guard !pairs.isEmpty else { return .missingInput(.splitsOrReference) }
         let columns = try pairs.mapTogether { pair in
             try data.featureKinds(in: pair.tables, label: false).map {
                 (pair: pair, column: DriftingColumn($0.name, kind: $0.kind, in: pair))

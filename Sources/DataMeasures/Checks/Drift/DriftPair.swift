@@ -35,6 +35,4 @@ extension MeasurementContext {
         outline.reference != nil
             && roles.text.map { outline.type(of: $0.column, in: outline.splits.count) != nil } ?? true
     }
-
-    var reasonForNoDrift: String { MissingInput.splitsOrReference.reason }
 }

@@ -35,7 +35,8 @@ struct LabelDrift: Check {
         let pairs = data.driftPairs.filter { $0.tables.allSatisfy(data.hasLabels) }
         guard !pairs.isEmpty else {
             let unlabeled = data.splits.indices.first { !data.hasLabels($0) }.map { data.splits[$0].name }
-            return .skipped(unlabeled.map { "split '\($0)' has no labels to compare" } ?? data.reasonForNoDrift)
+            return unlabeled.map { .skipped("split '\($0)' has no labels to compare") }
+                ?? .missingInput(.splitsOrReference)
         }
         let columns = try pairs.mapTogether { pair in
             try data.featureKind(label, in: pair.tables).map {

@@ -53,7 +53,7 @@ struct MultivariateDrift: Check {
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let pairs = data.driftPairs
-        guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
+        guard !pairs.isEmpty else { return .missingInput(.splitsOrReference) }
         try data.startEarly { try pairs.mapTogether { try sample(of: $0, data) } }
         let designs = try data.splitDesigns()
         let comparisons = try pairs.mapTogether { try comparison($0, designs[$0]?.kind, data) }.compactMap { $0 }

@@ -72,9 +72,9 @@ struct VocabularyDrift: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
+        guard let name = data.roles.text?.column, data.hasColumn(name) else { return data.outcomeWithoutTexts }
         let pairs = data.driftPairs.filter { data.outline.type(of: name, in: $0.tables[0]) != nil }
-        guard !pairs.isEmpty else { return .skipped(data.reasonForNoDrift) }
+        guard !pairs.isEmpty else { return .missingInput(.splitsOrReference) }
         try data.startEarly(data.splitDesigns)
         var comparisons = try pairs.enumerated().mapTogether { index, pair in
             try data.textSample([pair.baseSplit, pair.otherSplit], maxTexts: Self.maxTexts).result("\(id).\(index)") {

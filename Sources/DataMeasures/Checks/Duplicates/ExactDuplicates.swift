@@ -31,7 +31,7 @@ struct ExactDuplicates: Check {
     private typealias Count = DuplicateCounts<RowEquality>
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
+        guard !data.variants.isEmpty else { return data.outcomeWithoutComparison }
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let variants = data.variants.filter { $0 != .prompts }
         try data.startEarly(data.hasNuances)

@@ -24,7 +24,7 @@ struct SemanticDuplicates: InMemoryCheck {
     private static let gapSubject = "paraphrases within a split"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
+        if let outcome = Rewordings.outcomeIfSkipped(data) { return outcome }
         let rewordings = data.rewordings(within: Self.maxBytes)
         let found = data.splits.indices.compactMap { split in
             rewordings.pairs(of: split, in: split).map { RewordedRows($0, of: split, in: split) }

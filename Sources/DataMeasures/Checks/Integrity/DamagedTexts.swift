@@ -40,7 +40,7 @@ struct DamagedTexts: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard !columns(data).isEmpty else { return .skipped(data.reasonForNoTexts) }
+        guard !columns(data).isEmpty else { return data.outcomeWithoutTexts }
         return try data.modelSample().result(id, measure).get()
     }
 

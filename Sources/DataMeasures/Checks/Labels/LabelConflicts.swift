@@ -44,7 +44,7 @@ struct LabelConflicts: Check {
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         if data.roles.rowsAreAnswers, let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         if let reason = try data.reasonForNoClasses() { return .skipped(reason) }
-        guard !data.inputVariants.isEmpty else { return .skipped(data.reasonForNoComparison) }
+        guard !data.inputVariants.isEmpty else { return data.outcomeWithoutComparison }
         let (identical, (near, isOversized)) = try together(
             { try identicalConflicts(data) }, { try nearConflicts(data) })
         let variant = identical.variant
@@ -113,7 +113,7 @@ struct LabelConflicts: Check {
     }
 
     private func nearConflicts(_ data: PartitionedData) throws -> ([Entry], hasOversizedBuckets: Bool) {
-        guard data.inputIsText, try data.reasonForNoProse() == nil else { return ([], false) }
+        guard data.inputIsText, try data.outcomeWithoutProse() == nil else { return ([], false) }
         let similar = SimilarClasses(data)
         return try (entries("near", data, groups: similar.clusters), similar.hasOversizedBuckets.get())
     }

@@ -73,7 +73,7 @@ struct ExactOverlap: Check {
     }
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard !data.variants.isEmpty else { return .skipped(data.reasonForNoComparison) }
+        guard !data.variants.isEmpty else { return data.outcomeWithoutComparison }
         let (numeric, exact) = try together(
             { try NumericOverlap(data) }, { try data.variants.mapTogether { try assess($0, data) } })
         let records = try assessRecords(among: exact.flatMap { $0 }, data)

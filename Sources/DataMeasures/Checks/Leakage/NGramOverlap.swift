@@ -62,11 +62,11 @@ struct NGramOverlap: Check {
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         guard let column = data.roles.text?.column, data.hasColumn(column), data.outline.comparisonNote == nil else {
-            return .skipped(data.reasonForNoTexts)
+            return data.outcomeWithoutTexts
         }
         let tables = data.outline.tables.indices.filter { data.outline.type(of: column, in: $0) != nil }
         guard tables.count > 1 else { return .missingInput(.splitsOrReference) }
-        if tables.count <= data.splits.count, let reason = try data.reasonForNoProse() { return .skipped(reason) }
+        if tables.count <= data.splits.count, let outcome = try data.outcomeWithoutProse() { return outcome }
         let corpora = data.parts.map { part in
             tables.map { NGramCorpus(part.input[table: $0].table[column]!, threads: part.settings.threads) }
         }

@@ -61,7 +61,7 @@ struct OversamplingLeakage: Check {
         if let reason = try data.reasonRowsAreVotes() { return .skipped(reason) }
         let kind = try data.labelKind()!
         if let reason = kind.reasonForNoClasses(in: label) { return .skipped(reason) }
-        guard let variant = data.variants.first else { return .skipped(data.reasonForNoComparison) }
+        guard let variant = data.variants.first else { return data.outcomeWithoutComparison }
         guard (2...Self.maxClasses).contains(kind.count) else {
             return .skipped("there are \(Wording.count(kind.count)) labels; 2 to \(Self.maxClasses) are needed")
         }

@@ -45,7 +45,7 @@ struct ReferenceOverlap: Check {
 
     private func searchTexts(_ data: PartitionedData) throws -> CheckOutcome {
         let reference = data.outline.reference!
-        guard !data.textColumns.isEmpty else { return .skipped(data.reasonForNoTexts) }
+        guard !data.textColumns.isEmpty else { return data.outcomeWithoutTexts }
         let gap = try BenchmarkItems.gap(in: data)
         let items = try BenchmarkItems(data, omittingLastRows: gap?.rows?.count ?? 0)
         guard !items.places.isEmpty || gap != nil else {

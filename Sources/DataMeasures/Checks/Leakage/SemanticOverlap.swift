@@ -26,7 +26,7 @@ struct SemanticOverlap: InMemoryCheck {
     private static let gapSubject = "paraphrases across splits"
 
     func measure(_ data: MeasuredData) -> CheckOutcome {
-        if let reason = Rewordings.reasonToSkip(data) { return .skipped(reason) }
+        if let outcome = Rewordings.outcomeIfSkipped(data) { return outcome }
         let rewordings = data.rewordings(within: Self.maxBytes)
         let betweenSplits = data.splitPairs.filter { data.keepsSharedRows($0.other, over: $0.from) }
             .compactMap { from, other in

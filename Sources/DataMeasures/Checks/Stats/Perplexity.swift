@@ -39,7 +39,7 @@ struct Perplexity: Check {
     private static let minFreePerplexity = 50.0
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
-        guard let name = data.roles.text?.column, data.hasColumn(name) else { return .skipped(data.reasonForNoTexts) }
+        guard let name = data.roles.text?.column, data.hasColumn(name) else { return data.outcomeWithoutTexts }
         return try data.ifProse { try measure(name, in: $0) }
     }
 

@@ -32,7 +32,7 @@ extension SchemaDocument {
                 path: path)
         }
         let rows = Self.sample(dataset, columns: names.count)
-        var warnings = dataset.notes.filter { !$0.contains("--label") }
+        var warnings = dataset.notes.filter { !dataset.account.notesOnLabels.contains($0) }
         var columns: [ObservedColumn] = []
         for name in names {
             if let column = ObservedColumn(name, in: dataset, rows: rows) {

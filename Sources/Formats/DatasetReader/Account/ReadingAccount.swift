@@ -40,6 +40,8 @@ package struct ReadingAccount: Codable, Equatable, Sendable {
     package internal(set) var omissions: [Omission] = []
     /// The files whose short rows may be the pieces of rows with unquoted line breaks.
     package internal(set) var tornRows: [Omission] = []
+    /// Those of the dataset's notes that are about the choice of labels or votes.
+    package internal(set) var notesOnLabels: [String] = []
     /// Whether each row is a file, so that the order and the names of the rows come from listing folders.
     package internal(set) var rowsAreFiles = false
 

@@ -155,6 +155,7 @@ struct DatasetAssembly {
         }
         guard let found = DetectedVotes(whole[0].table, specified) else { return }
         notes += found.notes
+        account.notesOnLabels += found.notes
         guard found.table.rowCount > 0 else { return }
         let labels = found.table[found.columns.label]!
         let tasks = found.table[found.columns.task]!
@@ -205,9 +206,11 @@ struct DatasetAssembly {
         try detection.detectAll(mayHaveParts: votes == nil, suggestsLabel: suggestsLabel)
         roles = detection.roles
         if roles.label == nil, !roles.textIsAnswer, let likely = detection.likelyLabel {
-            notes.append(
+            let note =
                 "no label column was found; add \(option: .label, ShellWord.quoted(likely)) if that is the label, or "
-                    + "\(option: .label, "none") if the data has none")
+                + "\(option: .label, "none") if the data has none"
+            notes.append(note)
+            account.notesOnLabels.append(note)
         }
     }
 

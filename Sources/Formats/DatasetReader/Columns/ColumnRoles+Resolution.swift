@@ -113,6 +113,6 @@ extension ColumnRoles {
         let suggestion: Message = Suggestion.nearest(to: name, among: names).map { "; did you mean '\($0)'?" } ?? ";"
         return DatasetError(
             "unknown_column", path,
-            "there is no column '\(name)'\(suggestion) the columns are: \(names.joined(separator: ", "))")
+            "there is no column '\(name, as: .subject)'\(suggestion) the columns are: \(names.joined(separator: ", "))")
     }
 }

@@ -133,7 +133,8 @@ public struct ColumnRoles: Equatable, Codable, Sendable {
     public func check(_ table: Table, path: String) throws(DatasetError) {
         for name in specifiedColumns where table[name] == nil {
             let columns = table.columns.map(\.name).joined(separator: ", ")
-            throw DatasetError("unknown_column", path, "there is no column '\(name)'; the columns are: \(columns)")
+            throw DatasetError(
+                "unknown_column", path, "there is no column '\(name, as: .subject)'; the columns are: \(columns)")
         }
         let split = Dataset.Split(name: path, table: table)
         do {
