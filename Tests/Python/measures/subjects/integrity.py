@@ -1,0 +1,108 @@
+"""Planted faults for the checks of integrity and of labels."""
+
+import datetime
+from random import Random
+
+from support.planted import completions
+from support.shapes import examples, save, split_options
+from support.sound_datasets import WORDS, customer, words
+from support.subject_case import Case
+
+
+def saved(rows, *options):
+    return lambda folder: [save(rows(), folder / "data.jsonl"), *options]
+
+
+def changed(rows, positions, **cells):
+    return [row | cells if position in positions else row for position, row in enumerate(rows)]
+
+
+def customers(count=400, seed=1):
+    random = Random(seed)
+    scored = (customer(random) for _ in range(count))
+    return [
+        {"age": row["age"], "fee": float(row["fee"]), "visits": row["visits"], "town": row["town"],
+         "outcome": "left" if score > 0.3 else "stayed"}
+        for row, score in scored
+    ]
+
+
+def garbled_late():
+    """The damage lies beyond the length of a quote."""
+    random = Random(1)
+    rows = [{"text": " ".join(words(random, 70, 80)) + "."} for _ in range(60)]
+    return changed(rows, [7], text=rows[7]["text"] + " It was a cafÃ© by the sea.")
+
+
+def lettered_choices():
+    rows = [row | {"answer": "ABCD"[row["answer"]]} for row in examples("choices", 40, 1)]
+    return changed(rows, [7], answer="G")
+
+
+def odd_batch():
+    rows = customers(1000)
+    return [row | {"fee": round(2.2 * row["fee"], 2)} if 600 <= index < 750 else row for index, row in enumerate(rows)]
+
+
+def stuck_sensor():
+    random, start = Random(1), datetime.date(2024, 1, 1)
+    rows = [{"date": str(start + datetime.timedelta(day)), "heat": round(random.gauss(20, 2), 1)} for day in range(300)]
+    return changed(rows, range(100, 140), heat=33.3)
+
+
+def conflicting_labels():
+    rows = examples("text", 60, 1)
+    return changed(rows, [3], label="urgent") + [rows[3] | {"label": "routine"}]
+
+
+def shifted_completions():
+    rows = completions(400)
+    return rows[:200] + [row | {"completion": later["completion"]} for row, later in zip(rows[200:], rows[201:], strict=False)]
+
+
+def swapped_classes(folder):
+    other = {"left": "stayed", "stayed": "left"}
+    test = [row | {"outcome": other[row["outcome"]]} for row in customers(200, seed=2)]
+    return [*split_options(folder, customers(600), test), "--label", "outcome"]
+
+
+def contradicted_labels():
+    rows = [
+        {"label": label, "prob_heron": 0.95 if label == "heron" else 0.05, "prob_stork": 0.05 if label == "heron" else 0.95}
+        for label in ["heron", "stork"] * 50
+    ]
+    return changed(rows, range(0, 40, 2), label="stork")
+
+
+def votes(accuracies):
+    def rows():
+        random = Random(1)
+        truths = random.choices(WORDS[:3], k=150)
+        return [
+            {"task": f"t{task}", "worker": worker, "label": truth if random.random() < accuracy else random.choice(WORDS[:3])}
+            for task, truth in enumerate(truths) for worker, accuracy in accuracies.items()
+        ]
+
+    return saved(rows)
+
+
+REFUSAL = "I am sorry, but I cannot help with this request."
+PLANTED = range(3, 400, 12)
+
+CASES = [
+    Case("integrity.values", saved(garbled_late), "Ã©", "defect"),
+    Case("integrity.values", saved(lambda: changed(customers(), [5, 9], town="ASH")), "ASH", "observation"),
+    Case("integrity.numbers", saved(lambda: changed(customers(), range(10), age=-999)), "-999", "defect"),
+    Case("integrity.outliers", saved(lambda: changed(customers(), [7], fee=31415.9)), "31415.9", "observation"),
+    Case("integrity.examples", saved(lettered_choices), "'G'", "defect"),
+    Case("integrity.texts", saved(lambda: changed(completions(400), PLANTED, completion=REFUSAL)), "I am sorry", "defect"),
+    Case("integrity.minority", saved(lambda: changed(completions(400), PLANTED, completion="[deleted]")), "[deleted]", "defect"),
+    Case("integrity.blocks", saved(odd_batch, "--label", "outcome"), "fee", "defect"),
+    Case("integrity.series", saved(stuck_sensor), "33.3", "observation"),
+    Case("labels.conflicts", saved(conflicting_labels), "urgent", "defect"),
+    Case("labels.alignment", saved(shifted_completions), "completion", "defect"),
+    Case("labels.baseline", swapped_classes, "stayed", "defect"),
+    Case("labels.errors", saved(contradicted_labels), "heron", "observation"),
+    Case("labels.agreement", votes({"w1": 0.1, "w2": 0.1, "w3": 0.1}), "agree", "defect"),
+    Case("labels.workers", votes({"w1": 0.95, "w2": 0.95, "w3": 0.95, "clicker": 0}), "clicker", "observation"),
+]
