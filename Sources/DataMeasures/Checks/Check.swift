@@ -54,6 +54,8 @@ enum CheckOutcome: Codable {
         }
     }
 
+    var skipReason: String? { if case .skipped(let reason, _) = self { reason } else { nil } }
+
     /// Returns the outcome with one more gap. A search that was omitted keeps its own.
     func adding(_ gap: SearchGap?) -> CheckOutcome {
         guard let gap else { return self }

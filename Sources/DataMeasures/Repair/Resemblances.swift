@@ -22,7 +22,7 @@ struct Resemblances {
         for gap in data.similarPictures?.gaps ?? [] {
             warnings.append("cleaning did not look for \(gap.phrase); see stats.pictures")
         }
-        var obstacle = Rewordings.outcomeIfSkipped(data)
+        var obstacle = Rewordings.outcomeIfSkipped(data)?.skipReason
         if obstacle == nil, !add(data.rewordings(within: SemanticOverlap.maxBytes), splitCount: data.splits.count) {
             obstacle = Rewordings.reasonForTooFew
         }

@@ -99,22 +99,20 @@ struct NovelValues: Check {
     private func finding(_ novelty: Novelty, _ data: PartitionedData) -> Finding {
         let (split, train) = (data.splits[novelty.split].name, data.splits[data.trainingSplit].name)
         let (count, rows, values) = (novelty.distinct, novelty.rows, novelty.unseen.top.sorted.map(\.value))
+        let statement: Message =
+            novelty.isLabel
+            ? "\(count: count) label\(plural: count) in \(split) \(count == 1 ? "is" : "are") missing from \(train): "
+                + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
+            : "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") "
+                + "new: \(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
         var finding = data.finding(
             Verdict(fails: novelty.isLabel && novelty.p < data[Self.significance], warns: true), rows: rows,
-            in: [novelty.split], column: novelty.column
+            in: [novelty.split], column: novelty.column, statement: statement,
+            advice: novelty.isLabel
+                ? "Split again so that training has every label, or drop the rows with unseen labels."
+                : "Spell the values as in \(train), or make sure that the model can handle unknown ones."
         ).with(examples: Array(examples([novelty], data).prefix(2)))
-        guard novelty.isLabel else {
-            finding.statement =
-                "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") "
-                + "new: \(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
-            finding.advice = "Spell the values as in \(train), or make sure that the model can handle unknown ones."
-            return finding
-        }
-        finding.statement =
-            "\(count: count) label\(plural: count) in \(split) \(count == 1 ? "is" : "are") missing from \(train): "
-            + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
-        finding.advice = "Split again so that training has every label, or drop the rows with unseen labels."
-        guard !novelty.isFreeForm else { return finding }
+        guard novelty.isLabel, !novelty.isFreeForm else { return finding }
         finding.tier = .defect
         let renamed = novelty.unseen.possiblyRenamed
         if !renamed.isEmpty {

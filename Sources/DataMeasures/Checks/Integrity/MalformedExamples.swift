@@ -119,9 +119,13 @@ struct MalformedExamples: Check {
                 examples: shown.map(example),
                 figures: found.isEmpty ? [] : [table.figure("Malformed examples", found)],
                 possibleCauses: found.allSatisfy { $0.fault == .conflictingChoice } ? [LabelConflicts().id] : [],
-                isRepairable: findings.affect(lessThan: 0.2) && data.unlabeledSplits.isEmpty
-                    && !found.contains { $0.fault == .standsStill },
+                isRepairable: data.unlabeledSplits.isEmpty && found.allSatisfy { isRepairable($0, data) },
                 rows: wholeFaulty.map { faulty in { flaggedRows(found, faulty, contested: wholeContested ?? []) } }))
+    }
+
+    /// Dropping a fifth of a split is no repair, and a series may rightly stand still.
+    private func isRepairable(_ entry: Entry, _ data: PartitionedData) -> Bool {
+        entry.fault != .standsStill && 5 * entry.count.rows < data.splits[entry.split].rowCount
     }
 
     private func makeFinding(_ entry: Entry, _ data: PartitionedData) -> Finding {
