@@ -173,7 +173,7 @@ struct DataComparison {
             guard abs(now - before) >= threshold(DataChange.warnMissing, name) else { return nil }
             return finding(
                 nil, Verdict(fails: now - before >= threshold(DataChange.failMissing, name), warns: true),
-                "'\(name)' is missing in \(percent: now) of \(pair.split.now.name), and was in \(percent: before)",
+                "'\(name)' is missing in \(percent: now) of \(pair.split.now.name), and was missing in \(percent: before)",
                 column: name, in: [pair.split.now.name], size: .init(abs(now - before), unit: "change in share"))
         }
     }

@@ -40,9 +40,9 @@ extension Finding {
     fileprivate var entry: ReportValue {
         let own = ReportValue.object(values)
         let columns = ReportValue.list(column.map { [.text($0)] } ?? [])
+        let first = ReportValue.Member(name: "kind", value: own["kind"] ?? ReportValue(kind))
         return ReportValue(
-            [.init(name: "kind", value: own["kind"] ?? ReportValue(kind))]
-                + values.filter { $0.name != "kind" && $0.name != "columns" },
+            [first] + values.filter { $0.name != "kind" && $0.name != "columns" },
             adding: ["columns": own["columns"] ?? columns, "verdict": .text(verdict.rawValue)])
     }
 }

@@ -59,8 +59,7 @@ extension Report {
         if let finding = passages?.finding {
             let count = Int(finding.size.value)
             line.clauses.append(
-                Message(
-                    "\(count: count) row\(plural: count) of \(finding.splits[0]) share at least a passage or a part"))
+                Message("at least a passage or a part is shared by \(count: count) row\(plural: count) of \(finding.splits[0])"))
         }
         return line
     }

@@ -105,12 +105,13 @@ struct NovelValues: Check {
                 + "\(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
             : "\(count: count) value\(plural: count) of '\(novelty.column)' in \(split) \(count == 1 ? "is" : "are") "
                 + "new: \(subjects: values, of: count), in \(count: rows) row\(plural: rows)"
+        let advice: Message =
+            novelty.isLabel
+            ? "Split again so that training has every label, or drop the rows with unseen labels."
+            : "Spell the values as in \(train), or make sure that the model can handle unknown ones."
         var finding = data.finding(
             Verdict(fails: novelty.isLabel && novelty.p < data[Self.significance], warns: true), rows: rows,
-            in: [novelty.split], column: novelty.column, statement: statement,
-            advice: novelty.isLabel
-                ? "Split again so that training has every label, or drop the rows with unseen labels."
-                : "Spell the values as in \(train), or make sure that the model can handle unknown ones."
+            in: [novelty.split], column: novelty.column, statement: statement, advice: advice
         ).with(examples: Array(examples([novelty], data).prefix(2)))
         guard novelty.isLabel, !novelty.isFreeForm else { return finding }
         finding.tier = .defect

@@ -132,7 +132,7 @@ struct StuckSeries: Check {
         return [
             data.finding(
                 .warn, rows: gap, in: [split], column: time, kind: "gap",
-                statement: "'\(time)' in \(name) lacks \(count: gap) step\(plural: gap) in a row", advice: remedy),
+                statement: "'\(time)' in \(name) has a gap of \(count: gap) step\(plural: gap)", advice: remedy),
             data.finding(
                 .warn, rows: repeated, in: [split], column: time, kind: "repeated",
                 statement: "'\(time)' in \(name) repeats a time in \(count: repeated) row\(plural: repeated)",

@@ -272,7 +272,7 @@ struct ExactOverlap: Check {
             clauses.append(Message("\(count: overlap.conflicting) of them with another label there"))
         }
         if let chance = assessment.chance, chance.lacksRepeats {
-            clauses.append(Message("chance would repeat rows as often within a split"))
+            clauses.append(Message("rows that are equal by chance would also repeat within a split, but hardly do"))
         } else if assessment.severity == .stockPhrases {
             clauses.append(Message("all are short stock phrases"))
         }

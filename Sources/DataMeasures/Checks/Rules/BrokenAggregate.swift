@@ -64,7 +64,7 @@ extension AggregateExpression.Obstacle {
 
     fileprivate var advice: Message {
         switch self {
-        case .mixedColumn: "Correct these cells. A rule for its type lists them."
+        case .mixedColumn: "Correct these cells. A rule for the column's type lists them."
         case .otherType: "Write numbers without quotes, and dates as '2026-01-31'."
         case .error: "Simplify the rule."
         }

@@ -146,9 +146,11 @@ struct BrokenRule {
             return "\(subject) does not match \(pattern) in \(count: rows) row\(plural: rows)\(place), such as "
                 + "'\(subject: cell)'"
         case .length(.character, let bounds):
-            return "\(subject) does not have \(bounds.wording) characters in \(count: rows) row\(plural: rows)\(place)"
+            return "\(subject) should have \(bounds.wording) characters, but does not in \(count: rows) "
+                + "row\(plural: rows)\(place)"
         case .length(.word, let bounds):
-            return "\(subject) does not have \(bounds.wording) words in \(count: rows) row\(plural: rows)\(place)"
+            return "\(subject) should have \(bounds.wording) words, but does not in \(count: rows) "
+                + "row\(plural: rows)\(place)"
         case .missing(let share) where share > 0:
             return "\(subject) is missing in \(count: rows) row\(plural: rows)\(place) "
                 + "(\(percent: rows, of: data.splits[split].rowCount)), but at most \(percent: share) may be"
@@ -218,7 +220,7 @@ struct BrokenRule {
             .fail, .whole, column: column ?? rule.name, kind: Self.untestedKind,
             statement: unreadable > 0
                 ? "the rule in line \(rule.line) could not be tested: \(count: unreadable) cell\(plural: unreadable) of "
-                    + "'\(rule.columns[0])' cannot be read as the times that it is about"
+                    + "'\(rule.columns[0])' cannot be read as times"
                 : "the rule in line \(rule.line) could not be tested: it takes too much work on these cells",
             advice: unreadable > 0
                 ? "Give a duration such as '1 day' for dates, and a plain number for a column of numbers."

@@ -136,7 +136,7 @@ enum RuleCheck: String, CaseIterable, Check {
             statement: isEverywhere
                 ? "the data has no column '\(name)', which line \(rule.line) names\(hint)"
                 : "\(splits) \(lacking.count == 1 ? "has" : "have") no column '\(name)', which line \(rule.line) names\(hint)",
-            advice: "Restore the column. If it was renamed or may be absent, change the settings: required: false."
+            advice: "Restore the column, or correct its name in the settings. If it may be absent, set required: false."
         ).with(values: ["kind": .text(rawValue), "line": .integer(rule.line)])
     }
 }
