@@ -8,7 +8,7 @@ import { acceptButton, acceptedList } from "../report/acceptance.js";
 import { isDefect, observationsOf, problemName, splitName } from "../report/checks.js";
 import { quotedRows } from "../report/examples.js";
 import { fitnessOf } from "../report/headline.js";
-import { adviceOf, wordingOf, wordingOfObservation } from "../report/problem-sentences.js";
+import { adviceOf, wordingByStatement, wordingOfObservation } from "../report/problem-sentences.js";
 import { headed, withoutQuestions } from "../report/reading.js";
 import { observationsSection, problemsTitle } from "../report/report-view.js";
 import { busyButton } from "../ui/row-action.js";
@@ -96,7 +96,7 @@ function groupView(problem, report, open) {
   const names = subsetsWith(problem, report);
   const worst = report.subsets?.[names[0]];
   const own = (worst && counterpart(problem, worst)) ?? problem;
-  const wording = (isDefect(problem) ? wordingOf : wordingOfObservation)(own, worst ?? report);
+  const wording = (isDefect(problem) ? wordingByStatement : wordingOfObservation)(own, worst ?? report);
   const statement = [worst && [element("b", {}, element("bdi", {}, names[0])), ": "], wording.heading];
   const total = Object.keys(report.subsets ?? {}).length;
   const heading = worst ? t("check.subsets.problem", { name, part: names.length, total }) : t("check.subsets.problem-of-all", { name });

@@ -20,10 +20,19 @@ const MAX_OPEN_LINES = 5;
  * @type {(problem: Problem, report: Report) => {heading: string | Node, paragraphs: HTMLElement[]}}
  */
 export function wordingOf(problem, report) {
-  const [[statement, ...details] = [], ...others] = sentencesByLine(problem);
   // A heading that was written for this problem would only repeat the first statement.
-  if (!hasOwnHeading(problem)) return { heading: headingOf(problem, report), paragraphs: paragraphsOf(problem) };
-  const heading = problem.lines ? sentenceView(statement) : headingOf(problem, report);
+  if (hasOwnHeading(problem)) return wordingByStatement(problem, report);
+  return { heading: headingOf(problem, report), paragraphs: paragraphsOf(problem) };
+}
+
+/**
+ * Returns a problem's first statement as its heading, and the paragraphs that say the rest.
+ *
+ * @type {(problem: Problem, report: Report) => {heading: string | Node, paragraphs: HTMLElement[]}}
+ */
+export function wordingByStatement(problem, report) {
+  const [[statement, ...details] = [], ...others] = sentencesByLine(problem);
+  const heading = problem.lines || !hasOwnHeading(problem) ? sentenceView(statement) : headingOf(problem, report);
   return { heading, paragraphs: paragraphsOf(problem, [details, ...others]) };
 }
 

@@ -53,13 +53,15 @@ export function problemView(problem, report, findings, subject) {
   const { accept } = subject;
   const acceptance = accept && report.problems && problem.accept.length > 0
     && acceptButton(article, (reason) => accept({ problem: problem.id, splits: problem.splits, reason }));
-  const actions = element("div", { class: "finding-actions" }, main, isDefect(problem) && acceptance);
+  const actions = element("div", { class: "finding-actions" }, main, acceptance);
   const quoted = quotesOf(problem, check, rows);
   if (!isDefect(problem)) {
     // The flagged rows are listed with the details.
     const quotes = quoted === problem.quotes && quotedRows(quoted, subject);
-    const fold = folded(heading, lead, quotes, details, acceptance && element("p", {}, acceptance));
-    article.append(element("div", {}, fold, status), actions);
+    // An observation may be intended, so its line does not urge a repair.
+    const fold = folded(heading, lead, quotes, problem.observation && actions, details);
+    article.append(element("div", {}, fold, status));
+    if (!problem.observation) article.append(actions);
     return article;
   }
   const quotes = quotedRows(quoted, subject);
