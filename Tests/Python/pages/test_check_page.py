@@ -31,7 +31,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page.get_by_role("link", name="Check a dataset").click()
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
-    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of the 12 rows in test")
+    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of 12 test rows are also in")
     expect(page.locator(".example-line")).to_contain_text(re.compile(f"Example .{TRAIN[0][1][:20]}.* → no"))
     assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
@@ -68,8 +68,8 @@ def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
     expect(copies.get_by_role("listitem").first).to_contain_text("test.csv, row 1")
     report = site.lead.call("GET", f"/api/v1/data-checks/{page.url.split('=')[1]}/results/report.json")
     expect(page.locator(".finding:not(.minor) > div > h3")).to_contain_text(
-        [problem["title"] if problem["rows"] is None else f"{problem['rows']} of the {problem['of_rows']} rows"
-         for problem in report["problems"] if problem["severity"] != "minor"])
+        [problem["title"] if problem["rows"] is None else re.compile(f"{problem['rows']} of (the )?{problem['of_rows']} ")
+         for problem in report["problems"] if problem["tier"] == "defect"])
 
     copies.get_by_role("button", name="Accept with a reason").press("Enter")
     assert faults_of(page) == []
@@ -80,14 +80,15 @@ def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
 
     copies.get_by_role("button", name="Remove them from test").click()
     expect(page.get_by_text("No longer found: 2 of the 12 rows in test")).to_be_visible()
-    expect(page.get_by_role("article", name="Personal data")).to_contain_text("<i>")
-    page.get_by_role("article", name="Personal data").get_by_role("button", name="Remove 4 rows").click()
+    personal_data = open_finding(page, "Personal data")
+    expect(personal_data).to_contain_text("<i>")
+    personal_data.get_by_role("button", name="Remove 4 rows").click()
     expect(page.get_by_text("No longer found: Personal data")).to_be_visible()
-    expect(headline).to_contain_text("Read the warnings")
-    page.get_by_role("article", name="Missing values").get_by_role("button", name="Accept with").click()
+    expect(headline).to_contain_text(re.compile("You can train on the cleaned files.*observation"))
+    open_finding(page, "Missing values").get_by_role("button", name="Accept with").click()
     page.keyboard.type("Notes are rare.\n")
-    expect(headline).to_contain_text("You can train on the cleaned files.")
     expect(page.get_by_role("listitem").filter(has_text="Notes are rare.")).to_contain_text("Missing values.")
+    expect(headline).to_contain_text("You can train on the cleaned files.")
     assert b"posteo" not in download(page, "train-cleaned.csv") and faults_of(page) == []
     page.reload()
     page.get_by_role("button", name="Undo").first.click()
@@ -157,7 +158,7 @@ def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site,
     log_in(page, "lead", "/check")
     drop(page, **{"few.csv": rows.to_csv(index=False).encode()})
     finding = page.get_by_role("article", name="Likely wrong labels")
-    expect(page.get_by_role("region", name="Minor notes")).to_contain_text("wrong label")
+    expect(page.get_by_role("region", name="A few doubtful labels")).to_contain_text("wrong label")
     expect(finding).to_be_in_viewport()
     finding.get_by_role("button", name="Send them to people").click()
     page.get_by_role("button", name="Create the project").click()
@@ -219,6 +220,56 @@ def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, ne
     assert len(stripped) >= 2
 
 
+def test_a_report_that_was_stored_without_tiers_shows_its_english_statements(site, new_page):
+    added = {"tier", "lines", "remarks", "remedy", "observation"}
+
+    def as_released(route):
+        text = route.fetch().text()
+        route.fulfill(json=json.loads(text, object_hook=lambda own: {key: own[key] for key in own if key not in added}))
+
+    page = new_page(site.base, locale="de")
+    page.route(re.compile(r"report\.json"), as_released)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    expect(page.get_by_role("article", name="Kopien in mehreren Splits")).to_contain_text("2 der 12 Zeilen")
+    expect(page.locator("article [lang=en]").filter(has_text="conflicting labels").first).to_be_visible()
+    expect(page.get_by_role("region", name="Beobachtungen")).to_be_visible()
+    expect(page.locator("main")).not_to_contain_text(re.compile("undefined|NaN"))
+
+
+def test_a_column_that_gives_the_label_away_is_named_in_german(site, new_page):
+    rows = tickets(200)
+    rows["queue_code"] = rows.label.factorize()[0]
+    page = new_page(site.base, locale="de")
+    log_in(page, "lead", "/check")
+    drop(page, **{"tickets.csv": rows.to_csv(index=False).encode()})
+    statement = page.get_by_role("article").get_by_role("paragraph").filter(has_text="queue_code").first
+    expect(statement).to_be_visible()
+    expect(statement).to_contain_text(re.compile(r"„queue_code“.* 100,0\s% der Labels"))
+    expect(page.locator("article [lang=en]")).to_have_count(0)
+
+
+def test_an_observation_has_one_line_and_does_not_make_the_verdict(site, new_page):
+    rows = tickets(260)
+    rows["wait"] = [row % 17 + 9 * (row >= 160) for row in range(260)]
+    files = {"train.csv": rows[:160], "test.csv": rows[160:]}
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{name: part.to_csv(index=False).encode() for name, part in files.items()})
+    expect(page.get_by_role("heading", level=1)).to_contain_text(
+        re.compile(r"No check found a defect\. There (is|are) \d observation"))
+    observations = page.get_by_role("region", name="Observations")
+    line = observations.locator("summary").filter(has_text="'wait' is higher in test")
+    expect(line).to_be_visible()
+    expect(observations.get_by_role("button")).to_have_count(0)
+    line.click()
+    observations.get_by_role("button", name="Accept with a reason").click()
+    assert faults_of(page) == []
+    page.keyboard.type("The queue has grown.\n")
+    expect(page.get_by_role("listitem").filter(has_text="The queue has grown.")).to_be_visible()
+    expect(line).to_have_count(0)
+
+
 def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by_one(site, new_page, tmp_path):
     write_files(tmp_path, SHOPS)
     page = new_page(site.base)
@@ -239,7 +290,7 @@ def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by
         assert archive.extractfile("clean/it/train.csv").read() == table(range(3000, 3058))
 
     subsets.get_by_role("button", name="Open the subset de").click()
-    expect(copies).to_contain_text("2 of the 22 rows in test")
+    expect(copies).to_contain_text("2 of 22 test rows are also in train")
     assert download(page, "test-cleaned.csv") == table(range(1060, 1080))
     copies.get_by_role("button", name="Accept with a reason").click()
     page.keyboard.type("Samples.\n")
