@@ -205,7 +205,7 @@ class JointResult(CheckResult[FrameT]):
     """
 
     def __init__(self, problem_id: str, checks: Sequence[CheckResult[FrameT]]) -> None:
-        ranked = sorted(checks, key=lambda check: (_VERDICTS.index(check.verdict), check.tier == "defect"), reverse=True)
+        ranked = sorted(checks, key=lambda check: (-_VERDICTS.index(check.verdict), check.tier != "defect"))
         worst = ranked[0]
         alarms = [check for check in ranked if check.verdict in ("warn", "fail")]
         tiers = {check.tier for check in checks}
@@ -225,19 +225,17 @@ class JointResult(CheckResult[FrameT]):
         self._checks = checks
 
     def _flagged_lines(self) -> ColumnValues:
-        joined: ColumnValues = {}
+        joined: dict[str, list[Any]] = {}
         for check in self._checks:
             lines = check._flagged_lines()
-            lines["check"] = [check.id] * len(lines.get("split", []))
-            for name, values in lines.items():
+            for name, values in {**lines, "check": [check.id] * len(lines.get("split", []))}.items():
                 joined.setdefault(name, []).extend(values)
         if not joined["check"]:
             return {}
         rows = [(self._splits.index(split), at) for split, at in zip(joined["split"], joined["position"], strict=True)]
         order = sorted(range(len(rows)), key=rows.__getitem__)
-        joined = select(joined, order)
-        joined["group"] = _joined_groups(joined)
-        return joined
+        ordered = select(joined, order)
+        return {**ordered, "group": _joined_groups(ordered)}
 
 
 def _joined_groups(lines: ColumnValues) -> list[int | None]:
