@@ -59,7 +59,7 @@ export function problemView(problem, report, findings, subject) {
     // The flagged rows are listed with the details.
     const quotes = quoted === problem.quotes && quotedRows(quoted, subject);
     // An observation may be intended, so its line does not urge a repair.
-    const fold = folded(heading, lead, quotes, problem.observation && actions, details);
+    const fold = folded(heading, lead, quotes, details, problem.observation && actions);
     article.append(element("div", {}, fold, status));
     if (!problem.observation) article.append(actions);
     return article;
