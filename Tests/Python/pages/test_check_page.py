@@ -68,8 +68,8 @@ def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
     expect(copies.get_by_role("listitem").first).to_contain_text("test.csv, row 1")
     report = site.lead.call("GET", f"/api/v1/data-checks/{page.url.split('=')[1]}/results/report.json")
     expect(page.locator(".finding:not(.minor) > div > h3")).to_contain_text(
-        [problem["title"] if problem["rows"] is None else re.compile(f"{problem['rows']} of (the )?{problem['of_rows']} ")
-         for problem in report["problems"] if problem["tier"] == "defect"])
+        [each["title"] if each["rows"] is None else re.compile(f"{each['rows']} of (the )?{each['of_rows']} ")
+         for each in report["problems"] if each["tier"] == "defect"])
 
     copies.get_by_role("button", name="Accept with a reason").press("Enter")
     assert faults_of(page) == []

@@ -82,7 +82,7 @@ SCENES = {
     "download": ("lead", "/projects/{speech}/download", "main h1 span"),
     "download-texts": ("lead", "/projects/{topics}/download", "#purposes input"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
-    "report": ("lead", "/projects/{topics}/report?version=v1", ".finding a"),
+    "report": ("lead", "/projects/{topics}/report?version=v1", ".finding summary"),
     "report-unopened": ("lead", "/projects/{topics}/report", "#steps a"),
     "evaluation-start": ("vic", "/projects/{topics}/evaluation", ".drop"),
     "evaluation": ("lead", "/projects/{evaluated}/evaluation", "#result h3"),

@@ -19,12 +19,15 @@ READ_PROBLEM = """async ([report, check]) => {
   report.checks.push(...(report.comparison?.changes ?? []));
   const place = document.getElementById("report");
   place.hidden = false;
-  place.replaceChildren(...reportBody(report, { checks: {} }, { locate: locateRow, actions: () => ({}), accepted: [] }));
+  const subject = { locate: locateRow, actions: () => ({}), accepted: [] };
+  place.replaceChildren(...reportBody(report, { checks: {} }, subject));
   const name = problemName(report.problems.find(({ checks }) => checks.includes(check)).id);
   const articles = [...place.querySelectorAll("article")].filter((article) => article.ariaLabel === name);
-  const textsOf = (selector) => articles.flatMap((article) => [...article.querySelectorAll(selector)]).map((each) => each.textContent);
+  const textsOf = (selector) =>
+    articles.flatMap((article) => [...article.querySelectorAll(selector)]).map((each) => each.textContent);
   // The further sentences and the quotes of an observation are in its fold.
-  const shown = [...articles.map(({ innerText }) => innerText), ...textsOf(".minor :is(p.muted > span, .quoted-rows)")].join("\\n");
+  const folded = textsOf(".minor :is(p.muted > span, .quoted-rows)");
+  const shown = [...articles.map(({ innerText }) => innerText), ...folded].join("\\n");
   return { shown, english: textsOf("[lang=en]") };
 }"""
 
