@@ -11,6 +11,10 @@ struct QuotedRow: Equatable, Sendable {
     let column: String?
     let text: String
     let label: String?
+    /// The row's recording or image.
+    var path: String?
+    /// The label that a model would give instead.
+    var suggestedLabel: String?
 
     /// Such as `test.csv row 118`, counted from 1.
     var place: String {
@@ -21,13 +25,18 @@ struct QuotedRow: Equatable, Sendable {
             separator: " ")
     }
 
-    /// The text in quotation marks, with its column and label.
-    var phrase: String { (column.map { $0 + ": " } ?? "") + "\"\(text)\"" + (label.map { ", labeled \($0)" } ?? "") }
+    /// The text in quotation marks, with its path, column and label. A recording without a text has only its path.
+    var phrase: String {
+        let quote = path != nil && (text.isEmpty || text == path) ? nil : "\"\(text)\""
+        return [path, column, quote].compactMap(\.self).joined(separator: ": ")
+            + (label.map { ", labeled \($0)" } ?? "") + (suggestedLabel.map { ", but a model says \($0)" } ?? "")
+    }
 
     var value: ReportValue {
         [
             "split": .text(split), "file": ReportValue(file), "row": .integer(row), "place": .text(place),
             "column": ReportValue(column), "text": .text(text), "label": ReportValue(label),
+            "path": ReportValue(path), "suggested_label": ReportValue(suggestedLabel),
         ]
     }
 }
@@ -69,19 +78,20 @@ extension Report {
             return QuotedRow(split: split, file: file, row: row, column: column, text: text, label: label)
         }
         let split = example["split"]?.stringValue
-        var label =
-            text("label")
-            ?? text("given").map { given in given + (text("suggested").map { ", but a model says " + $0 } ?? "") }
+        var label = text("label", "given")
         if case .object(let counts) = example["labels"] {
             label = TerminalText.plain(Excerpt.of(Wording.series(counts.map(\.name))))
         }
         let showsCell = example["value"]?.stringValue != nil || example["what"] != nil
-        let own = row(
+        var own = row(
             split, at: example, column: showsCell ? text("column") : nil, text: text("value", "text"),
             label: label)
-        let twin = row(
+        own?.path = example["path"]?.stringValue.map(TerminalText.plain)
+        own?.suggestedLabel = text("given") == nil ? nil : text("suggested")
+        var twin = row(
             (example["in"] ?? example["twin_split"])?.stringValue ?? split, at: example["twin_row"], column: nil,
-            text: text("twin_text"), label: text("twin_label"))
+            text: text("twin_text") ?? example["twin_path"]?.stringValue.map { _ in "" }, label: text("twin_label"))
+        twin?.path = example["twin_path"]?.stringValue.map(TerminalText.plain)
         return [own, twin].compactMap(\.self)
     }
 }

@@ -53,7 +53,7 @@ def test_an_accepted_finding_stays_visible(tmp_path):
 @pytest.mark.parametrize(
     ("change", "terms", "reason"),
     [
-        (lambda table: dearer(table).assign(fee=table["fee"] + 1), {}, "not accepted: 'fee' in train and test"),
+        (lambda table: dearer(table).assign(fee=table["fee"] + 1), {}, "not accepted: 'fee' is higher in test"),
         (lambda table: table.assign(price=None), {}, "'price' is nearly empty"),
         (dearer, {"until": "2020-01-01"}, "was accepted only until 2020-01-01"),
         (dearer, {"size": 0.3}, "has outgrown its accepted size of 0.3"),

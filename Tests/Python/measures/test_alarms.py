@@ -69,11 +69,11 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     options = [*split_options(tmp_path / "my data", train + test[:5] + validation[:2], test),
                "--validation", save(validation, tmp_path / "validation.jsonl")]
     found = by_id(measure(*options))
-    assert found["leakage.exact_overlap"]["summary"].endswith("also in train; also 2 of validation in train")
+    assert found["leakage.exact_overlap"]["summary"].endswith("also in train; 2 of 60 validation rows are also in train")
     assert {found[name]["cause"] for name in ("leakage.near_overlap", "leakage.ngram")} == {"leakage.exact_overlap"}
     run(*options, "--fail-on", "leakage.near_overlap", expect=(1,))
     output = run(*options).stdout
-    assert output.count("\nFAIL") == output.count("[leakage.copies]") == 2
+    assert output.count("\nFAIL") == output.count("[leakage.copies]") == 1
     assert "stats.columns" not in output and "the examples are texts" in output
     assert "stats.columns" in run(*options, "--all").stdout
     command = shlex.split(output.partition("Repair: quorum")[2].splitlines()[0])
@@ -194,10 +194,10 @@ def test_a_toll_free_number_is_nobodys(tmp_path):
         assert verdict("privacy.pii", save(texts(f"Call {number} now."), tmp_path / "a.jsonl")) == expected
 
 
-def test_repeated_stock_phrases_pass_and_copies_beside_them_fail(tmp_path):
+def test_repeated_stock_phrases_pass_and_copies_beside_them_warn(tmp_path):
     rows = texts(*["Yeah.", "What?", "Oh my God!"] * 20)
     assert verdict("duplicates.near", save(rows, tmp_path / "a.jsonl")) == "pass"
-    assert verdict("duplicates.near", save(rows + rows[:40], tmp_path / "b.jsonl")) == "fail"
+    assert verdict("duplicates.near", save(rows + rows[:40], tmp_path / "b.jsonl")) == "warn"
 
 
 def test_near_duplicates_with_different_labels_are_shown_side_by_side(tmp_path):

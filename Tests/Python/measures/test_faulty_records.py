@@ -78,4 +78,4 @@ def test_a_gap_in_a_series_stands_out_from_weekends(tmp_path):
     rows = [{"date": str(day), "sales": random.random()} for day in days if day.weekday() < 5]
     assert check(rows, tmp_path, "integrity.series")["verdict"] == "pass"
     found = check(rows[:100] + rows[120:] + rows[-1:], tmp_path, "integrity.series")
-    assert found["summary"] == "'date' in data lacks 30 steps in a row and repeats a time in 1 row"
+    assert found["summary"] == "'date' in data has a gap of 30 steps; 'date' in data repeats a time in 1 row"

@@ -27,7 +27,7 @@ def test_odd_values_are_counted(tmp_path):
     table.loc[5:6, "size"] = "n/a"
     table.loc[7:9, "size"] = "NULL"
     table.loc[10:12, "city"] = "rome "
-    table.loc[13, "city"] = "O.s-lo"
+    table.loc[13, "city"] = "o.s-lo"
     table["day"] = [["1/21/2024", "12/1/2024", "1.23.4", "12.3.4"][row % 4] for row in range(rows)]
     table.loc[20, "note"] = "caf\u00c3\u00a9 de nuit"
     table.loc[21, "note"] = "zero\u200bwidth space here"
@@ -39,7 +39,7 @@ def test_odd_values_are_counted(tmp_path):
     assert found["size"]["mixed_types"] == 5
     assert found["size"]["null_spellings"] == [{"spelling": "NULL", "rows": 3}, {"spelling": "n/a", "rows": 2}]
     assert [[each["value"] for each in group]
-            for group in found["city"]["variants"]] == [["Oslo", "O.s-lo"], ["Rome", "rome "]]
+            for group in found["city"]["variants"]] == [["Oslo", "o.s-lo"], ["Rome", "rome "]]
     assert found["same"]["single_value"]
     assert (found["note"]["damaged"], found["note"]["punctuation"], found["note"]["length"]) == (2, 1, 2)
     rows = {each["row"] for each in finding(report, "integrity.values")["examples"] if each["column"] == "note"}
@@ -132,7 +132,7 @@ def test_an_address_is_told_from_the_chinese_text_around_it(tmp_path):
     shown = {each["row"]: each["masked"] for each in found["examples"] if each["column"] == "text"}
     assert list(shown) == [0, 1, 2, 3]
     assert all(f"({len(address)} characters)" in shown[row] for row, address in enumerate(addresses))
-    assert found["summary"].endswith("in 5 cells")
+    assert found["summary"] == "'text' has e-mail addresses in 4 rows; 'copy' has e-mail addresses in 1 row"
 
 
 def luhn_digit(digits):

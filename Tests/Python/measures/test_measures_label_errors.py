@@ -159,14 +159,14 @@ def test_rows_that_are_left_out_are_told(tmp_path):
     some.loc[:280, "prob_c00"] = numpy.nan
     nearly = check(tmp_path, some)
     assert nearly["verdict"] == "skipped" and "only 19 of 300 labeled rows" in nearly["summary"]
-    assert "281 lack one" in nearly["summary"]
+    assert "281 lack a probability" in nearly["summary"]
     some = frame(numpy.arange(300) % 3, numpy.eye(3)[numpy.arange(300) % 3])
     assert check(tmp_path, some)["verdict"] == "pass"
     some.loc[:19, "prob_c00"] = numpy.nan
     some.loc[20, "prob_c00"] = 7
     found = check(tmp_path, some)
     assert found["verdict"] == "warn"
-    assert "21 of 300 labeled rows left out: 20 lack one, 1 has a number" in found["summary"]
+    assert "21 of 300 labeled rows left out: 20 lack a probability, 1 has a number" in found["summary"]
     assert found["values"]["left_out"] == {"missing": 20, "out_of_range": 1}
     assert (found["values"]["rows"], found["values"]["of_rows"]) == (279, 300)
 

@@ -151,7 +151,7 @@ def test_a_search_that_is_given_up_does_not_pass(tmp_path):
     check, found = overlaps(tmp_path, rows[40:], rows[:40], "--thresholds", tmp_path / "limit.yaml")
     assert not found["complete"] and found["rows"] == 0
     assert check["verdict"] == "warn"
-    assert check["summary"].startswith("no row of a split was found in another one; not all rows")
+    assert check["summary"].startswith("rounded copies of test rows in train cannot be ruled out; not all rows")
 
 
 @pytest.mark.parametrize(

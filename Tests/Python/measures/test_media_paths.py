@@ -13,7 +13,7 @@ from support.gate import Project
 from support.mapreduce import Job
 from support.measure import measure, run
 from support.pictures import encoded, scene
-from support.shapes import by_id, save
+from support.shapes import by_id, png, save
 
 
 def record(path, seed, level=0.1):
@@ -89,6 +89,8 @@ def test_report_of_a_version_shows_no_folder_of_the_server(site, tmp_path):
 def test_distributed_job_names_the_files_of_sampled_rows(column, suffix, tmp_path):
     texts = [f"Please send {count} boxes to depot {count % 7} today." for count in range(150)] + ["qz wk jj vv zz"]
     rows = [{column: f"{row}.{suffix}", "text": text} for row, text in enumerate(texts)]
-    arguments = [save(rows, tmp_path / "data.jsonl"), "--text", "text", "--checks", "stats.perplexity"]
+    for row in rows:
+        (tmp_path / row[column]).write_bytes(png(1))
+    arguments = [save(rows, tmp_path / "data.jsonl"), "--checks", "stats.perplexity"]
     reports = [measure(*arguments), Job(tmp_path / "job").start(*arguments).finish().report()]
     assert [by_id(report)["stats.perplexity"]["examples"][0]["path"] for report in reports] == [f"150.{suffix}"] * 2

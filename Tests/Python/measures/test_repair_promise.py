@@ -118,8 +118,9 @@ def test_no_repair_is_offered_while_a_failure_about_labels_stands(tmp_path):
 def test_the_repair_promises_nothing_about_a_held_out_split(tmp_path):
     data = texts(Random(1))
     arguments = replace(data, train=data.train + data.train[:80], test=data.test + data.test[:30]).write(tmp_path)
-    problems = measure(*arguments, "--checks", "duplicates.exact")["problems"]
-    assert {problem["splits"][0]: problem["repair"] for problem in problems} == {"train": "solves", "test": "leaves"}
+    only_test = replace(data, test=data.test + data.test[:30]).write(tmp_path / "other")
+    problems = [measure(*each, "--checks", "duplicates.exact")["problems"][0] for each in (arguments, only_test)]
+    assert [problem["repair"] for problem in problems] == ["reduces", "leaves"]
 
 
 def test_the_printed_repair_keeps_what_the_settings_accept(tmp_path):

@@ -24,7 +24,7 @@ def variants():
 
 def earlier_limit(folder):
     path = folder / "thresholds.json"
-    path.write_text(json.dumps({"duplicates.near.surplus_fail": 0.1}))
+    path.write_text(json.dumps({"duplicates.near": {"surplus_fail": 0.1}}))
     return ["--thresholds", path]
 
 

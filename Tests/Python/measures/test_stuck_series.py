@@ -37,7 +37,7 @@ def test_a_stuck_sensor_is_found_in_any_order_of_rows(tmp_path, is_shuffled):
     frame = readings()
     frame.loc[200:239, "heat"] = 33.3
     found = finding(frame.sample(frac=1, random_state=1) if is_shuffled else frame, tmp_path / "a.csv")
-    assert (found["verdict"], found["summary"]) == ("warn", "'heat' keeps one value for 40 rows of data")
+    assert (found["verdict"], found["summary"]) == ("warn", "'heat' keeps the value 33.3 for 40 rows of data")
 
 
 def test_several_series_in_one_table_are_skipped(tmp_path):

@@ -25,11 +25,12 @@ def check_ids():
 def test_a_problem_names_its_subject_and_has_its_tier(case, tmp_path):
     (tmp_path / "data").mkdir()
     path = tmp_path / "report.json"
-    printed = run(*case.make(tmp_path / "data"), "--checks", checks_for(case), "--json", path).stdout
+    printed = run(*case.make(tmp_path / "data"), *case.selection, "--json", path).stdout
     report = json.loads(path.read_text())
     problem = next(each for each in report["problems"] if case.check in each["checks"])
     # The account of what was read comes first, and has the names of columns and files too.
-    heading = max(printed.rfind(start, 0, printed.index(f"[{problem['id']}]")) for start in ("\n\n", "Observations"))
+    starts = ["Please check"] if "Please check" in printed else ["\n\n", "Observations"]
+    heading = max(printed.rfind(start, 0, printed.index(f"[{problem['id']}]")) for start in starts)
     assert case.subject in printed[heading:].split("\nChecks ")[0]
     assert not STATISTICS.search(" ".join([problem["statement"], *problem["details"]]))
     results = report["checks"] + report.get("comparison", {}).get("changes", [])
@@ -37,10 +38,6 @@ def test_a_problem_names_its_subject_and_has_its_tier(case, tmp_path):
     assert all(finding["statement"] for finding in findings)
     assert case.tier in {"observation" if each["promoted"] else each["tier"] for each in findings}
     assert len({each["id"] for each in report["problems"]}) == len(report["problems"])
-
-
-def checks_for(case):
-    return "stats.columns" if case.check.startswith(("reading.", "changes.")) else case.check
 
 
 def test_every_check_that_can_raise_an_alarm_has_a_case(check_ids):

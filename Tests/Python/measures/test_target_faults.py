@@ -99,7 +99,9 @@ def test_chats_have_the_same_findings_in_csv_and_json_lines(tmp_path):
 def test_a_sentence_may_recur_with_another_rated_word(varies, verdict, tmp_path):
     rows = [{"sentence": row["prompt"], "token": row["prompt"].split()[word], "score": n / 7 + word * varies}
             for n, row in enumerate(completions(100)) for word in range(2)]
-    report = measure(dataset(tmp_path, train=rows), "--label", "score", "--checks", "duplicates.near")
+    (tmp_path / "limit.yaml").write_text("duplicates.near: {surplus_fail: 0.1}")
+    report = measure(
+        dataset(tmp_path, train=rows), "--label", "score", "--checks", "duplicates.near", "--thresholds", tmp_path / "limit.yaml")
     assert report["verdict"] == verdict
 
 
@@ -110,7 +112,7 @@ def test_one_error_as_the_result_of_many_calls(tmp_path):
     only_problem(dataset(tmp_path, train=rows), "integrity.minority", range(0, 400, 20), "--checks", "integrity")
 
 
-def test_a_table_of_constants_is_no_minor_matter(tmp_path):
+def test_a_table_of_constants_is_a_defect(tmp_path):
     assert problems(dataset(tmp_path, train=[{"a": 1, "b": 2}] * 300))
 
 
@@ -132,8 +134,10 @@ def test_a_run_of_one_label_is_no_shift(tmp_path):
     assert measure(dataset(tmp_path, train=shifted), "--checks", "labels.alignment")["verdict"] == "fail"
 
 
-@pytest.mark.parametrize("copies, verdict", [(0, "pass"), (25, "fail")])
-def test_copies_that_differ_in_one_column_are_found(copies, verdict, tmp_path):
+@pytest.mark.parametrize("copies, verdict, dropped", [
+    (0, "pass", "leakage.neighbours"), (25, "fail", "leakage.neighbours"), (25, "fail", "leakage.copies"),
+])
+def test_copies_that_differ_in_one_column_are_found(copies, verdict, dropped, tmp_path):
     chance = Random(4)
     rows = pandas.DataFrame({f"amount{n}": [chance.random() for _ in range(2000)] for n in range(6)})
     rows["origin"] = "crm"
@@ -141,9 +145,7 @@ def test_copies_that_differ_in_one_column_are_found(copies, verdict, tmp_path):
     data = write_splits(tmp_path / "data", train=train, test=rows[1600:])
     assert measure(data, "--checks", "leakage.neighbours")["checks"][0]["verdict"] == verdict
 
-    cleaning = (data, "--checks", "none", "--write-clean", tmp_path / "clean", "--keep", "test", "--drop")
-    assert "several checks can find" in run(*cleaning, "leakage.copies", expect=(2,)).stderr
-    run(*cleaning, "leakage.neighbours")
+    run(data, "--checks", "none", "--write-clean", tmp_path / "clean", "--keep", "test", "--drop", dropped)
     assert list(pandas.read_csv(tmp_path / "clean/train.csv")["origin"]) == ["crm"] * 1600
     assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
 

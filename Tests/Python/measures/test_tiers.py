@@ -14,8 +14,8 @@ from support.settings import orders, write_splits
 @pytest.fixture(scope="module")
 def dearer(tmp_path_factory):
     """Orders whose prices are higher in test."""
-    test = orders(2, 300, first_id=1000)
-    return write_splits(tmp_path_factory.mktemp("orders"), train=orders(1, 600), test=test.assign(price=test.price + 7))
+    train, test = (table.drop(columns="churn") for table in (orders(1, 600), orders(2, 300, first_id=1000)))
+    return write_splits(tmp_path_factory.mktemp("orders"), train=train, test=test.assign(price=test.price + 7))
 
 
 def texts(seed, count):
@@ -76,13 +76,21 @@ def test_copies_are_one_problem_with_a_line_for_each_pair_of_splits(tmp_path):
 
 
 @pytest.mark.parametrize("exact, altered, tier, passes", [
-    (0, 1, "observation", True), (0, 2, "defect", True), (0, 9, "defect", False), (1, 0, "defect", False),
+    (0, 2, "observation", True), (0, 9, "defect", False), (1, 0, "defect", False),
 ])
-def test_copies_are_a_defect_from_one_percent_or_if_they_fail(exact, altered, tier, passes, tmp_path):
+def test_copies_that_fail_are_a_defect_at_any_share(exact, altered, tier, passes, tmp_path):
     train = texts(1, 300)
     copies = train[:exact] + edited(train[:altered])
     report = measure(dataset(tmp_path, train=train, test=copies + texts(2, 200 - len(copies))))
     assert (tiers(report), report["gate"]["passed"]) == ({"leakage.copies": tier}, passes)
+
+
+def test_edited_copies_that_only_warn_are_a_defect_from_one_percent(tmp_path):
+    train = texts(1, 300)
+    copies = [{"text": row["text"] + " Thanks."} for row in train[:2]]
+    for others, tier in ((198, "defect"), (298, "observation")):
+        report = measure(dataset(tmp_path / tier, train=train, test=copies + texts(2, others)))
+        assert (tiers(report), report["gate"]["passed"]) == ({"leakage.copies": tier}, True)
 
 
 @pytest.mark.parametrize("split, count, tier", [("train", 9, "defect"), ("train", 1, "observation"), ("test", 9, "observation")])

@@ -32,19 +32,13 @@ READ_PROBLEM = """async ([report, check]) => {
 }"""
 
 
-def selection(case) -> list[str]:
-    """The options that spare the other checks. Naming an observation would make it a defect."""
-    if case.check.startswith(("reading.", "changes.")):
-        return ["--checks", "stats.columns"]
-    return ["--checks", case.check] if case.tier == "defect" else []
-
-
 @pytest.fixture(scope="module")
 def reports(tmp_path_factory):
     """Each case with the report that the server would store for it."""
     measured = []
     for case in all_cases():
-        arguments = [*map(str, case.make(tmp_path_factory.mktemp("case"))), *selection(case)]
+        # Naming an observation's check would make it a defect.
+        arguments = [*map(str, case.make(tmp_path_factory.mktemp("case"))), *case.selection * (case.tier == "defect")]
         done = subprocess.run(
             [quorum_binary(), "measure", *arguments, "--json", "-", "--fail-on", "none"],
             env=os.environ | {"QUORUM_SURFACE": "server"}, capture_output=True, text=True, check=False)

@@ -16,6 +16,13 @@ class Case:
     # "defect" or "observation".
     tier: str
 
+    @property
+    def selection(self):
+        """The options that spare the other checks. A rule is missed only by a run of all checks."""
+        if self.check == "changes.checks":
+            return []
+        return ["--checks", "stats.columns" if self.check.startswith(("reading.", "changes.")) else self.check]
+
 
 def all_cases():
     folder = Path(__file__).parents[1] / "measures" / "subjects"

@@ -52,9 +52,11 @@ struct InconsistentValues: Check {
         }.sorted { !$0.isHarmless && $1.isHarmless }
         let ordered = notable + found.filter { column in !notable.contains { $0.name == column.name } }
         let table = ColumnAnomalies.table(data)
+        // A constant column may be intended, but not a table in which nothing varies.
+        let nothingVaries = notable.count(where: \.isConstant) >= contents.count { !aboutRow.contains($0.name) }
         let findings = ordered.flatMap { column in
             column.findings(Verdict(warns: notable.contains { $0.name == column.name }), data)
-        }
+        }.map { $0.with(tier: nothingVaries ? .defect : nil) }
         let examples = ordered.flatMap { column in column.cells.examples.map { $0.reported(column: column.name) } }
         return .measured(
             Measurement(

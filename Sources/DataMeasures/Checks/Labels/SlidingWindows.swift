@@ -19,8 +19,10 @@ enum SlidingWindows {
         var offsets: [Int: Int] = [:]
         for (split, rows) in sample.ranges.enumerated() where rows.count >= minComparedRows {
             let compared = rows.prefix(maxComparedRows)
-            let inputs = withoutTemplate(sample.texts(input, in: compared))
-            let texts = zip(inputs, sample.texts(target, in: compared)).map { ($0 + $1).filter { $0 > 0x20 } }
+            func cells(_ column: String) -> [String] {
+                sample.texts(column, in: compared).map { String(decoding: $0, as: UTF8.self) }
+            }
+            let texts = zip(withoutTemplate(cells(input)), cells(target)).map { words(of: $0 + $1) }
             let neighbours = Array(zip(texts, texts.dropFirst()).filter { $0 != $1 })
             let needed = max(minComparedRows, Int(minShare * Double(neighbours.count)))
             if neighbours.count(where: { overlaps(endOf: $0, startOf: $1) }) >= needed {
@@ -33,10 +35,15 @@ enum SlidingWindows {
     }
 
     /// Removes the start and the end that all inputs share, such as the instruction `Continue:`.
-    private static func withoutTemplate(_ inputs: [[UInt8]]) -> [[UInt8]] {
+    private static func withoutTemplate(_ inputs: [String]) -> [String] {
         let head = inputs.map { zip($0, inputs[0]).prefix(while: ==).count }.min()!
         let tail = inputs.map { zip($0.reversed(), inputs[0].reversed()).prefix(while: ==).count }.min()!
-        return inputs.map { Array($0.dropFirst(head).dropLast(tail)) }
+        return inputs.map { String($0.dropFirst(head).dropLast(tail)) }
+    }
+
+    /// Punctuation is not compared, because the period that ends every input looks like a part of a template.
+    private static func words(of text: String) -> [UInt8] {
+        Array(String(text.unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }).utf8)
     }
 
     private static func overlaps(endOf earlier: [UInt8], startOf later: [UInt8]) -> Bool {

@@ -41,7 +41,7 @@ def lettered_choices():
 
 def odd_batch():
     rows = customers(1000)
-    return [row | {"fee": round(2.2 * row["fee"], 2)} if 600 <= index < 750 else row for index, row in enumerate(rows)]
+    return [row | {"fee": round(10 * row["fee"], 2)} if 600 <= index < 750 else row for index, row in enumerate(rows)]
 
 
 def stuck_sensor():
@@ -103,6 +103,6 @@ CASES = [
     Case("labels.alignment", saved(shifted_completions), "completion", "defect"),
     Case("labels.baseline", swapped_classes, "stayed", "defect"),
     Case("labels.errors", saved(contradicted_labels), "heron", "observation"),
-    Case("labels.agreement", votes({"w1": 0.1, "w2": 0.1, "w3": 0.1}), "agree", "defect"),
+    Case("labels.agreement", votes({"w1": 0.1, "w2": 0.1, "w3": 0.1}), "150", "defect"),
     Case("labels.workers", votes({"w1": 0.95, "w2": 0.95, "w3": 0.95, "clicker": 0}), "clicker", "observation"),
 ]

@@ -57,10 +57,10 @@ def shared_spans(folder):
     return text_splits(folder, train=texts(60, 1) + quoting(3), test=quoting(4) + texts(20, 2))
 
 
-def shared_prompts(folder):
+def shared_targets(folder):
     train, test = examples("translation", 60, 1), examples("translation", 20, 2)
     for row, other in zip(train, test[:4], strict=False):
-        row["translation"]["en"] = other["translation"]["en"] = f"{MARK} {row['translation']['en']}"
+        row["translation"]["de"] = other["translation"]["de"] = f"{MARK} {row['translation']['de']}"
     return [dataset(folder, train=train, test=test)]
 
 
@@ -216,7 +216,7 @@ CASES = [
     Case("leakage.near_overlap", near_copies, MARK, "defect"),
     Case("leakage.neighbours", edited_copies, MARK, "defect"),
     Case("leakage.ngram", shared_spans, MARK, "defect"),
-    Case("leakage.parts", shared_prompts, MARK, "defect"),
+    Case("leakage.parts", shared_targets, MARK, "defect"),
     Case("leakage.semantic", paraphrases, "7", "observation"),
     Case("leakage.interactions", rated_twice, "movieId", "defect"),
     Case("leakage.reference", benchmark, MARK, "defect"),

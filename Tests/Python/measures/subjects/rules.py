@@ -160,7 +160,7 @@ CASES = [
     Case("content.unsafe", measured(texts("this is shit", "this is fine", times=20)), "profanity", "observation"),
     Case("bias.label_rate", measured(SKEWED), "female", "observation"),
     Case("bias.label_rate", measured(PARADOX), "department", "observation"),
-    Case("bias.npmi", measured(JOBS), "nurse", "observation"),
+    Case("bias.npmi", measured(JOBS), "pilot", "observation"),
     Case("pairs.correlation", measured(orders(1, 40).eval("levy = fee")), "levy", "observation"),
     Case("pairs.correlation", measured(orders(1, 40).eval("stayed = 1 - churn"), "--label", "churn"), "stayed", "defect"),
 ]
