@@ -31,7 +31,9 @@ import Testing
             reworded.checks[index].advice = report.checks[index].advice.map { _ in words }
             reworded.checks[index].findings = report.checks[index].findings.enumerated().map { number, finding in
                 var finding = finding
-                (finding.statement, finding.advice, finding.detail) = (Message(verbatim: "\(words) \(number)"), nil, nil)
+                (finding.statement, finding.advice, finding.detail) = (
+                    Message(verbatim: "\(words) \(number)"), nil, nil
+                )
                 return finding
             }
         }

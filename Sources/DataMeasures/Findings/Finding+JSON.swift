@@ -19,7 +19,7 @@ extension Finding {
                 "reason": ReportValue(acceptance?.reason), "until": ReportValue(acceptance?.until),
                 "accept": ReportValue(isOpen ? Acceptance.line(for: self, of: check) : nil),
                 "tier": .text((tier ?? .defect).rawValue), "promoted": .bool(isPromoted),
-"statement": .text(statement.text),
+                "statement": .text(statement.text),
                 "subjects": .list(subjects.map { .text($0) }),
             ])
     }

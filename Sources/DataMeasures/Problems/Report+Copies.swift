@@ -59,7 +59,9 @@ extension Report {
         if let finding = passages?.finding {
             let count = Int(finding.size.value)
             line.clauses.append(
-                Message("at least a passage or a part is shared by \(count: count) row\(plural: count) of \(finding.splits[0])"))
+                Message(
+                    "at least a passage or a part is shared by \(count: count) row\(plural: count) of \(finding.splits[0])"
+                ))
         }
         return line
     }

@@ -183,7 +183,8 @@ final class Rewordings {
     /// States `rowsCutOff`, or is nil if no row was cut off.
     var cutOffStatement: Message? {
         guard rowsCutOff > 0 else { return nil }
-        return "the model cut off \(count: rowsCutOff) text\(plural: rowsCutOff) before the first difference from another text"
+        return
+            "the model cut off \(count: rowsCutOff) text\(plural: rowsCutOff) before the first difference from another text"
     }
 
     func example(_ pair: Pair, of split: Int, in other: Int) -> ReportValue {

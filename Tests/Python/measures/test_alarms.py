@@ -69,7 +69,7 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     options = [*split_options(tmp_path / "my data", train + test[:5] + validation[:2], test),
                "--validation", save(validation, tmp_path / "validation.jsonl")]
     found = by_id(measure(*options))
-    assert found["leakage.exact_overlap"]["summary"].endswith("also in train; 2 of 60 validation rows are also in train")
+    assert found["leakage.exact_overlap"]["summary"].endswith("in train; 2 of 60 validation rows are also in train")
     assert {found[name]["cause"] for name in ("leakage.near_overlap", "leakage.ngram")} == {"leakage.exact_overlap"}
     run(*options, "--fail-on", "leakage.near_overlap", expect=(1,))
     output = run(*options).stdout

@@ -31,7 +31,8 @@ def questions(write, faulty):
     random, rows = Random(1), []
     for row in range(40):
         choices = [sentence(random, 2) for _ in range(4)]
-        rows.append({"question": sentence(random), "choices": choices, "answer": write(5 if row < faulty else row % 4, choices)})
+        answer = write(5 if row < faulty else row % 4, choices)
+        rows.append({"question": sentence(random), "choices": choices, "answer": answer})
     return rows
 
 

@@ -69,7 +69,8 @@ def leaking_texts(folder, size, leaked=30, seed=1):
 def test_a_leak_of_edited_texts_fails_at_any_size(size, tmp_path):
     check, rows = listed(leaking_texts(tmp_path, size))
     assert check["verdict"] == "fail" and check["values"]["is_sample"] is False
-    assert check["summary"] == "30 of 1,000 test rows have a close twin in train; the rate within train predicts 0 close twins"
+    assert check["summary"] == (
+        "30 of 1,000 test rows have a close twin in train; the rate within train predicts 0 close twins")
     assert (positions(rows, "test"), positions(rows, "train")) == (set(range(30)), set(range(size, size + 30)))
 
 

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from support.measure import measure
-from support.shapes import save
+from support.shapes import save, split_options
 from support.sound_datasets import words
 
 
@@ -36,3 +36,16 @@ def test_shifted_answers_that_quote_their_prompts_still_fail(tmp_path):
 def test_values_that_differ_in_punctuation_are_no_spelling_variants(odd, verdict, tmp_path):
     rows = [{"bond": odd if row % 20 == 0 else ["C+H", "N+O"][row % 2], "length": row % 17} for row in range(100)]
     assert check(rows, "integrity.values", tmp_path)["verdict"] == verdict
+
+
+def test_a_target_of_tags_is_no_column_of_classes(tmp_path):
+    """Most sentences have no entity, so their lists of tags repeat as classes do."""
+    random = Random(1)
+
+    def sentences(count):
+        tokens = [words(random, 8, 20) for _ in range(count)]
+        return [{"tokens": each, "tags": random.choices(["O", "B-X"], [40, 1], k=len(each))} for each in tokens]
+
+    report = measure(*split_options(tmp_path, sentences(600), sentences(400)), "--input", "tokens", "--target", "tags")
+    assert "the examples are tokens with tags" in report["notes"]
+    assert not {"splits.novel", "stats.labels"} & {problem["id"] for problem in report["problems"]}

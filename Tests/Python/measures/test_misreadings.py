@@ -21,7 +21,8 @@ def chats(count, seed, speaker, text):
 def test_a_turn_with_its_text_under_an_unknown_key_is_reported(tmp_path):
     rows = chats(40, 1, "role", "content") + chats(2, 2, "role", "said")
     found = by_id(measure(save(rows, tmp_path / "a.jsonl"), "--checks", "integrity.examples"))["integrity.examples"]
-    assert found["summary"].startswith("2 rows of data that cannot be read as a chat, such as ") and '"said"' in found["summary"]
+    assert found["summary"].startswith("2 rows of data that cannot be read as a chat, such as ")
+    assert '"said"' in found["summary"]
 
 
 @pytest.mark.parametrize("names", [("ClimateTrain", "ClimateTest"), ("datatraining", "datatest")])

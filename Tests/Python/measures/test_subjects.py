@@ -58,7 +58,7 @@ def test_every_id_is_accepted_wherever_an_id_is_taken(check_ids, tmp_path):
         "--settings", settings, expect=(1,))
     # Without a rule, dropping its violations is an error.
     dropped = ",".join(name for name in ids if not name.startswith("rules."))
-    done = subprocess.run([quorum_binary(), "clean", data, "--drop", dropped, "--max-loss", "1", "--out", tmp_path / "clean"],
-                          capture_output=True, text=True, check=False)
+    command = [quorum_binary(), "clean", data, "--drop", dropped, "--max-loss", "1", "--out", tmp_path / "clean"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     assert "reading.files flags no rows" in done.stdout + done.stderr

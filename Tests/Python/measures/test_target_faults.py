@@ -100,8 +100,8 @@ def test_a_sentence_may_recur_with_another_rated_word(varies, verdict, tmp_path)
     rows = [{"sentence": row["prompt"], "token": row["prompt"].split()[word], "score": n / 7 + word * varies}
             for n, row in enumerate(completions(100)) for word in range(2)]
     (tmp_path / "limit.yaml").write_text("duplicates.near: {surplus_fail: 0.1}")
-    report = measure(
-        dataset(tmp_path, train=rows), "--label", "score", "--checks", "duplicates.near", "--thresholds", tmp_path / "limit.yaml")
+    options = ["--label", "score", "--checks", "duplicates.near", "--thresholds", tmp_path / "limit.yaml"]
+    report = measure(dataset(tmp_path, train=rows), *options)
     assert report["verdict"] == verdict
 
 

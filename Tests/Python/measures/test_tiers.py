@@ -1,4 +1,4 @@
-"""Defects make the headline and the exit code. Observations get a line each, and stop only a gate that asks for them."""
+"""Defects make the headline and the exit code. Observations stop only a gate that asks for them."""
 
 import json
 import subprocess
@@ -59,10 +59,12 @@ def test_a_run_that_an_observation_stops_says_which(dearer):
 
 def test_a_defect_and_an_observation_of_one_id_are_one_problem(tmp_path):
     test = orders(2, 300, first_id=1000)
-    data = write_splits(tmp_path / "data", train=orders(1, 600), test=test.assign(price=test.price + 7, fee=test.fee * 100))
+    test = test.assign(price=test.price + 7, fee=test.fee * 100)
+    data = write_splits(tmp_path / "data", train=orders(1, 600), test=test)
     defect, observations = run(data, "--json", tmp_path / "report.json", expect=(1,)).stdout.split("\nObservations")
     assert "'fee'" in defect and "'price'" not in defect and "'price'" in observations
-    [problem] = [each for each in json.loads((tmp_path / "report.json").read_text())["problems"] if "drift" in each["id"]]
+    problems = json.loads((tmp_path / "report.json").read_text())["problems"]
+    [problem] = [each for each in problems if "drift" in each["id"]]
     assert problem["tier"] == "defect" and "'price'" in problem["observation"]["text"]
 
 
@@ -93,7 +95,9 @@ def test_edited_copies_that_only_warn_are_a_defect_from_one_percent(tmp_path):
         assert (tiers(report), report["gate"]["passed"]) == ({"leakage.copies": tier}, True)
 
 
-@pytest.mark.parametrize("split, count, tier", [("train", 9, "defect"), ("train", 1, "observation"), ("test", 9, "observation")])
+@pytest.mark.parametrize("split, count, tier", [
+    ("train", 9, "defect"), ("train", 1, "observation"), ("test", 9, "observation"),
+])
 def test_duplicates_are_a_defect_from_one_percent_of_train(split, count, tier, tmp_path):
     splits = {"train": texts(1, 300), "test": texts(2, 300)}
     splits[split] += splits[split][:count]
@@ -112,3 +116,10 @@ def test_dropping_a_problem_drops_the_rows_of_all_its_checks(tmp_path):
     subprocess.run(command, capture_output=True, check=True)
     report = measure(tmp_path / "clean", "--fail-on", "leakage.copies")
     assert report["gate"]["passed"] and [each["rows"] for each in report["inputs"]] == [300, 189]
+
+
+def test_a_shift_of_the_labels_is_stated_once(tmp_path):
+    test = orders(2, 300, first_id=1000).query("churn == 1 or order_id % 20 == 0")
+    data = write_splits(tmp_path / "data", train=orders(1, 600), test=test)
+    [problem] = [each for each in measure(data)["problems"] if {"drift.labels", "splits.novel"} & set(each["checks"])]
+    assert {"drift.labels", "splits.novel"} <= set(problem["checks"])

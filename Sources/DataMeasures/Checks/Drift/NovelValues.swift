@@ -91,7 +91,7 @@ struct NovelValues: Check {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
-                possibleCauses: newLabels.isEmpty && !isShifted ? ["drift.columns"] : [],
+                possibleCauses: !newLabels.isEmpty ? [] : isShifted ? ["drift.labels"] : ["drift.columns"],
                 columns: findings.compactMap(\.column),
                 rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }

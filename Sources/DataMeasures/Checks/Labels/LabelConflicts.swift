@@ -62,7 +62,7 @@ struct LabelConflicts: Check {
             verdict, .init(rows: decisive.map(\.count.rows).max() ?? 0, of: equal.total), column: data.labelColumn,
             statement: statement(equal, near: near.first, labels: ConflictExamples.labels(ofFirst: examples))
         ).with(examples: Array(examples.prefix(2)))
-        if equal.count.groups > 0, let rows = near.first?.count.rows {
+        if equal.count.groups > 0, let rows = near.first?.count.rows, rows > equal.count.rows {
             finding.detail = Message("including near duplicates: \(count: rows) row\(plural: rows)")
         }
         // A small edit can rightly change a label, and one conflict among thousands of rows does no harm.

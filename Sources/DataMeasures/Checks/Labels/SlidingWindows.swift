@@ -43,7 +43,8 @@ enum SlidingWindows {
 
     /// Punctuation is not compared, because the period that ends every input looks like a part of a template.
     private static func words(of text: String) -> [UInt8] {
-        Array(String(text.unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }).utf8)
+        Array(
+            String(text.unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }).utf8)
     }
 
     private static func overlaps(endOf earlier: [UInt8], startOf later: [UInt8]) -> Bool {

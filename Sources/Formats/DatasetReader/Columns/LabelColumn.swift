@@ -28,6 +28,13 @@ enum LabelColumn {
         }.allSatisfy(\.self)
     }
 
+    /// Whether the cells are ordered lists, such as the tags of tokens. Those are no classes, however often they repeat.
+    static func holdsSequences(_ name: String, in tables: PartitionedTables) throws -> Bool {
+        guard !tables.isNumeric(name) else { return false }
+        let forms = try tables.forms(name).get()
+        return (forms.form == .list || forms.form == .numberList) && !forms.isTagList && forms.distinct > 20
+    }
+
     /// Whether all but a few of many rows have one value, so that nothing could be learned about the others.
     static func isNearlyConstant(_ name: String, in tables: PartitionedTables) throws -> Bool {
         guard tables.rowCount >= minRowsForRareValues, let values = try tables.labelValues(name).get().values else {

@@ -122,7 +122,9 @@ final class RoleDetection {
                 && LabelColumn.fits(name, in: tables, mayBeContinuous: mayBeContinuous)
         }
         guard roles.target.isEmpty else {
-            if roles.target.count == 1, try LabelColumn.fits(roles.target[0], in: tables, mayBeContinuous: true) {
+            if roles.target.count == 1, try LabelColumn.fits(roles.target[0], in: tables, mayBeContinuous: true),
+                try !LabelColumn.holdsSequences(roles.target[0], in: tables)
+            {
                 roles.label = ColumnRoles.Role(roles.target[0])
             }
             return

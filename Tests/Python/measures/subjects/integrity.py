@@ -5,7 +5,7 @@ from random import Random
 
 from support.planted import completions
 from support.shapes import examples, save, split_options
-from support.sound_datasets import WORDS, customer, words
+from support.sound_datasets import customer, words
 from support.subject_case import Case
 
 
@@ -57,7 +57,7 @@ def conflicting_labels():
 
 def shifted_completions():
     rows = completions(400)
-    return rows[:200] + [row | {"completion": later["completion"]} for row, later in zip(rows[200:], rows[201:], strict=False)]
+    return rows[:200] + [rows[row] | {"completion": rows[row + 1]["completion"]} for row in range(200, 399)]
 
 
 def swapped_classes(folder):
@@ -67,9 +67,9 @@ def swapped_classes(folder):
 
 
 def contradicted_labels():
-    rows = [
-        {"label": label, "prob_heron": 0.95 if label == "heron" else 0.05, "prob_stork": 0.05 if label == "heron" else 0.95}
-        for label in ["heron", "stork"] * 50
+    rows = 50 * [
+        {"label": "heron", "prob_heron": 0.95, "prob_stork": 0.05},
+        {"label": "stork", "prob_heron": 0.05, "prob_stork": 0.95},
     ]
     return changed(rows, range(0, 40, 2), label="stork")
 
@@ -77,17 +77,18 @@ def contradicted_labels():
 def votes(accuracies):
     def rows():
         random = Random(1)
-        truths = random.choices(WORDS[:3], k=150)
+        truths = random.choices("abc", k=150)
         return [
-            {"task": f"t{task}", "worker": worker, "label": truth if random.random() < accuracy else random.choice(WORDS[:3])}
+            {"task": task, "worker": worker, "label": truth if random.random() < accuracy else random.choice("abc")}
             for task, truth in enumerate(truths) for worker, accuracy in accuracies.items()
         ]
 
     return saved(rows)
 
 
-REFUSAL = "I am sorry, but I cannot help with this request."
-PLANTED = range(3, 400, 12)
+def answered(text):
+    return saved(lambda: changed(completions(400), range(3, 400, 12), completion=text))
+
 
 CASES = [
     Case("integrity.values", saved(garbled_late), "Ã©", "defect"),
@@ -95,8 +96,8 @@ CASES = [
     Case("integrity.numbers", saved(lambda: changed(customers(), range(10), age=-999)), "-999", "defect"),
     Case("integrity.outliers", saved(lambda: changed(customers(), [7], fee=31415.9)), "31415.9", "observation"),
     Case("integrity.examples", saved(lettered_choices), "'G'", "defect"),
-    Case("integrity.texts", saved(lambda: changed(completions(400), PLANTED, completion=REFUSAL)), "I am sorry", "defect"),
-    Case("integrity.minority", saved(lambda: changed(completions(400), PLANTED, completion="[deleted]")), "[deleted]", "defect"),
+    Case("integrity.texts", answered("I am sorry, but I cannot help with this request."), "I am sorry", "defect"),
+    Case("integrity.minority", answered("[deleted]"), "[deleted]", "defect"),
     Case("integrity.blocks", saved(odd_batch, "--label", "outcome"), "fee", "defect"),
     Case("integrity.series", saved(stuck_sensor), "33.3", "observation"),
     Case("labels.conflicts", saved(conflicting_labels), "urgent", "defect"),

@@ -1,6 +1,7 @@
 """Planted faults for rules, the reading, changes, content, bias and pairs of columns."""
 
 import pandas
+
 from support.measure import run, write
 from support.settings import orders, settings_file, write_splits
 from support.subject_case import Case
@@ -162,5 +163,6 @@ CASES = [
     Case("bias.label_rate", measured(PARADOX), "department", "observation"),
     Case("bias.npmi", measured(JOBS), "pilot", "observation"),
     Case("pairs.correlation", measured(orders(1, 40).eval("levy = fee")), "levy", "observation"),
-    Case("pairs.correlation", measured(orders(1, 40).eval("stayed = 1 - churn"), "--label", "churn"), "stayed", "defect"),
+    Case("pairs.correlation", measured(orders(1, 40).eval("stayed = 1 - churn"), "--label", "churn"),
+         "stayed", "defect"),
 ]
