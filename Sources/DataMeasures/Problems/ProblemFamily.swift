@@ -51,7 +51,7 @@ enum Likeness: Sendable {
         case .sameInput: "\(count: rows) \(rows == 1 ? "has" : "have") the same input"
         case .samePair: "\(count: rows) \(rows == 1 ? "has" : "have") the same user and item"
         case .edited: "\(count: rows) \(rows == 1 ? "has" : "have") the same text or nearly so"
-        case .close: "\(count: rows) \(rows == 1 ? "is" : "are") much closer than chance allows"
+        case .close: "\(count: rows) \(rows == 1 ? "has" : "have") a close twin"
         case .reworded: "\(count: rows) \(rows == 1 ? "seems" : "seem") to be reworded"
         case .sameSound: "\(count: rows) \(rows == 1 ? "has" : "have") the same sound"
         case .alteredImage: "\(count: rows) \(rows == 1 ? "shows" : "show") an altered image"

@@ -5,16 +5,19 @@ extension Report {
     /// Whether to train on the data.
     func conclusion(_ problems: [Problem]) -> String {
         if doubtful != nil, isComplete { return DoubtfulReading.conclusion }
-        if verdict == .skipped { return checks.isEmpty ? "No checks were run." : "Nothing could be measured." }
+        if verdict == .skipped, problems.defects.isEmpty {
+            return checks.isEmpty ? "No checks were run." : "Nothing could be measured."
+        }
         if !isComplete { return "This report is incomplete." }
         if verdict == .fail { return "Do not train on this yet." }
         if !problems.defects.isEmpty || inputs.count > 1 && skippedOverlapChecks {
             return "Look at this before you train."
         }
         let noun = problems.isEmpty ? "problem" : "defect"
-        if skippedOverlapChecks { return "No check found a \(noun), but leakage was not checked." }
-        if acceptedCount > 0 { return "Every \(noun) is accepted." }
-        return sentencesOnGaps.isEmpty ? "No check found a \(noun)." : "No \(noun) was found in what was searched."
+        let result = acceptedCount > 0 ? "Every \(noun) is accepted" : "No check found a \(noun)"
+        if skippedOverlapChecks { return result + ", but leakage was not checked." }
+        return acceptedCount > 0 || sentencesOnGaps.isEmpty
+            ? result + "." : "No \(noun) was found in what was searched."
     }
 
     /// The sentences after the conclusion: the first defect and its size, the observations, and what was not searched.

@@ -15,6 +15,7 @@ NOTATIONS = {
     "from one": lambda index, choices: index + 1,
     "capitals": lambda index, choices: "ABCDEF"[index],
     "brackets": lambda index, choices: f"({'abcdef'[index]})",
+    "named": lambda index, choices: f"Option {'ABCDEF'[index]}",
     "texts": lambda index, choices: [*choices, "none of them", "nor this"][index],
 }
 
@@ -42,6 +43,17 @@ def test_an_answer_past_the_last_choice_is_found_in_every_notation(notation, tmp
     assert faults(check(questions(NOTATIONS[notation], 3), tmp_path)) == [("no_such_choice", 3)]
 
 
+@pytest.mark.parametrize("notation", ["capitals", "from zero"])
+def test_mostly_faulty_answers_are_no_other_notation(notation, tmp_path):
+    found = check(questions(NOTATIONS[notation], 30), tmp_path)
+    assert (found["verdict"], faults(found)) == ("fail", [("no_such_choice", 30)])
+
+
+@pytest.mark.parametrize("count, expected", [(3, [("no_such_choice", 3)]), (40, [])])
+def test_only_a_whole_split_withholds_its_answers(count, expected, tmp_path):
+    assert faults(check(questions(lambda index, _: -1 if index == 5 else index, count), tmp_path)) == expected
+
+
 def test_answers_in_an_unknown_notation_are_not_called_well_formed(tmp_path):
     report = measure(save(questions(lambda index, _: ["eins", "zwei", "drei", "vier"][index], 0), tmp_path / "a.jsonl"))
     assert WELL_FORMED not in json.dumps(report)
@@ -57,7 +69,7 @@ def tagged(tags, faulty):
     ]
 
 
-@pytest.mark.parametrize("tags", [("O", "B-X", "I-X"), ("O", "B", "I"), ("O", "B-X", "E-X")])
+@pytest.mark.parametrize("tags", [("O", "B-X", "I-X"), ("O", "B", "I"), ("O", "B-X", "E-X"), ("o", "b_x", "i_x")])
 def test_a_span_without_a_beginning_is_found_in_typed_and_bare_tags(tags, tmp_path):
     assert check(tagged(tags, 0), tmp_path)["summary"] == WELL_FORMED
     assert faults(check(tagged(tags, 3), tmp_path)) == [("tag_sequence", 3)]
@@ -70,3 +82,8 @@ def test_a_span_without_a_beginning_is_found_in_typed_and_bare_tags(tags, tmp_pa
 def test_tags_whose_order_cannot_be_checked_are_named(tags, faulty, reason, tmp_path):
     found = check(tagged(tags, faulty), tmp_path)
     assert found["verdict"] == "pass" and found["summary"].endswith(f"'tags' was not checked, because {reason}")
+
+
+def test_a_tag_outside_the_scheme_is_named(tmp_path):
+    rows = tagged(("O", "B-X", "I-X"), 0) + tagged(("0", "B-X", "I-X"), 0)[:2]
+    assert check(rows[2:], tmp_path)["summary"].endswith("'tags' has 4 tags outside its scheme, such as '0'")

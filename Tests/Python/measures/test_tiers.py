@@ -123,3 +123,24 @@ def test_a_shift_of_the_labels_is_stated_once(tmp_path):
     data = write_splits(tmp_path / "data", train=orders(1, 600), test=test)
     [problem] = [each for each in measure(data)["problems"] if {"drift.labels", "splits.novel"} & set(each["checks"])]
     assert {"drift.labels", "splits.novel"} <= set(problem["checks"])
+
+
+@pytest.mark.parametrize("change, check, subject, verdict", [
+    (lambda test: test.assign(plan=test.plan.str[0]), "splits.novel", "'b'", "fail"),
+    (lambda test: test.assign(churn=1), "stats.labels", "only one label, '1'", "warn"),
+], ids=["recoded", "single label"])
+def test_a_recoded_column_and_a_single_label_are_defects(change, check, subject, verdict, tmp_path):
+    data = write_splits(tmp_path / "data", train=orders(1, 600), test=change(orders(2, 300, first_id=1000)))
+    [problem] = [each for each in measure(data)["problems"] if each["id"] == check]
+    assert problem["severity"] == verdict and subject in problem["statement"]
+
+
+def test_a_new_category_beside_the_known_ones_is_an_observation(tmp_path):
+    test = orders(2, 300, first_id=1000).replace({"plan": {"family": "student"}})
+    report = measure(write_splits(tmp_path / "data", train=orders(1, 600), test=test))
+    assert {each["tier"] for each in report["problems"] if "splits.novel" in each["checks"]} == {"observation"}
+
+
+def test_a_split_without_texts_leads_the_report(tmp_path):
+    report = measure(dataset(tmp_path, train=texts(1, 100), test=[{"text": ""}] * 40))
+    assert (report["problems"][0]["id"], report["verdict"]) == ("stats.text", "fail")

@@ -17,7 +17,7 @@ enum AudioFault: String, CaseIterable {
     func statement(count: Int) -> Message {
         switch self {
         case .unreadable:
-            "\(count: count) recording\(plural: count) cannot be decoded, or \(count == 1 ? "has" : "have") no sound "
+            "\(count: count) recording\(plural: count) cannot be opened or decoded, or \(count == 1 ? "has" : "have") no sound "
                 + "in the specified segment"
         case .silent: "\(count: count) recording\(plural: count) \(count == 1 ? "is" : "are") silent"
         case .mostlySilent: "\(count: count) recording\(plural: count) \(count == 1 ? "is" : "are") mostly silent"

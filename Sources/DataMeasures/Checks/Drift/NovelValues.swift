@@ -42,6 +42,8 @@ struct NovelValues: Check {
         let unseen: UnseenValues
         /// Whether most rows have a value of their own, so that unseen values are to be expected.
         let isFreeForm: Bool
+        /// Whether every value of a category has another name than in training.
+        let isRecoded: Bool
 
         var distinct: Int { unseen.distinct }
         var rows: Int { unseen.rows }
@@ -69,7 +71,6 @@ struct NovelValues: Check {
                         $0 != train && data.hasLabels($0) && isSignificant(test.p, data.labelColumn!, in: $0)
                     }
             } ?? false
-        let newLabels = found.filter(\.isLabel)
         let table = table(data)
         var findings = found.sorted { ($0.isLabel ? 1 : 0, $0.rows) > ($1.isLabel ? 1 : 0, $1.rows) }.map {
             finding($0, data)
@@ -91,7 +92,8 @@ struct NovelValues: Check {
                 ],
                 examples: examples(found, data),
                 figures: found.isEmpty ? [] : [table.figure("Values not seen in training", found)],
-                possibleCauses: !newLabels.isEmpty ? [] : isShifted ? ["drift.labels"] : ["drift.columns"],
+                possibleCauses: found.contains { $0.isLabel || $0.isRecoded }
+                    ? [] : isShifted ? ["drift.labels"] : ["drift.columns"],
                 columns: findings.compactMap(\.column),
                 rows: try data.flaggedRows { whole in novelties.flatMap { flaggedRows($0, whole) } }))
     }
@@ -110,14 +112,17 @@ struct NovelValues: Check {
             ? "Split again so that training has every label, or drop the rows with unseen labels."
             : "Spell the values as in \(train), or make sure that the model can handle unknown ones."
         var finding = data.finding(
-            Verdict(fails: novelty.isLabel && novelty.p < data[Self.significance], warns: true), rows: rows,
+            Verdict(fails: (novelty.isLabel || novelty.isRecoded) && novelty.p < data[Self.significance], warns: true),
+            rows: rows,
             in: [novelty.split], column: novelty.column, statement: statement, advice: advice
         ).with(examples: Array(examples([novelty], data).prefix(2)))
-        guard novelty.isLabel, !novelty.isFreeForm else { return finding }
+        guard novelty.isLabel && !novelty.isFreeForm || novelty.isRecoded else { return finding }
         finding.tier = .defect
         let renamed = novelty.unseen.possiblyRenamed
         if !renamed.isEmpty {
             finding.statement = "\(finding.statement), while \(split) lacks \(subjects: Array(renamed.prefix(3)))"
+        }
+        if !renamed.isEmpty, novelty.isLabel {
             finding.advice =
                 "If these are two names for one label, use one name in all splits. Otherwise split again, so that "
                 + "training has every label."
@@ -171,7 +176,9 @@ struct NovelValues: Check {
             splits.map { UnseenValues(values, split: $0, train: train, totals: totals) }
         }.get()
         return zip(splits, unseen).map {
-            Novelty(column: name, isLabel: isLabel, split: $0, unseen: $1, isFreeForm: totals.isFreeForm)
+            Novelty(
+                column: name, isLabel: isLabel, split: $0, unseen: $1, isFreeForm: totals.isFreeForm,
+                isRecoded: !isLabel && !totals.isFreeForm && $1.replacesAll(of: totals.rows[$0]))
         }
     }
 

@@ -52,6 +52,9 @@ struct UnseenValues: Mergeable {
             .map(\.value)
     }
 
+    /// Whether the split has as many values as training and none of them, as if a program had recoded the column.
+    func replacesAll(of filledRows: Int) -> Bool { distinct > 1 && rows == filledRows && lackingCount == distinct }
+
     /// The probability of at least this many unseen values in a random split: the upper tail of a Poisson distribution.
     var p: Double { distinct == 0 ? 1 : 1 - ChiSquare.survival(2 * expected, freedom: 2 * distinct) }
 }

@@ -29,17 +29,21 @@ struct RuleCoverage: Mergeable {
                 "\(count: count) answer\(plural: count) in '\(column)' could not be read as a letter, a number or the "
                     + "text of a choice, and \(count == 1 ? "was" : "were") not checked")
         }
-        return answers + notation.tags.keys.sorted().compactMap { caveat(onTags: $0, notation.tags[$0]!.form) }
+        return answers + notation.tags.keys.sorted().compactMap { caveat(onTags: $0, notation.tags[$0]!) }
     }
 
-    private func caveat(onTags column: String, _ form: TagNotation.Form) -> Message? {
-        switch form {
+    private func caveat(onTags column: String, _ notation: TagNotation) -> Message? {
+        switch notation.form {
         case .numbers: return "the order of the tags in '\(column)' was not checked, because they are class numbers"
         case .unknownSpans:
             return "the order of the tags in '\(column)' was not checked, because their scheme is unknown"
         case .spans where tagBalance[column, default: 0] < 0:
             return "the order of the tags in '\(column)' was not checked, because most spans begin with an inside tag"
-        case .spans, .classes: return nil
+        case .spans:
+            guard let (count, example) = notation.otherTags else { return nil }
+            return
+                "'\(column)' has \(count: count) tag\(plural: count) outside its scheme, such as '\(subject: example)'"
+        case .classes: return nil
         }
     }
 }

@@ -20,6 +20,8 @@ struct LabelStatistics: Check {
         "ratio of the largest to the smallest class above which the check warns; accuracy is then misleading")
     var thresholds: [Threshold] { [Self.maxImbalance] }
     private static let maxListed = 1000
+    /// A smaller split may have a single label by chance.
+    private static let minRowsForSingleLabel = 50
 
     func measure(_ data: PartitionedData) throws -> CheckOutcome {
         let label = data.labelColumn!
@@ -79,7 +81,8 @@ struct LabelStatistics: Check {
         return data.finding(
             .warn, .whole, in: [split], column: column, kind: "single",
             statement: Message("\(data.splits[split].name) has only one label, '\(subject: label)'"),
-            advice: Message("Check that '\(column)' is the label, and shuffle the rows before splitting."))
+            advice: Message("Check that '\(column)' is the label, and shuffle the rows before splitting.")
+        ).with(tier: data.splits[split].rowCount >= Self.minRowsForSingleLabel ? .defect : nil)
     }
 
     /// Returns a finding from half the limit upwards, so that a baseline shows how much the imbalance grows.

@@ -37,6 +37,8 @@ struct TextStatistics: Check {
         var figures: [Figure] = []
         var overview: [String] = []
         var findings: [Finding] = []
+        // A split that has lost all its texts fails. An optional input may be empty in all splits.
+        let hasTexts = !data.schema.hasParts && profiles.contains { $0.totals.texts > $0.totals.empty }
         for (index, split) in data.splits.enumerated() {
             let profile = profiles[index]
             let mix = mixes?[index]
@@ -45,7 +47,8 @@ struct TextStatistics: Check {
             let empty = profile.totals.empty + split.rowCount - profile.totals.texts
             findings.append(
                 data.finding(
-                    Verdict(warns: empty > 0), rows: empty, in: [index], column: name,
+                    Verdict(fails: empty > 0 && empty == split.rowCount && hasTexts, warns: empty > 0), rows: empty,
+                    in: [index], column: name,
                     statement: Message(
                         "\(count: empty) row\(plural: empty) in \(split.name) without text in '\(name)'"),
                     advice: Message("Drop the rows without text, or find out where it was lost.")))

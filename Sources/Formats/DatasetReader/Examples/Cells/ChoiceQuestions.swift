@@ -2,11 +2,11 @@ internal import TableIO
 
 /// The choices and the answer of each multiple-choice question in a split.
 ///
-/// An answer may be a letter (`C`, `(c)`, `C.`), a number from 0 or from 1, or the text of a choice. `AnswerNotation`
+/// An answer may be a letter (`C`, `(c)`, `Option C`), a number from 0 or from 1, or the text of a choice. `AnswerNotation`
 /// decides between these for the whole dataset, because `2` can be a position as well as a choice.
 package struct ChoiceQuestions {
     package enum Answer: Equatable {
-        /// The row has no answer, or withholds it with a negative number.
+        /// The row has no answer, or its whole split withholds the answers with negative numbers.
         case missing
         /// An index into the row's choices.
         case choice(Int)
@@ -27,6 +27,8 @@ package struct ChoiceQuestions {
         let position: Position?
         /// The index of the choice with the answer's text.
         let equalChoice: Int?
+
+        var isNegative: Bool { if case .number(..<0) = position { equalChoice == nil } else { false } }
     }
 
     /// Each row's choices, without the letters in `A) 12` and `(b) 7` if all of them have theirs. An empty choice keeps
@@ -53,9 +55,10 @@ package struct ChoiceQuestions {
             return
         }
         answerColumn = name
-        readings = written.asText().withCells { cells in
+        let all = written.asText().withCells { cells in
             choices.indices.map { read.isNull($0) ? nil : Self.readings(of: cells[$0], among: choices[$0]) }
         }
+        readings = all.allSatisfy { $0?.isNegative ?? true } ? all.map { _ in nil } : all
     }
 
     /// The evidence that this split gives about the notation.
@@ -65,11 +68,13 @@ package struct ChoiceQuestions {
             notation.answers += 1
             if readings.equalChoice != nil { notation.texts += 1 }
             switch readings.position {
-            case .letter(let index): if index < choices.count { notation.letters += 1 }
+            case .letter(let index):
+                notation.positions += 1
+                if index < choices.count { notation.positionsInRange += 1 }
             case .number(let number):
                 if number == 0 { notation.hasZero = true }
-                if number < choices.count { notation.numbersFromZero += 1 }
-                if number <= choices.count { notation.numbersFromOne += 1 }
+                if number <= 2 * choices.count { notation.positions += 1 }
+                if (0...choices.count).contains(number) { notation.positionsInRange += 1 }
             case nil: break
             }
         }
@@ -83,7 +88,8 @@ package struct ChoiceQuestions {
         guard let readings = readings[row] else { return .missing }
         guard choices[row].count > 1 else { return .undecodable }
         func choice(at index: Int) -> Answer {
-            index < choices[row].count ? .choice(index) : readings.equalChoice.map(Answer.choice) ?? .noSuchChoice
+            choices[row].indices.contains(index)
+                ? .choice(index) : readings.equalChoice.map(Answer.choice) ?? .noSuchChoice
         }
         switch (notation.form, readings.position) {
         case (.positions, .letter(let index)): return choice(at: index)
@@ -130,14 +136,14 @@ package struct ChoiceQuestions {
     /// Returns nil if the cell has no answer.
     private static func readings(of cell: UnsafeRawBufferPointer, among choices: [[UInt8]]) -> Readings? {
         let answers = (NestedCell(cell)?.elements ?? [Array(cell)]).map(withoutBlanks).filter { !$0.isEmpty }
-        guard let answer = answers.first else { return nil }
+        guard let whole = answers.first else { return nil }
         guard answers.count == 1 else { return Readings(position: nil, equalChoice: nil) }
-        let key = comparable(answer)
-        var equalChoice = choices.firstIndex { $0[...] == answer } ?? choices.firstIndex { comparable($0[...]) == key }
+        let key = comparable(whole)
+        var equalChoice = choices.firstIndex { $0[...] == whole } ?? choices.firstIndex { comparable($0[...]) == key }
+        let answer = withoutNoun(whole)
         if let number = number(answer.drop { $0 == UInt8(ascii: "(") }.prefix { $0 != UInt8(ascii: ")") }).flatMap(
             Int.init(exactly:))
         {
-            guard number >= 0 else { return equalChoice.map { Readings(position: nil, equalChoice: $0) } }
             return Readings(position: .number(number), equalChoice: equalChoice)
         }
         guard let (letter, rest) = leadingLetter(of: answer) else {
@@ -148,6 +154,12 @@ package struct ChoiceQuestions {
             equalChoice = choices.firstIndex { comparable($0[...]) == comparable(rest) }
         }
         return Readings(position: rest.isEmpty ? .letter(letter) : nil, equalChoice: equalChoice)
+    }
+
+    /// Returns the `C` of `Option C` or `answer: C`.
+    private static func withoutNoun(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        let noun = ["option", "choice", "answer"].first { text.map { $0 | 0x20 }.starts(with: $0.utf8) }
+        return noun.map { text.dropFirst($0.utf8.count).drop(while: " :_".utf8.contains) } ?? text
     }
 
     /// Returns the text without case, outer blanks and a final period, and a number in one spelling.
@@ -168,5 +180,5 @@ package struct ChoiceQuestions {
 }
 
 extension UInt8 {
-    fileprivate var isASCIILetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
+    var isASCIILetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
 }

@@ -1,4 +1,4 @@
-/// A token's tag in a scheme that marks spans, such as BIO, BIOES or BILOU: `B-PER`, or a bare `B`.
+/// A token's tag in a scheme that marks spans, such as BIO, BIOES or BILOU: `B-PER`, `b_per`, or a bare `B`.
 package struct SpanTag {
     package enum Place {
         case begin, inside, end, single, outside
@@ -10,8 +10,10 @@ package struct SpanTag {
 
     /// Returns nil if the tag does not have the form of a span's tag.
     init?(_ tag: [UInt8]) {
-        guard let letter = tag.first, tag.count == 1 || tag[1] == UInt8(ascii: "-") else { return nil }
-        switch Unicode.Scalar(letter) {
+        guard let letter = tag.first, letter.isASCIILetter, tag.count == 1 || "-_".utf8.contains(tag[1]) else {
+            return nil
+        }
+        switch Unicode.Scalar(letter & ~0x20) {
         case "B": place = .begin
         case "I", "M": place = .inside
         case "E", "L": place = .end

@@ -1,4 +1,4 @@
-package import MapReduce
+internal import MapReduce
 package import TableIO
 
 /// How a column writes the tags of tokens, judged by the tags of all splits.
@@ -22,6 +22,8 @@ package struct TagNotation: Mergeable, Sendable {
     private var bare = 0
     private var outside = 0
     private var numbers = 0
+    /// The first tag in sorted order that marks no span.
+    private var firstOther: [UInt8]?
 
     package init() {}
 
@@ -34,6 +36,7 @@ package struct TagNotation: Mergeable, Sendable {
                 case let span? where span.type.isEmpty: bare += 1
                 case _?: typed += 1
                 case nil:
+                    note(other: tag)
                     if tag.last?.isASCIIDigit == true, Double(String(decoding: tag, as: UTF8.self)) != nil {
                         numbers += 1
                     }
@@ -43,19 +46,30 @@ package struct TagNotation: Mergeable, Sendable {
     }
 
     package var form: Form {
-        if typed > 0 || hasBareSpans { return .spans }
+        // A few parts of speech have the form of typed tags, such as `s-conj`.
+        if 10 * typed > others || hasBareSpans { return .spans }
         return 2 * numbers > total ? .numbers : 3 * outside > total ? .unknownSpans : .classes
     }
 
+    /// The number of tags that mark no span, and one of them. Nil if there is none.
+    package var otherTags: (count: Int, example: String)? {
+        firstOther.map { (others, String(decoding: $0, as: UTF8.self)) }
+    }
+
+    private var others: Int { total - typed - bare - outside }
+
+    private mutating func note(other tag: [UInt8]) {
+        if firstOther.map(tag.lexicographicallyPrecedes) ?? true { firstOther = tag }
+    }
+
     private var hasBareSpans: Bool {
-        let others = total - typed - bare - outside
         // Outside tags say nothing about the scheme of the others.
         return Double(typed + bare) >= Self.minShareOfSpanTags * Double(typed + bare + others)
     }
 
     /// Decodes a tag of the column. Returns nil if the tag marks no span.
     package func decode(_ tag: [UInt8]) -> SpanTag? {
-        SpanTag(tag).flatMap { !$0.type.isEmpty || hasBareSpans ? $0 : nil }
+        SpanTag(tag).flatMap { form == .spans && (!$0.type.isEmpty || hasBareSpans) ? $0 : nil }
     }
 
     package mutating func merge(_ other: TagNotation) {
@@ -64,6 +78,7 @@ package struct TagNotation: Mergeable, Sendable {
         bare += other.bare
         outside += other.outside
         numbers += other.numbers
+        if let tag = other.firstOther { note(other: tag) }
     }
 }
 
