@@ -38,15 +38,13 @@ struct LanguageDetector: Sendable {
     /// The language of the start of a text, which need not be valid UTF-8.
     func detect(_ text: UnsafeRawBufferPointer) -> Answer {
         let clean = Self.clean(Self.examinedPrefix(text))
+        guard !clean.isEmpty else { return .undetermined }
         var isReliable = false
-        let language = clean.withUnsafeBytes {
-            // An empty buffer has no address.
-            $0.isEmpty
-                ? nil
-                : quorum_languages_detect(
-                    $0.baseAddress!.assumingMemoryBound(to: CChar.self), Int32($0.count), &isReliable)
+        // CLD2 can read a character beyond the length that it is given, which must not change its answer.
+        let language = (clean + [0, 0, 0, 0]).withUnsafeBytes {
+            quorum_languages_detect(
+                $0.baseAddress!.assumingMemoryBound(to: CChar.self), Int32(clean.count), &isReliable)
         }
-        guard let language else { return .undetermined }
         let code = String(cString: quorum_languages_code(language))
         guard !Self.unknown.contains(code) else { return .undetermined }
         guard isReliable else { return .unreliable }
