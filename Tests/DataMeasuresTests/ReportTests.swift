@@ -48,7 +48,7 @@ import Testing
                 ], roles: roles))
         for (a, b) in zip(straight.checks, mixed.checks) where a.id != "leakage.order" {
             #expect(a.values == b.values, "\(a.id)")
-            #expect(a.verdict == b.verdict && a.summary == b.summary)
+            #expect(a.verdict == b.verdict && a.summary == b.summary, "\(a.summary) or \(b.summary)")
         }
     }
 

@@ -24,8 +24,10 @@ def generate(program: Path, source: SwiftSource, written: dict[str, str]) -> dic
     """The pages, and the list of checks with its links led to them."""
     types = {found.constants["id"]: found for found in source.types if {"id", "title"} <= found.constants.keys()}
     limits = thresholds(subprocess.check_output([program, "measure", "--print-thresholds"], text=True))
-    overview = written[f"{FOLDER}/index.md"]
-    pages = {f"{FOLDER}/index.md": ROW.sub(r"| [`\g<id>`](all/\g<id>.md) | \g<finds> | \g<advice> |", overview)}
+    # The tables after the first heading are about problems and tiers.
+    overview, heading, rest = written[f"{FOLDER}/index.md"].partition("\n## ")
+    linked = ROW.sub(r"| [`\g<id>`](all/\g<id>.md) | \g<finds> | \g<advice> |", overview)
+    pages = {f"{FOLDER}/index.md": linked + heading + rest}
     for row in ROW.finditer(overview):
         name = row["id"]
         rows = [[f"`{key}`", default, escaped(meaning)] for check, key, default, meaning in limits if check == name]

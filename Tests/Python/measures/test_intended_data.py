@@ -47,5 +47,5 @@ def test_a_target_of_tags_is_no_column_of_classes(tmp_path):
         return [{"tokens": each, "tags": random.choices(["O", "B-X"], [40, 1], k=len(each))} for each in tokens]
 
     report = measure(*split_options(tmp_path, sentences(600), sentences(400)), "--input", "tokens", "--target", "tags")
-    assert "the examples are tokens with tags" in report["notes"]
+    assert report["settings"]["examples"]["shape"] == "tokens"
     assert not {"splits.novel", "stats.labels"} & {problem["id"] for problem in report["problems"]}

@@ -54,7 +54,8 @@ def test_every_check_is_listed(tmp_path):
     data = tmp_path / "data.csv"
     data.write_text("text,label\ngood film,yes\nbad film,no\n")
     report = json.loads(subprocess.check_output([quorum_binary(), "measure", data, "--json", "-", "--fail-on", "none"]))
-    listed = re.findall(r"^\| \[?`([\w.]+)`", prose(DOCS / "reference/checks/index.md"), flags=re.MULTILINE)
+    table = prose(DOCS / "reference/checks/index.md").partition("Further checks run only")[0]
+    listed = re.findall(r"^\| \[?`([\w.]+)`", table, flags=re.MULTILINE)
     assert sorted(listed) == sorted(check["id"] for check in report["checks"])
 
 

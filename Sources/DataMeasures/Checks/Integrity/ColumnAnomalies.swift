@@ -89,7 +89,7 @@ struct ColumnAnomalies: Sendable {
         var findings = [Anomaly.damaged, .mixedTypes, .punctuation, .length].compactMap { kind -> Finding? in
             guard let rows = cells.rows[kind] else { return nil }
             let examples = cells.examples.filter { $0.kind == kind }
-            let instances = examples.prefix(kind == .length ? 1 : examples.count).map(\.subject).distinct
+            let instances = examples.prefix(kind == .length ? 1 : examples.count).map(\.subject).distinct.sorted()
             return data.finding(
                 verdict, rows: rows, column: name, kind: kind.rawValue,
                 statement: kind.statement(column: name, cells: rows, instances: instances),
