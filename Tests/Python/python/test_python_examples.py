@@ -22,9 +22,7 @@ def public_objects() -> dict:
         value = getattr(quorum_data, name)
         if getattr(value, "__module__", "").startswith("quorum_data"):
             found[name] = value
-            # The default of a field is a member of its class too.
-            members = {key: member for key, member in vars(value).items() if member is not None}
-            found |= {f"{name}.{key}": member for key, member in members.items() if not key.startswith("_")}
+            found |= {f"{name}.{key}": member for key, member in vars(value).items() if not key.startswith("_")}
     return found
 
 

@@ -38,7 +38,7 @@ class Problem:
     quotes: list[dict[str, Any]]
     advice: str | None
     subsets: list[str] = field(default_factory=list)
-    observation: str | None = None
+    observation: str | None = field(default_factory=lambda: None)
 
     @property
     def tier(self) -> Tier:
