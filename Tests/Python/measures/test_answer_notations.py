@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from support.measure import measure
-from support.shapes import save, sentence
+from support.shapes import save, sentence, split_options
 
 WELL_FORMED = "all examples are well formed"
 # How an answer is written, given its position and the choices.
@@ -54,10 +54,25 @@ def test_only_a_whole_split_withholds_its_answers(count, expected, tmp_path):
     assert faults(check(questions(lambda index, _: -1 if index == 5 else index, count), tmp_path)) == expected
 
 
+def test_a_placeholder_withholds_the_answers_of_a_split(tmp_path):
+    splits = split_options(tmp_path, questions(NOTATIONS["texts"], 0) * 5, questions(lambda *_: "hidden", 0))
+    assert measure(*splits, "--checks", "integrity.examples")["verdict"] == "pass"
+
+
+def test_choices_may_have_labels_of_their_own(tmp_path):
+    def relabeled(row, labels):
+        choices = {"text": row["choices"], "label": list(labels)}
+        return row | {"choices": choices, "answer": (labels + "YZ")[row["answer"]]}
+
+    rows = questions(NOTATIONS["from zero"], 3)
+    rows = [relabeled(row, ["ABCD", "FGHJ"][index % 2]) for index, row in enumerate(rows)]
+    assert faults(check(rows, tmp_path)) == [("no_such_choice", 3)]
+
+
 def test_answers_in_an_unknown_notation_are_not_called_well_formed(tmp_path):
     report = measure(save(questions(lambda index, _: ["eins", "zwei", "drei", "vier"][index], 0), tmp_path / "a.jsonl"))
     assert WELL_FORMED not in json.dumps(report)
-    assert any(note.startswith("40 answers in 'answer' could not be read") for note in report["notes"])
+    assert any(note.startswith("40 answers in 'answer' could not be matched") for note in report["notes"])
 
 
 def tagged(tags, faulty):

@@ -125,14 +125,14 @@ def test_a_shift_of_the_labels_is_stated_once(tmp_path):
     assert {"drift.labels", "splits.novel"} <= set(problem["checks"])
 
 
-@pytest.mark.parametrize("change, check, subject, verdict", [
-    (lambda test: test.assign(plan=test.plan.str[0]), "splits.novel", "'b'", "fail"),
-    (lambda test: test.assign(churn=1), "stats.labels", "only one label, '1'", "warn"),
+@pytest.mark.parametrize("change, check, subject", [
+    (lambda test: test.assign(plan=test.plan.str[0]), "splits.novel", "'b'"),
+    (lambda test: test.assign(churn=1), "stats.labels", "only one label, '1'"),
 ], ids=["recoded", "single label"])
-def test_a_recoded_column_and_a_single_label_are_defects(change, check, subject, verdict, tmp_path):
+def test_a_recoded_column_and_a_single_label_are_defects(change, check, subject, tmp_path):
     data = write_splits(tmp_path / "data", train=orders(1, 600), test=change(orders(2, 300, first_id=1000)))
     [problem] = [each for each in measure(data)["problems"] if each["id"] == check]
-    assert problem["severity"] == verdict and subject in problem["statement"]
+    assert problem["severity"] == "warn" and subject in problem["statement"]
 
 
 def test_a_new_category_beside_the_known_ones_is_an_observation(tmp_path):

@@ -112,7 +112,7 @@ struct NovelValues: Check {
             ? "Split again so that training has every label, or drop the rows with unseen labels."
             : "Spell the values as in \(train), or make sure that the model can handle unknown ones."
         var finding = data.finding(
-            Verdict(fails: (novelty.isLabel || novelty.isRecoded) && novelty.p < data[Self.significance], warns: true),
+            Verdict(fails: novelty.isLabel && novelty.p < data[Self.significance], warns: true),
             rows: rows,
             in: [novelty.split], column: novelty.column, statement: statement, advice: advice
         ).with(examples: Array(examples([novelty], data).prefix(2)))
@@ -122,7 +122,11 @@ struct NovelValues: Check {
         if !renamed.isEmpty {
             finding.statement = "\(finding.statement), while \(split) lacks \(subjects: Array(renamed.prefix(3)))"
         }
-        if !renamed.isEmpty, novelty.isLabel {
+        if novelty.isRecoded {
+            finding.advice =
+                "If these are other names for the values in \(train), use the same names in all splits. If the data is "
+                + "split by this column on purpose, name it as a group (\(option: .group))."
+        } else if !renamed.isEmpty {
             finding.advice =
                 "If these are two names for one label, use one name in all splits. Otherwise split again, so that "
                 + "training has every label."

@@ -26,8 +26,8 @@ struct RuleCoverage: Mergeable {
     func caveats(_ notation: TargetNotation) -> [Message] {
         let answers = undecodableAnswers.filter { $0.value > 0 }.sorted { $0.key < $1.key }.map { column, count in
             Message(
-                "\(count: count) answer\(plural: count) in '\(column)' could not be read as a letter, a number or the "
-                    + "text of a choice, and \(count == 1 ? "was" : "were") not checked")
+                "\(count: count) answer\(plural: count) in '\(column)' could not be matched with a choice by letter, "
+                    + "number or text, and \(count == 1 ? "was" : "were") not checked")
         }
         return answers + notation.tags.keys.sorted().compactMap { caveat(onTags: $0, notation.tags[$0]!) }
     }

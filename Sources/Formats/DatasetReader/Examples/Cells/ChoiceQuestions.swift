@@ -6,7 +6,7 @@ internal import TableIO
 /// decides between these for the whole dataset, because `2` can be a position as well as a choice.
 package struct ChoiceQuestions {
     package enum Answer: Equatable {
-        /// The row has no answer, or its whole split withholds the answers with negative numbers.
+        /// The row has no answer, or its whole split withholds the answers with a placeholder or negative numbers.
         case missing
         /// An index into the row's choices.
         case choice(Int)
@@ -16,7 +16,7 @@ package struct ChoiceQuestions {
         case undecodable
     }
 
-    private enum Position {
+    private enum Position: Equatable {
         /// Counted from 0.
         case letter(Int)
         case number(Int)
@@ -41,8 +41,8 @@ package struct ChoiceQuestions {
 
     /// - Parameter label: The label column, if the split has labels.
     package init(_ split: Dataset.Split, schema: ExampleSchema, label: String?) {
-        let columns = schema.input.filter { $0.role == .choices }.compactMap { split.original($0.source) }.map {
-            column in
+        let sources = schema.input.filter { $0.role == .choices }.compactMap { split.original($0.source) }
+        let columns = sources.map { column in
             column.asText().withCells { cells in (0..<column.count).map { Self.choices(in: cells[$0]) } }
         }
         let choices = (0..<split.rowCount).map { row in Self.trimmed(columns.flatMap { $0[row] }) }
@@ -55,10 +55,19 @@ package struct ChoiceQuestions {
             return
         }
         answerColumn = name
+        let labeled = sources.count == 1 ? sources[0].asText() : nil
+        var cellsSeen: Set<[UInt8]> = []
         let all = written.asText().withCells { cells in
-            choices.indices.map { read.isNull($0) ? nil : Self.readings(of: cells[$0], among: choices[$0]) }
+            choices.indices.map { row -> Readings? in
+                guard !read.isNull(row) else { return nil }
+                if cellsSeen.count < 2 { cellsSeen.insert(Array(cells[row])) }
+                let own = labeled?.withCells { Self.labels(in: $0[row]) }.firstIndex(of: Array(cells[row]))
+                return own.map { Readings(position: .letter($0), equalChoice: nil) }
+                    ?? Self.readings(of: cells[row], among: choices[row])
+            }
         }
-        readings = all.allSatisfy { $0?.isNegative ?? true } ? all.map { _ in nil } : all
+        let hasPlaceholder = cellsSeen.count == 1 && all.allSatisfy { $0?.position == nil && $0?.equalChoice == nil }
+        readings = hasPlaceholder || all.allSatisfy { $0?.isNegative ?? true } ? all.map { _ in nil } : all
     }
 
     /// The evidence that this split gives about the notation.
@@ -112,6 +121,14 @@ package struct ChoiceQuestions {
         let members = nested.members.sorted { $0.key < $1.key }
         return members.allSatisfy { $0.key.count == 1 }
             ? members.map { $0.value.text(separator: " ") } : nested.elements
+    }
+
+    /// Returns the labels that a cell gives its choices, as ARC does. They need not start at `A`.
+    private static func labels(in cell: UnsafeRawBufferPointer) -> [[UInt8]] {
+        guard let nested = NestedCell(cell) else { return [] }
+        return nested.isObject
+            ? nested.member("label")?.elements ?? []
+            : nested.children.map { $0.member("label")?.text(separator: " ") ?? [] }
     }
 
     private static func trimmed(_ written: [[UInt8]]) -> [[UInt8]] {
