@@ -45,7 +45,7 @@ def expect_task(page, number: int) -> None:
 def test_the_manual_lists_the_keys_of_the_table():
     [[actions, fixed]] = call_script("keys/actions.js", "(table) => [table.ACTIONS, table.FIXED_KEYS]", [None])
     messages = json.loads((REPOSITORY / "static/locales/en.json").read_text())
-    rows = fixed["task"] + fixed["form"] + [
+    rows = fixed["task"] + fixed["form"] + fixed["review"] + [
         (keys, f"keys.action.{action}") for action, keys in actions.items()
         if keys and not action.startswith(("segment-", "tag-", "snippet-"))]
     labels = call_script("keys/key-names.js", "({ keyLabel }, keys) => keys.map(keyLabel)", [keys for keys, _ in rows])

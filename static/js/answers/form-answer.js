@@ -67,6 +67,7 @@ export class FormAnswer {
   #sidePane = element("div", { class: "side-questions" });
   dockedParts = [this.#sidePane, this.#questionPane];
   #isDocked = false;
+  #showsWho = false;
   #cursor;
   /** @type {any} */
   #gate = new DraftGate(() => this.#commit());
@@ -133,6 +134,19 @@ export class FormAnswer {
     return t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage });
   }
 
+  get disputes() {
+    const { slots } = this.#cursor;
+    if (this.#isSingle) return slots[0]?.widget.disputes ?? null;
+    const sum = (/** @type {"open" | "agreed"} */ key) => slots.reduce((all, { disputes }) => all + (disputes?.[key] ?? 0), 0);
+    return { open: sum("open"), agreed: sum("agreed") };
+  }
+
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    this.#showsWho = showsWho;
+    for (const { slots } of this.#pools.values()) for (const { widget } of slots) widget.showsWho = showsWho;
+  }
+
   get currentQuestion() {
     return this.#cursor.current?.element;
   }
@@ -144,7 +158,9 @@ export class FormAnswer {
   /** The answers that undoing brings back. Segments and what is said about them have their own steps to undo. */
   get undoState() {
     const entries = Object.entries(JSON.parse(this.draft || "{}"));
-    return JSON.stringify(Object.fromEntries(entries.filter(([name]) => !this.#isOnTimeline(name))));
+    const answer = JSON.stringify(Object.fromEntries(entries.filter(([name]) => !this.#isOnTimeline(name))));
+    const widgets = Object.fromEntries(this.#cursor.slots.map((slot) => [slotID(slot), slot.widget?.undoState]));
+    return JSON.stringify({ answer, widgets });
   }
 
   /** @param {boolean} isDocked */
@@ -186,10 +202,13 @@ export class FormAnswer {
    * @param {string} state
    */
   restore(state) {
-    const before = new Map(this.#cursor.slots.map((slot) => [slot, slot.value]));
+    const stateOf = (/** @type {FormSlot} */ slot) => slot.widget?.undoState ?? slot.value;
+    const before = new Map(this.#cursor.slots.map((slot) => [slot, stateOf(slot)]));
     for (const [name, { used }] of this.#pools) if (!this.#isOnTimeline(name)) used.clear();
-    this.#update(this.#withCommitted(state));
-    const changed = this.#cursor.slots.find((slot) => slot.value !== (before.get(slot) ?? ""));
+    const { answer, widgets } = JSON.parse(state);
+    this.#update(this.#withCommitted(answer));
+    for (const slot of this.#cursor.slots) if (slotID(slot) in widgets) slot.widget.restore(widgets[slotID(slot)]);
+    const changed = this.#cursor.slots.find((slot) => stateOf(slot) !== (before.get(slot) ?? ""));
     // In an optional text, the next undo key would be the field's own.
     if (changed?.isOptionalText) changed.element.scrollIntoView({ block: "nearest" });
     else this.#cursor.goTo(changed);
@@ -214,6 +233,11 @@ export class FormAnswer {
   /** @param {string} digit */
   press(digit) {
     return this.#cursor.press(digit);
+  }
+
+  /** @param {number} index */
+  takeProposal(index) {
+    return Boolean(this.#cursor.current?.widget?.takeProposal?.(index));
   }
 
   /** @param {any[]} tasks */
@@ -308,6 +332,7 @@ export class FormAnswer {
     slot.element.dataset.position = part.position;
     if (used.has(part.key)) slot.followEnds();
     else {
+      slot.widget.showsWho = this.#showsWho;
       const around = { votes: this.#votes, fields: this.#fields };
       slot.show(this.#task, value, { prefill, ...around, suggested: this.#suggestedWords(part.question) });
       if (shapeOf(part.question).isTimed) this.#about(slot).start(this.#task, initial, around);
@@ -397,4 +422,9 @@ export class FormAnswer {
     }
     this.#cursor.slots = slots;
   }
+}
+
+/** @param {FormSlot} slot */
+function slotID({ part }) {
+  return `${part.question.name} ${part.key}`;
 }

@@ -38,9 +38,8 @@ export class FormCursor {
     });
     root.addEventListener("keydown", () => (this.#isPointing = false), { capture: true });
     root.addEventListener("keydown", (event) => this.#pressKey(event));
-    const isStop = (/** @type {FormSlot} */ slot) => !(slot.isOptionalText && isComment(slot.part.question));
-    bindKey("next-question", () => this.#step(1, isStop), { within: root });
-    bindKey("previous-question", () => this.#step(-1, isStop), { within: root });
+    bindKey("next-question", () => this.#browse(1), { within: root });
+    bindKey("previous-question", () => this.#browse(-1), { within: root });
     addToShortcuts(root, () => this.slots.length > 1 && fixedKeyList("form"));
     const plays = (/** @type {KeyboardEvent} */ { key, target }) =>
       key !== "Tab" && !(target instanceof HTMLAudioElement) &&
@@ -119,6 +118,16 @@ export class FormCursor {
     this.#passedText = undefined;
     slot?.element.classList.add("current");
     if (slot) this.onMark(slot);
+  }
+
+  /**
+   * Goes to the neighbouring dispute of this question, or else to the neighbouring question.
+   *
+   * @param {1 | -1} step
+   */
+  #browse(step) {
+    if (this.#current?.widget?.stepDispute?.(step)) return;
+    this.#step(step, (slot) => !(slot.isOptionalText && isComment(slot.part.question)));
   }
 
   #advance() {

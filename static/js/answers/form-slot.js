@@ -68,14 +68,20 @@ export class FormSlot {
 
   /** @returns {string} */
   get value() {
-    const given = this.#isReadOnly ? "" : this.widget.value;
+    const given = this.#isReadOnly ? "" : (this.widget.draft ?? this.widget.value);
     if (given !== this.#last.given) this.#last = { given, stored: storedValue(this.part.question, given) };
     return this.#last.stored;
   }
 
   get isMissing() {
-    if (this.widget.isUnfinished) return true;
+    if (this.widget.isUnfinished || (this.#votes && this.widget.disputes?.open)) return true;
     return this.value === "" && !this.part.question.optional && !this.#isReadOnly;
+  }
+
+  /** A question without parts is one dispute until it is answered. */
+  get disputes() {
+    const isAgreed = this.#votes?.standing(this.part)?.state === "settled";
+    return this.widget.disputes ?? { open: Number(this.isMissing), agreed: Number(isAgreed) };
   }
 
   get isEmpty() {
@@ -119,6 +125,7 @@ export class FormSlot {
     const offered = question.each ? drafts?.[question.name]?.[position] : drafts?.[question.name];
     this.#task = { id, swapped, language, offered, chunk: { text, duration: chunk.duration } };
     Object.assign(this.#task, { fields, options: this.part.options, details: votes?.standing(this.part)?.details });
+    if (votes) this.#task.annotations = votes.annotations(this.part);
     this.#votes = votes;
     const isCommitted = Object.hasOwn(JSON.parse(committed ?? "{}"), question.name);
     if (isCommitted !== this.#isCommitted) this.#root.disabled = this.#isCommitted = isCommitted;

@@ -1,8 +1,8 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { SCROLLING_KEYS } from "../keys/actions.js";
+import { PROPOSAL_KEYS, SCROLLING_KEYS } from "../keys/actions.js";
 import { keyOf } from "../keys/key-names.js";
-import { addToShortcuts, bindDigits, bindKey, bindLeavingFields } from "../keys/keys.js";
+import { addToShortcuts, bindDigits, bindFixedKeys, bindKey, bindLeavingFields } from "../keys/keys.js";
 import { noteNewTask } from "../keys/repeats.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { said } from "../ui/said.js";
@@ -22,7 +22,12 @@ const SIZES = { short: 160, medium: 500 };
  * `focus()`. It may have `press(digit)`, an `isLocked` setter, `draft`, `focusMissing()`, `prefetch(tasks)`, `text` (an
  * element with more of the task's text), and `showsText` if that is all of it. In a `Dock`, its `dockedParts` stay in
  * view, which are all parts by default, and its `isDocked` is set if it has one. A widget with several questions
- * also has `currentQuestion`, `textToWrite`, `startWriting()`, `undoState` and `restore(state)`.
+ * also has `currentQuestion`, `textToWrite` and `startWriting()`. One whose steps are more than its `draft` has
+ * `undoState` and `restore(state)`.
+ *
+ * With `showsVotes`, a widget's task has `annotations`, and `details` while it is contested. In a form, these are about
+ * the widget's own question. The widget may have `disputes`, a `showsWho` setter, and `takeProposal(index)` and
+ * `stepDispute(step)`, which return whether they did something. It calls `onChosen` when its last dispute is decided.
  */
 export class AnswerInput {
   #root = element("fieldset", { class: "answer-input", role: "none" });
@@ -35,6 +40,7 @@ export class AnswerInput {
   #task = null;
   #history = new EditHistory("");
   #onChange;
+  #showsVotes;
 
   /**
    * @param {object} project
@@ -45,7 +51,7 @@ export class AnswerInput {
    * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
    * @param {boolean} [options.docks] whether the questions about a text stay in view while it scrolls
    * @param {boolean} [options.isLabel] whether an expert writes a label, which has no comments
-   * @param {boolean} [options.showsVotes] whether a form shows each question's votes, and folds the settled ones
+   * @param {boolean} [options.showsVotes] whether the votes and disputes are shown where they are
    * @param {(draft: string) => void} [options.onChange] called when the person changes the answer
    * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
    *   the submit key, because the page's own binding does not reach there
@@ -53,28 +59,40 @@ export class AnswerInput {
   constructor(project, { container, afterText = null, docks, onChange = () => {}, onSubmit = null, ...options }) {
     const Widget = shapeOf(project);
     this.#dock = docks ? new Dock() : null;
+    this.#showsVotes = Boolean(options.showsVotes);
     this.#onChange = () => onChange(this.draft);
     this.#widget = new Widget(project, { ...options, root: this.#root, onChange: () => this.#recordStep(), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts, this.#taskFocus, this.#status);
     if (afterText) this.#passage.after(afterText);
     this.#bindKeys(Widget.isTyped);
+    if (this.#showsVotes) this.#bindDisputeKeys();
     container.replaceChildren(this.#root);
     if (onSubmit && container.closest("dialog")) bindKey("submit", () => onSubmit(), { within: this.#root });
   }
 
-  /** The answer in its stored form, or "" if there is none yet. */
+  /** The answer in its stored form, or "" if there is none yet or a dispute is open. */
   get value() {
-    return this.#widget.value;
+    return this.disputes?.open ? "" : this.#widget.value;
   }
 
   /** Like `value`, but also for an unfinished answer. `show` takes it. */
   get draft() {
-    return this.#widget.draft ?? this.value;
+    return this.#widget.draft ?? this.#widget.value;
   }
 
   /** What to tell somebody who submits without an answer. */
   get missingMessage() {
     return this.#widget.missingMessage;
+  }
+
+  /** @returns {{open: number, agreed: number} | null} how many parts wait for a decision, unless the answer has no parts */
+  get disputes() {
+    return (this.#showsVotes && this.#widget.disputes) || null;
+  }
+
+  /** @param {boolean} showsWho whether the votes name their people, and compared texts their columns */
+  set showsWho(showsWho) {
+    this.#widget.showsWho = showsWho;
   }
 
   /** The panes in which the task is shown, or null if it is not docked. */
@@ -97,9 +115,10 @@ export class AnswerInput {
    * Shows a task's text, if it has one, and an answer to start from.
    *
    * @param {{id: number, chunk: object, swapped?: boolean, language?: string}} task
-   * @param {string} value in its stored form
+   * @param {string} value in its stored form; with votes, "" stands for the task's label or what is agreed of it
    */
   show(task, value = "") {
+    const start = value || (this.#showsVotes && (task.agreed ?? task.consensus?.label)) || "";
     const { chunk = {}, language } = task;
     const text = this.#widget.showsText ? "" : (chunk.text ?? "");
     this.#passage.hidden = text === "";
@@ -108,7 +127,7 @@ export class AnswerInput {
     if (this.#dock) this.#setDocked(!task.audio);
     if (task.id !== this.#task?.id) noteNewTask();
     this.#task = { ...task, chunk };
-    this.#widget.show(this.#task, value);
+    this.#widget.show(this.#task, start);
     this.#history = new EditHistory(this.#undoState);
     this.dock?.arrange();
     this.#taskFocus.hidden = taskPane(this.#root) !== null;
@@ -162,6 +181,17 @@ export class AnswerInput {
     within.addEventListener("change", ({ target }) => {
       if (target.matches(":is([type='radio'], [type='checkbox']):focus:not(:focus-visible)")) focusTask(within);
     });
+  }
+
+  #bindDisputeKeys() {
+    const [within, widget] = [this.#root, this.#widget];
+    if (widget.takeProposal) {
+      bindFixedKeys(PROPOSAL_KEYS, (index) => widget.takeProposal(index), { within, when: () => !this.isLocked });
+      addToShortcuts(within, () => fixedKeyList("review"));
+    }
+    if (!widget.stepDispute) return;
+    bindKey("next-question", () => widget.stepDispute(1), { within });
+    bindKey("previous-question", () => widget.stepDispute(-1), { within });
   }
 
   #pressDigit(digit, target) {

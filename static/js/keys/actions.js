@@ -87,6 +87,9 @@ export const SCROLLING_KEYS = {
   Space: 0.85, "Shift+Space": -0.85, ArrowUp: -0.1, ArrowDown: 0.1, PageUp: -0.85, PageDown: 0.85,
 };
 
+/** Each takes the proposal at its position in the current dispute. */
+export const PROPOSAL_KEYS = [..."ABCDEFGHI"];
+
 const sideways = (modifiers) => [`${modifiers}ArrowLeft`, `${modifiers}ArrowRight`];
 
 /** The keys that cannot be changed, by the input that has them. A row has keys and the message that explains them. */
@@ -97,6 +100,7 @@ export const FIXED_KEYS = {
     [["Space", "ArrowUp", "ArrowDown"], "keys.fixed.scroll"],
   ],
   form: [[["Enter"], "keys.fixed.move-on"]],
+  review: [[["A–I"], "keys.fixed.proposal"]],
   spans: [
     [sideways(""), "answers.spans.keys.move"],
     [["ArrowUp", "ArrowDown"], "answers.spans.keys.line"],

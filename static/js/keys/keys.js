@@ -49,6 +49,17 @@ export function bindKey(action, handler, { when = () => true, isListed = () => t
 }
 
 /**
+ * Like `bindKey`, for keys that cannot be changed. `FIXED_KEYS` lists them.
+ *
+ * @param {string[]} keys
+ * @param {(index: number) => void} handler gets the position of the pressed key
+ * @param {{within: HTMLElement, when: (event: KeyboardEvent) => boolean}} options
+ */
+export function bindFixedKeys(keys, handler, options) {
+  bindings.add({ keys, handler: (event) => handler(keys.indexOf(keyOf(event))), isListed: () => false, ...options });
+}
+
+/**
  * Passes digit keys to `handler` while `within` is shown, unless they are typed into a field outside it.
  *
  * @param {(digit: string, event: KeyboardEvent) => boolean} handler returns whether it used the digit
@@ -112,7 +123,7 @@ function press(event) {
   const key = keyOf(event);
   if (key === null || isNeededBy(target, key)) return;
   const candidates = [...bindings].filter(
-    ({ action, within, when }) => keysOf(action).includes(key) && isReachable(within) && when(event),
+    ({ action, keys = keysOf(action), within, when }) => keys.includes(key) && isReachable(within) && when(event),
   );
   const binding = innermost(candidates, target);
   if (!binding) return;

@@ -167,7 +167,16 @@ export class FormVotes {
    * @returns {string[]}
    */
   given(part) {
-    return this.#asked(part).map(({ answer }) => answer).filter((answer) => answer !== "");
+    return this.annotations(part).map(({ answer }) => answer);
+  }
+
+  /**
+   * Those who have answered a part, each with only that answer.
+   *
+   * @param {Part} part
+   */
+  annotations(part) {
+    return this.#asked(part).filter(({ answer }) => answer !== "");
   }
 
   /**
