@@ -109,6 +109,11 @@ export function unfold(target) {
   return target;
 }
 
+/** Scrolls to the element that the address names. The browser tries this only before the page has its data. */
+export function scrollToAnchor() {
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+}
+
 /** Calls `show` once, when the element first scrolls into view. */
 export function whenVisible(target, show) {
   const observer = new IntersectionObserver((entries) => {

@@ -1,5 +1,6 @@
-// A project's people: its members and pending invitations, and the dialogs that bring somebody in.
+// A project's people: its members and pending invitations, the dialogs that bring somebody in, and who does what.
 
+import { showAllocations } from "./allocations/allocations-section.js";
 import { byId, element } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
 import { t } from "./i18n/messages.js";
@@ -10,6 +11,7 @@ import { showJoinRequests } from "./people/join-requests.js";
 import { MemberTable } from "./people/member-table.js";
 import { offerTeams } from "./people/team-form.js";
 import { ALONE, quorumButton, TEAM } from "./projects/quorums.js";
+import { FoldedSection } from "./ui/folded-section.js";
 import { showHeadline } from "./ui/headline.js";
 
 await openProjectPage("people", (page) => {
@@ -17,6 +19,7 @@ await openProjectPage("people", (page) => {
   const reload = () => refresher.now();
   const members = new MemberTable(page, reload);
   const invitations = new InvitationTable(page, reload);
+  const allocations = new FoldedSection("allocations", (notice) => showAllocations({ ...page, notice }));
   let allowsPasswords = null;
   let timer = 0;
   if (page.project.policy === ALONE && page.may("curate")) byId("actions").after(teamNotice(page));
@@ -53,7 +56,7 @@ await openProjectPage("people", (page) => {
     offerTeams(page, roles, reload);
   }
 
-  const refresher = page.keepFresh({ load }, { load: () => members.loadAnswerCounts() });
+  const refresher = page.keepFresh({ load }, { load: () => members.loadAnswerCounts() }, allocations);
 });
 
 /** Tells somebody who began alone what a second person changes. */

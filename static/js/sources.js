@@ -1,4 +1,4 @@
-// A project's files: uploading recordings and texts, importing tables, and the list of what has arrived.
+// A project's files: uploading recordings and texts, importing tables, the list of what has arrived, and storage.
 
 import { byId } from "./dom.js";
 import { openProjectPage } from "./frame/project-page.js";
@@ -11,11 +11,14 @@ import { SourceTable } from "./sources/source-table.js";
 import { enableUploadForm } from "./sources/upload-form.js";
 import { UploadQueue } from "./sources/upload-queue.js";
 import { showUploadRequirements } from "./sources/upload-requirements.js";
+import { showStorage } from "./storage/storage-section.js";
+import { FoldedSection } from "./ui/folded-section.js";
 
 await openProjectPage("sources", (page) => {
   const reload = () => refresher.now();
   const files = new SourceTable(page, reload);
-  const views = [files, new JobList(page, reload, (id) => files.nameOf(id))];
+  const storage = new FoldedSection("storage", (notice) => showStorage({ ...page, notice }, reload));
+  const views = [files, storage, new JobList(page, reload, (id) => files.nameOf(id))];
   if (page.may("curate")) {
     let hasAdded = false;
     const onAdded = () => {

@@ -221,7 +221,7 @@ def test_the_pages_go_by_question(site, new_page):
     expect(page.get_by_role("group", name="Quality by question").locator("tbody tr")).to_have_count(4)
     expect(page.get_by_role("group", name="Models by question")).to_contain_text("1 of 2")
     assert faults_of(page) == []
-    page.goto(f"{team.path}/labels")
+    page.goto(f"{team.path}/settings#labels")
     page.locator("#new-labels").fill("unsure")
     page.locator("#add-form button").click()
     expect(page.locator("#current")).to_contain_text("unsure")

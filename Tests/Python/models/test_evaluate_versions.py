@@ -111,13 +111,13 @@ def test_transcripts_of_recordings_get_a_word_error_rate(site):
 
 def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project.id}/evaluation?version=v1")
+    log_in(page, "lead", f"/projects/{project.id}/model?version=v1#compare")
     page.get_by_role("checkbox", name="base").uncheck()
     page.locator("input[type=file]").set_input_files(
         [{"name": "run.csv", "mimeType": "text/csv", "buffer": as_csv(rows)} for rows in (BASE[1:], BASE)])
     page.get_by_label("Compare the others with").select_option("run.csv")
     page.get_by_role("button", name="Compare").click()
-    expect(page.locator("h1")).to_contain_text("tuned is better than run.csv. 2-run.csv does not clearly differ")
+    expect(page.locator("#conclusion")).to_contain_text("tuned is better than run.csv. 2-run.csv does not clearly differ")
     expect(page.locator("#result")).to_contain_text("run.csv has no suggestion for 1 row, left out for all models")
     expect(page.get_by_role("group", name="language: de").locator("tbody tr")).to_have_count(5)
 

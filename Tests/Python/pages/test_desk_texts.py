@@ -64,7 +64,7 @@ def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_th
     page.get_by_label("Your question").fill("Which <b>letter</b>?")
     page.locator("#settings-save").click()
     expect(page.locator(".toast")).to_be_visible()
-    page.goto(f"/projects/{project.id}/labels")
+    page.goto(f"/projects/{project.id}/settings#labels")
     page.get_by_role("button", name="Describe b").click()
     page.get_by_role("dialog").get_by_role("textbox").fill("The second one")
     press(page, "Enter")

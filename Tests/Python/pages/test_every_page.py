@@ -78,22 +78,22 @@ SCENES = {
     "empty-speech": ("lead", "/projects/{empty}/speech", ".step[aria-current]"),
     "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
     "sources": ("lead", "/projects/{speech}/sources", "table"),
-    "storage": ("lead", "/storage/{speech}", "form"),
-    "storage-exports": ("lead", "/storage/{topics}", "#export-list li"),
+    "storage": ("lead", "/projects/{speech}/sources#storage", "#rules-form"),
+    "storage-exports": ("lead", "/projects/{topics}/sources#storage", "#export-list li"),
     "download": ("lead", "/projects/{speech}/download", "main h1 span"),
     "download-texts": ("lead", "/projects/{topics}/download", "#purposes input"),
     "versions": ("lead", "/projects/{topics}/versions", ".verdict"),
     "report": ("lead", "/projects/{topics}/report?version=v1", ".finding summary"),
     "report-unopened": ("lead", "/projects/{topics}/report", "#steps a"),
-    "evaluation-start": ("vic", "/projects/{topics}/evaluation", ".drop"),
-    "evaluation": ("lead", "/projects/{evaluated}/evaluation", "#result h3"),
+    "evaluation-start": ("vic", "/projects/{topics}/model#compare", ".drop"),
+    "evaluation": ("lead", "/projects/{evaluated}/model#compare", "#result h4"),
     "check-start": ("lead", "/check", "#earlier a"),
     "check": ("lead", "/check?id={check}", "#outcomes a"),
     "report-standalone": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
     "people": ("lead", "/projects/{topics}/people", "table"),
-    "allocations": ("lead", "/projects/{topics}/allocations", "h1"),
+    "allocations": ("lead", "/projects/{topics}/people#allocations", "#reserved"),
     "settings": ("lead", "/projects/{speech}/settings", "form"),
-    "labels": ("lead", "/projects/{topics}/labels", "table"),
+    "labels": ("lead", "/projects/{topics}/settings#labels", "table"),
     "webhooks": ("lead", "/webhooks/{topics}", "h1"),
 }
 # The scene that each dialog opens from, and the catalogue key of its button.
@@ -194,7 +194,7 @@ def open_scene(page, site, scene, projects):
         speech = {"name": "Interview.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
         page.locator("input[type=file]").set_input_files(speech)
     if scene == "evaluation":
-        page.locator("#compare").click()
+        page.locator("#choice .primary").click()
     if scene.startswith("groups"):
         page.locator("#accept").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()

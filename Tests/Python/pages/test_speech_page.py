@@ -172,7 +172,7 @@ def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_pa
 
 
 def test_storage_lists_the_trained_models(open_state):
-    models = open_state("result", "/storage/{}").get_by_role("region", name="Trained models")
+    models = open_state("result", "/projects/{}/sources#storage").get_by_role("region", name="Trained models")
     expect(models).to_contain_text(f"{OWN}Whisper base, trained on version v1")
 
 

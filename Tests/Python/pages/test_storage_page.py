@@ -36,7 +36,7 @@ def filenames(site, project) -> list:
 
 
 def open_storage(page, project) -> None:
-    log_in(page, "lead", f"/storage/{project['id']}")
+    log_in(page, "lead", f"/projects/{project['id']}/sources#storage")
     expect(page.locator("#rules-form")).to_be_visible()
 
 
@@ -75,7 +75,6 @@ def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
     expect(page.locator(".toast")).to_contain_text("Saved.")
     assert storage(site, project)["retention"] == now["retention"] | {"draft_days": 7}
 
-    page.goto(f"/projects/{project['id']}/sources")
     expect(page.locator("#demands li")).to_contain_text(
         ["Accepted file types: wav, flac.", "Each file must state its licence.",
          "There is room for 2.5 MB more."])
@@ -86,7 +85,7 @@ def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
     members = f"/api/v1/projects/{project['id']}/members"
     site.lead.call("POST", members, {"name": name, "role": "viewer"})
     viewer = new_page(site.base)
-    log_in(viewer, name, f"/storage/{project['id']}")
+    log_in(viewer, name, f"/projects/{project['id']}/sources#storage")
     expect(viewer.locator("#rules li")).to_have_count(5)
     expect(viewer.locator("#rules")).to_contain_text("Exports are deleted after 90 days.")
     expect(viewer.get_by_role("button", name="Save rules")).to_be_hidden()
@@ -148,8 +147,8 @@ def test_a_file_is_erased_by_keyboard_once_it_is_agreed_to(site, project, new_pa
 def test_all_of_a_person_is_erased(site, project, new_page):
     page = new_page(site.base)
     page.expected.append("404")
-    log_in(page, "lead", f"/storage/{project['id']}")
-    group = page.get_by_role("combobox", name="Group")
+    log_in(page, "lead", f"/projects/{project['id']}/sources#storage")
+    group = page.locator("#storage").get_by_role("combobox", name="Group")
     group.fill("cem")
     page.get_by_role("button", name="Preview").click()
     expect(page.locator("#speaker-error")).to_contain_text('no data for a group named "cem"')
@@ -161,6 +160,7 @@ def test_all_of_a_person_is_erased(site, project, new_page):
     expect(page.locator("#speaker-notice").get_by_role("status")).to_contain_text("Erased: 2 files")
     expect(page.locator("#use")).to_contain_text("1 uploaded file takes up")
     expect(page.locator("#tombstones tbody tr")).to_have_text(re.compile("A person2 files.*lead$"))
+    expect(page.locator("#source-table tbody tr")).to_have_count(1)
     assert filenames(site, project) == ["2.txt"]
 
 

@@ -186,7 +186,8 @@ def trace_and_delete_the_model(page):
     page.get_by_label("Account or pseudonym").fill("Dana")
     page.get_by_role("button", name="Trace").click()
     expect(page.locator("#lineage")).to_contain_text("learned from")
-    go_to(page, "Settings", "Storage and retention")
+    go_to(page, "Tasks", "Sources")
+    page.get_by_role("heading", name="Storage and retention").click()
     models = page.get_by_role("region", name="Trained models")
     with page.expect_download() as started:
         models.get_by_role("link", name="Download the model").click()

@@ -164,8 +164,8 @@ def test_impossible_changes_say_what_is_wrong(site):
 def labels_page(site, new_page, request):
     project = animals(site, request.node.name)
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project.id}/labels")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Annotators choose from 4 labels.")
+    log_in(page, "lead", f"/projects/{project.id}/settings#labels")
+    expect(page.locator("#label-usage")).to_contain_text("Annotators choose from 4 labels.")
     return project, page
 
 

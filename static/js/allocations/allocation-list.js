@@ -3,13 +3,12 @@ import { byId, element, renderIfChanged, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { headline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { showToast } from "../ui/toast.js";
 import { describeState, describeTasks, describeTerms } from "./descriptions.js";
 
-/** The headline and the list of allocations, each with its progress and its people. */
+/** The summary and the list of allocations, each with its progress and its people. */
 export class AllocationList {
   #page;
 
@@ -20,9 +19,9 @@ export class AllocationList {
 
   async load() {
     const { allocations } = await this.#page.api.get(`${this.#page.path}/allocations`);
-    renderIfChanged(byId("summary"), allocations, summary);
-    byId("allocations").hidden = allocations.length === 0;
-    renderIfChanged(byId("allocations"), allocations, () => allocations.map((allocation) => this.#item(allocation)));
+    renderIfChanged(byId("reserved"), allocations, summary);
+    byId("allocation-list").hidden = allocations.length === 0;
+    renderIfChanged(byId("allocation-list"), allocations, () => allocations.map((allocation) => this.#item(allocation)));
   }
 
   /** Shows an allocation that was just created. */
@@ -42,7 +41,7 @@ export class AllocationList {
       "li",
       {},
       tightStack(
-        element("h2", {}, title),
+        element("h3", {}, title),
         element("p", { class: "muted" }, describeTerms(allocation).join(" · ")),
         state !== "active" && element("p", { class: state === "blocked" && "blocked" }, describeState(allocation)),
       ),
@@ -84,6 +83,6 @@ function summary(allocations) {
     allocations.filter(({ state }) => states.includes(state)).reduce((sum, { tasks }) => sum + tasks.open, 0);
   const [reserved, blocked] = [openIn("active", "blocked"), openIn("blocked")];
   const rest = blocked > 0 ? t("allocations.headline.blocked", { count: blocked }) : t("allocations.headline.rest");
-  if (reserved > 0) return headline(t("allocations.headline.reserved", { count: reserved }), rest);
-  return headline(t("allocations.headline.pool"), t("allocations.headline.offer"));
+  if (reserved > 0) return [t("allocations.headline.reserved", { count: reserved }), " ", rest];
+  return t("allocations.headline.pool");
 }

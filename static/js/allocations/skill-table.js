@@ -1,5 +1,4 @@
 import { byId, element, renderIfChanged } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { showToast } from "../ui/toast.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
@@ -36,9 +35,7 @@ export class SkillTable {
   }
 
   #render(members) {
-    if (members.length === 0) {
-      return element("a", { href: pageURL(this.#page.project, "people") }, t("allocations.skills.no-members"));
-    }
+    if (members.length === 0) return element("p", {}, t("allocations.skills.no-members"));
     const rows = members.map((member) => {
       if (!this.#inputs.has(member.id)) this.#inputs.set(member.id, this.#input(member));
       return element("li", {}, element("bdi", {}, member.name), this.#inputs.get(member.id));

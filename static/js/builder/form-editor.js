@@ -21,6 +21,8 @@ export class FormEditor {
   columns = null;
   /** @type {Set<object>} The parts that answers depend on. Others can still be added. */
   locked = new Set();
+  /** @type {(question: string) => void} Leads to where the labels of a locked question are changed. */
+  onEditLabels = () => {};
   #onChange;
   #heading;
   /** @type {Map<object, HTMLDetailsElement>} */
@@ -105,7 +107,7 @@ export class FormEditor {
     const settings =
       section === "fields"
         ? this.#fieldInputs(part, inputs)
-        : questionInputs(part, this.outline, inputs);
+        : questionInputs(part, this.outline, inputs, this.locked.has(part) ? () => this.onEditLabels(part.name) : null);
     const growth = section === "questions" && this.locked.size > 0 && this.#growthInput(part, path);
     const actions = !this.locked.has(part) && this.#actions(section, part, path);
     const [before, isOnly] = [this.#entries.get(part), section === "questions" && this.outline.questions.length === 1];

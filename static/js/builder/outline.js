@@ -26,6 +26,9 @@ const REFERENCES = ["each", "on", "prefill", "about"];
 /** @type {(question: Question) => Record<string, any>} */
 export const kindOfQuestion = ({ kind }) => QUESTION_KINDS[kind];
 export const isChoice = (/** @type {Question} */ { kind }) => kind === "classification" || kind === "multilabel";
+
+/** Whether its labels can be renamed, merged and retired. Those of a ranking are the things to be ranked. */
+export const hasEditableLabels = (/** @type {Question} */ { kind, labels }) => Boolean(labels?.length) && kind !== "ranking";
 export const isText = (/** @type {Field} */ { type }) => type === "text" || type === "markdown";
 export const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
 

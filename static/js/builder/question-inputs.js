@@ -1,12 +1,12 @@
 // The settings of one question, as far as they apply to its kind and to the form's fields.
 
-import { columns, element, flexRow, folded } from "../dom.js";
+import { actionButton, columns, element, flexRow, folded } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { lines } from "../settings/controls.js";
 import { matchingInputs } from "./matching-inputs.js";
 import { optionInputs } from "./option-inputs.js";
-import { answersTo, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
+import { answersTo, hasEditableLabels, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
 
 /** @typedef {import("./outline.js").Question} Question */
 /** @typedef {import("./part-inputs.js").PartInputs} PartInputs */
@@ -26,8 +26,9 @@ const titled = (/** @type {any[]} */ parts) => parts.map((part) => [part, titleO
  * @param {Question} question
  * @param {import("./outline.js").Outline} outline
  * @param {PartInputs} inputs
+ * @param {(() => void) | null} editLabels replaces the input for the labels once answers depend on them
  */
-export function questionInputs(question, outline, inputs) {
+export function questionInputs(question, outline, inputs, editLabels) {
   const candidates = outline.candidates(question);
   const { shape, mayHaveLabels } = kindOfQuestion(question);
   const kinds = Object.entries(QUESTION_KINDS).map(([kind, { name }]) => [kind, name]);
@@ -69,7 +70,9 @@ export function questionInputs(question, outline, inputs) {
     ),
     question.kind === "text" && matchInput(question, candidates.match, inputs),
     !isChoice(question) && options,
-    (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
+    editLabels && hasEditableLabels(question)
+      ? flexRow(actionButton("button", t("builder.edit-labels"), editLabels))
+      : (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
     shape === "number" && scaleInputs(question, inputs),
     subjectInputs(question, candidates, inputs),
     conditionInputs(question, candidates.when, inputs),

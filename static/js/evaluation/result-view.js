@@ -36,10 +36,10 @@ const decisiveMetric = (/** @type {Evaluation} */ result) => result.metric ?? re
 const remark = (/** @type {string} */ text) => element("p", { class: "muted" }, text);
 
 /** @type {(title: string, ...content: unknown[]) => HTMLElement} */
-const section = (title, ...content) => element("section", { class: "stack tight" }, element("h2", {}, title), content);
+const section = (title, ...content) => element("section", { class: "stack tight" }, element("h3", {}, title), content);
 
 /**
- * The headline: how each model does. Leaked examples flatter a model, so they count only if there are no others.
+ * The conclusion: how each model does. Leaked examples flatter a model, so they count only if there are no others.
  *
  * @param {Evaluation} result
  */
@@ -52,7 +52,7 @@ export function conclusion(result) {
       ? t(`evaluation.is.${outcome}`, { model, baseline: models[0].name })
       : t("evaluation.single", { model, metric: t(`evaluation.metric.${metric}`), value: figure(metric, value) }),
   );
-  return [sentences.join(" "), ...(subset === "all" ? [] : [" ", element("span", {}, t("evaluation.leaks-aside"))])];
+  return [sentences.join(" "), ...(subset === "all" ? [] : [" ", element("span", { class: "muted" }, t("evaluation.leaks-aside"))])];
 }
 
 /** @param {Evaluation} result */
@@ -122,7 +122,7 @@ function sliceSection(result) {
   const findings = worse.slice(0, MAX_WORSE_SLICES).map((slice) => {
     const values = { model: slice.model, metric, value: rate(slice.value), baseline: rate(slice.baseline) };
     return [
-      element("h3", {}, sliceName(slice)),
+      element("h4", {}, sliceName(slice)),
       remark(t("evaluation.slice-change", values)),
       exampleTable(sliceName(slice), slice.examples, slice.model, result),
     ];

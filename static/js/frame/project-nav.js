@@ -19,14 +19,10 @@ export const PAGES = {
   speech: { path: "/projects/:id/speech", permission: "curate", topic: "tutorials/whisper", applies: mayUseWhisper },
   model: { path: "/projects/:id/model", permission: "results", topic: "reference/labeling/active-learning" },
   sources: { path: "/projects/:id/sources", permission: "results", topic: "reference/labeling/uploads" },
-  storage: { path: "/storage/:id", permission: "results", topic: "reference/operating/erasure" },
   versions: { path: "/projects/:id/versions", permission: "results", topic: "reference/labeling/versions" },
-  evaluation: { path: "/projects/:id/evaluation", permission: "results", topic: "reference/pipelines/evaluating" },
   download: { path: "/projects/:id/download", permission: "curate", topic: "reference/labeling/download" },
   people: { path: "/projects/:id/people", permission: "people", topic: "reference/labeling/people" },
-  allocations: { path: "/projects/:id/allocations", permission: "people", topic: "reference/labeling/planning" },
   settings: { path: "/projects/:id/settings", permission: "curate", topic: "reference/labeling/setup" },
-  labels: { path: "/projects/:id/labels", permission: "curate", topic: "reference/labeling/setup", applies: hasLabels },
   webhooks: { path: "/webhooks/:id", permission: "curate", topic: "api/webhooks" },
   annotate: { path: "/annotate/:id", permission: "label", topic: "reference/labeling/annotator" },
 };
@@ -37,12 +33,12 @@ const PLACES = [
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
   { name: "review", pages: ["contested", "flags", "groups", "spot-checks"], count: toReview },
   { name: "quality", pages: ["quality", "report"] },
-  { name: "model", pages: ["speech", "model", "evaluation"] },
+  { name: "model", pages: ["speech", "model"] },
   { name: "export", pages: ["download", "versions"] },
-  { name: "settings", pages: ["settings", "labels", "people", "allocations", "storage", "webhooks"] },
+  { name: "settings", pages: ["settings", "people", "webhooks"] },
 ];
 
-const TEAM_PAGES = ["contested", "flags", "groups", "spot-checks", "quality", "allocations"];
+const TEAM_PAGES = ["contested", "flags", "groups", "spot-checks", "quality"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {
@@ -115,8 +111,4 @@ function toReview({ tasks, flags }) {
 function revealCurrent(nav) {
   const current = nav.querySelector("[aria-current]")?.getBoundingClientRect();
   if (current) nav.scrollLeft += current.left + (current.width - innerWidth) / 2;
-}
-
-function hasLabels(project) {
-  return [project, ...(project.form?.questions ?? [])].some(({ labels }) => labels?.length > 0);
 }

@@ -1,3 +1,4 @@
+import { scrollToAnchor } from "../dom.js";
 import { LiveFeed } from "./live-feed.js";
 
 const BUSY_INTERVAL_MS = 1_500;
@@ -33,7 +34,8 @@ export class Refresher {
     document.addEventListener("visibilitychange", () => {
       if (!document.hidden) this.now();
     });
-    this.now();
+    // Until the views are filled, the page does not have its height.
+    this.now().then(scrollToAnchor);
   }
 
   /** Schedules a refresh, coalescing bursts of changes. */

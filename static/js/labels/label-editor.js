@@ -11,24 +11,26 @@ const APPLYING_INTERVAL_MS = 1_000;
 
 /** Changes a project's labels. A change that concerns existing answers is previewed first. */
 export class LabelEditor {
+  /** @type {string | undefined} the question of a form whose labels are edited */
+  question;
   #api;
   #project;
   #path;
   #onChange;
-  #question;
+  #onReorder;
   /** The latest request to reorder. Each waits for the one before it, so that the last order wins. */
   #reordering = Promise.resolve();
 
   /**
-   * @param {() => Promise<void>} onChange reloads the labels
-   * @param {string} [question] the question of a form whose labels these are
+   * @param {{onChange: () => Promise<void>, onReorder: () => Promise<void>}} listeners `onChange` reloads the labels,
+   *   which a new order does not need
    */
-  constructor(api, path, onChange, question) {
-    this.#question = question;
+  constructor(api, path, { onChange, onReorder }) {
     this.#api = api;
     this.#project = path;
     this.#path = `${path}/label-changes`;
     this.#onChange = onChange;
+    this.#onReorder = onReorder;
   }
 
   async add(labels) {
@@ -37,8 +39,10 @@ export class LabelEditor {
   }
 
   reorder(labels) {
+    const { question } = this;
     this.#reordering = this.#reordering
-      .then(() => this.#post({ action: "reorder", labels, confirm: true }))
+      .then(() => this.#post({ action: "reorder", labels, question, confirm: true }))
+      .then(this.#onReorder)
       .catch((error) => this.#report(error));
   }
 
@@ -55,12 +59,13 @@ export class LabelEditor {
     const title = t("labels.rename-title", { name });
     const to = await this.#confirm({ action: "rename", labels: [name] }, title, t("labels.new-name"));
     if (to === null) return;
+    const { question } = this;
     const undo = async () => {
       // The server refuses a change while it is still applying the one before.
       while ((await this.#api.get(`${this.#project}/labels`)).applying) {
         await new Promise((resume) => setTimeout(resume, APPLYING_INTERVAL_MS));
       }
-      await this.#apply({ action: "rename", labels: [to], to: name });
+      await this.#apply({ action: "rename", labels: [to], to: name, question });
     };
     showToast(t("labels.renamed", { name, to }), { undo });
   }
@@ -101,9 +106,10 @@ export class LabelEditor {
   async retire(labels, order) {
     const names = formatList(labels);
     if ((await this.#confirm({ action: "retire", labels }, t("labels.retire-title", { names }))) === null) return false;
+    const { question } = this;
     const undo = async () => {
-      await this.#post({ action: "restore", labels, confirm: true });
-      await this.#apply({ action: "reorder", labels: order });
+      await this.#post({ action: "restore", labels, question, confirm: true });
+      await this.#apply({ action: "reorder", labels: order, question });
     };
     showToast(t("labels.retired-done", { names }), { undo });
     return true;
@@ -111,15 +117,15 @@ export class LabelEditor {
 
   /** The patch that sets these descriptions. It can replace a form's questions only as a whole. */
   async #describing(descriptions) {
-    if (!this.#question) return { label_descriptions: descriptions };
+    if (!this.question) return { label_descriptions: descriptions };
     const { form } = await this.#api.get(this.#project);
-    const question = form.questions.find(({ name }) => name === this.#question);
+    const question = form.questions.find(({ name }) => name === this.question);
     question.label_descriptions = { ...question.label_descriptions, ...descriptions };
     return { form };
   }
 
   #post(change) {
-    return this.#api.post(this.#path, { ...change, question: this.#question });
+    return this.#api.post(this.#path, { question: this.question, ...change });
   }
 
   async #apply(change) {

@@ -35,6 +35,7 @@ export class LabelTable {
    */
   show({ labels, estimated, applying }, descriptions) {
     this.#descriptions = new Map(Object.entries(descriptions));
+    if (labels[0]?.question !== this.#labels[0]?.question) this.#selected.clear();
     this.#labels = labels;
     this.#isLocked = applying || Boolean(this.#project.archived_at);
     this.#selected = new Set(this.#order.filter((name) => this.#selected.has(name)));

@@ -174,7 +174,7 @@ export class Repairs {
   }
 
   #mergeLink() {
-    const href = pageURL(this.#page.project, "labels");
+    const href = `${pageURL(this.#page.project, "settings")}#labels`;
     const link = this.#page.may("curate") && element("a", { class: "button", href }, t("repair.merge"));
     return stack(element("p", {}, t("repair.merge.text")), element("p", {}, link));
   }

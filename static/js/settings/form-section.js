@@ -16,9 +16,13 @@ export class FormSection {
   /** @type {any} */
   #saved = null;
 
-  /** @param {{api: import("../api.js").API, path: string, project: Record<string, any>}} page */
-  constructor(page) {
+  /**
+   * @param {{api: import("../api.js").API, path: string, project: Record<string, any>}} page
+   * @param {(question: string) => void} onEditLabels
+   */
+  constructor(page, onEditLabels) {
     this.#page = page;
+    this.editor.onEditLabels = onEditLabels;
     this.#preview = new FormPreview(page.api);
     const click = () => saveFormFile({ ...page.project, form: this.value });
     const task = element("div", { class: "first-task" }, this.#preview.element);
@@ -46,6 +50,29 @@ export class FormSection {
   showSaved(form) {
     this.#saved = form;
     this.show(form);
+  }
+
+  /**
+   * Takes over the labels that have changed on the server, and keeps all other edits.
+   *
+   * @param {any} form as the server has it now
+   * @returns {import("../builder/outline.js").FormJSON} the value that the section would have without edits
+   */
+  takeLabels(form) {
+    const labelsIn = (/** @type {any} */ { questions }, /** @type {string} */ name) => {
+      const question = questions.find((/** @type {any} */ each) => each.name === name);
+      return { labels: question?.labels, label_descriptions: question?.label_descriptions };
+    };
+    const edited = this.value;
+    for (const question of edited.questions) {
+      const [before, now] = [this.#saved, form].map((each) => labelsIn(each, question.name));
+      if (JSON.stringify(before) !== JSON.stringify(now)) Object.assign(question, now);
+    }
+    this.showSaved(form);
+    const unedited = this.value;
+    this.show(edited);
+    this.#store();
+    return unedited;
   }
 
   /** @param {import("../builder/outline.js").FormJSON} form */

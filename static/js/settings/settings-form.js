@@ -12,7 +12,7 @@ import * as fields from "./project-fields.js";
 /** The form for a project's settings, which can be changed while annotators are working. */
 export class SettingsForm {
   #page;
-  #onChange;
+  #listeners;
   #element = byId("settings-form");
   #inputs = this.#element.elements;
   #form;
@@ -27,14 +27,17 @@ export class SettingsForm {
   /**
    * @param {ProjectPage} page
    * @param {boolean} hasOnlyTexts
-   * @param {(project: object) => void} onChange receives the project whenever it is loaded or saved
+   * @param {object} listeners
+   * @param {(project: object) => void} listeners.onLoad receives the project whenever it is loaded or saved
+   * @param {() => void} listeners.onSave
+   * @param {(question: string) => void} listeners.onEditLabels leads to the labels of a question that has answers
    */
-  constructor(page, hasOnlyTexts, onChange) {
+  constructor(page, hasOnlyTexts, listeners) {
     const { project } = page;
     this.#page = page;
-    this.#onChange = onChange;
+    this.#listeners = listeners;
     const editsForm = project.answer_shape === "form" || new URLSearchParams(location.search).has("form");
-    this.#formSection = editsForm ? new FormSection(page) : null;
+    this.#formSection = editsForm ? new FormSection(page, listeners.onEditLabels) : null;
     byId("settings-fields").append(...sections(project, this.#formSection, hasOnlyTexts));
     byId("settings-fields").disabled = byId("settings-save").disabled = Boolean(project.archived_at);
     this.#form = new Form(this.#element, {
@@ -51,10 +54,20 @@ export class SettingsForm {
     this.#show(await this.#page.api.getWithETag(this.#page.path));
   }
 
+  /** Follows a change of the labels, which changes the project. Unsaved edits stay, and saving them does not undo it. */
+  async takeLabels() {
+    const response = await this.#page.api.getWithETag(this.#page.path);
+    if (!this.#draft?.isChanged) return this.#show(response);
+    this.#etag = response.etag;
+    if (this.#formSection) this.#saved.form = this.#formSection.takeLabels(response.body.form);
+    this.#listeners.onLoad(response.body);
+  }
+
   /** Asks whether to discard unsaved changes, if there are any. Returns whether the page may be left. */
   async confirmDiscard() {
+    if (!this.#draft.isChanged) return true;
     const isDiscarded = await this.#draft.confirmDiscard();
-    this.#showUnsaved();
+    if (isDiscarded) await this.#notice.loading(() => this.load());
     return isDiscarded;
   }
 
@@ -71,7 +84,7 @@ export class SettingsForm {
     if (this.#draft === null) this.#draft = new FormDraft(this.#element, "settings");
     else this.#draft.markSaved();
     this.#showUnsaved();
-    this.#onChange(project);
+    this.#listeners.onLoad(project);
   }
 
   #showUnsaved() {
@@ -97,6 +110,7 @@ export class SettingsForm {
     if (Object.keys(patch).length === 0) return showToast(t("settings.unchanged"));
     try {
       this.#show(await this.#page.api.patch(this.#page.path, patch, this.#etag));
+      this.#listeners.onSave();
       showToast(t("settings.saved"));
     } catch (error) {
       if (this.#formSection) error.field = this.#formSection.editor.inputFor(error.field);

@@ -18,9 +18,11 @@ export class TombstoneList {
     byId("more-tombstones").addEventListener("click", () => notice.loading(() => this.#loadMore()));
   }
 
-  /** Shows the newest page. */
+  /** Shows the newest page. Older pages stay until there is a new entry. */
   async load() {
-    this.#show([], await this.#api.get(this.#path));
+    const page = await this.#api.get(this.#path);
+    const isKnown = this.#shown.length > 0 && JSON.stringify(page.erasures[0]) === JSON.stringify(this.#shown[0]);
+    if (!isKnown) this.#show([], page);
   }
 
   async #loadMore() {

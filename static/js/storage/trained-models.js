@@ -1,4 +1,4 @@
-import { byId } from "../dom.js";
+import { byId, renderIfChanged } from "../dom.js";
 import { mayOpen } from "../frame/project-nav.js";
 import { modelList } from "../speech/model-list.js";
 
@@ -11,7 +11,9 @@ import { modelList } from "../speech/model-list.js";
 export async function showTrainedModels(page, onDelete) {
   if (!mayOpen(page.project, "speech")) return;
   const { trainings } = await page.api.get(`${page.path}/trainings`);
-  const list = modelList(page, trainings, onDelete);
-  byId("model-list").replaceChildren(list);
-  byId("trained-models").hidden = list.childElementCount === 0;
+  renderIfChanged(byId("model-list"), trainings, () => {
+    const list = modelList(page, trainings, onDelete);
+    byId("trained-models").hidden = list.childElementCount === 0;
+    return list;
+  });
 }

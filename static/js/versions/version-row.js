@@ -108,7 +108,7 @@ function facts(page, version) {
     ({ splits }) => summary.append(" ", describeSplits(splits), termTip("split")),
     (error) => page.notice.showError(error),
   );
-  const comparison = pageURL(page.project, "evaluation", { version: name });
+  const comparison = `${pageURL(page.project, "model", { version: name })}#compare`;
   return [
     summary,
     filter && filterSentence(page, filter),
@@ -116,6 +116,6 @@ function facts(page, version) {
     omitted > 0 && element("p", {}, t("versions.omitted-model-labels", { count: omitted })),
     lacksSample && element("p", { class: "notice warn" }, t("versions.lacks-sample")),
     lacksSample && gapList(page.project, gaps),
-    element("p", {}, element("a", { href: comparison }, t("page.evaluation"))),
+    element("p", {}, element("a", { href: comparison }, t("evaluation.title"))),
   ].filter(Boolean);
 }

@@ -1,17 +1,19 @@
-// Compares models on a version's test split.
+import { byId, element } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { questionTitle, votedQuestions } from "../tasks/questions.js";
+import { field, select } from "../ui/field.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
+import { ModelChoice } from "./model-choice.js";
+import { conclusion, resultSections } from "./result-view.js";
 
-import { byId, element } from "./dom.js";
-import { ModelChoice } from "./evaluation/model-choice.js";
-import { conclusion, resultSections } from "./evaluation/result-view.js";
-import { pageURL } from "./frame/project-nav.js";
-import { openProjectPage } from "./frame/project-page.js";
-import { t } from "./i18n/messages.js";
-import { questionTitle, votedQuestions } from "./tasks/questions.js";
-import { field, select } from "./ui/field.js";
-import { Form } from "./ui/form.js";
-import { Notice } from "./ui/notice.js";
-
-await openProjectPage("evaluation", async ({ api, path, project, may }) => {
+/**
+ * Fills the section that compares models on a version's test split.
+ *
+ * @param {import("../frame/project-page.js").ProjectPage} page
+ */
+export async function showComparison({ api, path, project, may }) {
   const name =
     new URLSearchParams(location.search).get("version") ?? (await api.get(`${path}/versions`)).versions.at(-1)?.name;
   const versions = element("a", { href: pageURL(project, "versions") }, t("report.to-versions"));
@@ -33,17 +35,17 @@ await openProjectPage("evaluation", async ({ api, path, project, may }) => {
     else show(null);
   };
   new Form(form, { submit });
-});
-
-/** @param {import("./evaluation/result-view.js").Evaluation | null} result */
-function show(result) {
-  byId("headline").replaceChildren(...(result ? conclusion(result) : [t("evaluation.question")]));
-  byId("result").replaceChildren(...(result ? resultSections(result) : []));
-  byId("result").hidden = !result;
-  if (result) byId("headline").focus();
 }
 
-/** @param {import("./tasks/questions.js").Project} project */
+/** @param {import("./result-view.js").Evaluation | null} result */
+function show(result) {
+  byId("conclusion").replaceChildren(...(result ? conclusion(result) : []));
+  byId("result").replaceChildren(...(result ? resultSections(result) : []));
+  byId("conclusion").hidden = byId("result").hidden = !result;
+  if (result) byId("conclusion").focus();
+}
+
+/** @param {import("../tasks/questions.js").Project} project */
 function questionField(project) {
   const choice = select("question", votedQuestions(project).map(({ name }) => [name, questionTitle(project, name)]), null);
   return field(t("export.question"), choice);
