@@ -1,7 +1,7 @@
 // The page on which an expert decides contested tasks, whose annotators did not agree.
 
 import { Adjudication } from "./adjudicate/adjudication.js";
-import { openOwnDecisions } from "./adjudicate/own-decisions.js";
+import { openOwnDecisions } from "./review/inbox/own-decisions.js";
 import { shapeOf } from "./answers/shapes.js";
 import { byId, element } from "./dom.js";
 import { showHeader } from "./frame/header.js";

@@ -74,8 +74,8 @@ export class NoTaskView {
       mayOpen(project, page) && element("a", { class: "button", href: pageURL(project, page, query) }, text);
     const needsPeople = state === "short-of-quorum";
     return [
-      state === "withheld" && link("flags", t("flags.decide")),
-      contested > 0 && link("adjudicate", t("desk.none.settle")),
+      state === "withheld" && link("review", t("flags.decide"), { show: "flags" }),
+      contested > 0 && link("review", t("desk.none.settle"), { show: "contested" }),
       needsPeople && link("people", t("start.invite")),
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
       tasks?.settled > 0 && link("download", t("download.start")),

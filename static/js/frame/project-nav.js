@@ -9,7 +9,7 @@ import { ALONE } from "../projects/quorums.js";
 export const PAGES = {
   progress: { path: "/projects/:id", permission: "results", topic: "reference/labeling/index" },
   tasks: { path: "/projects/:id/tasks", permission: "results", topic: "reference/labeling/find" },
-  contested: { path: "/projects/:id/review", permission: "adjudicate", topic: "reference/labeling/review" },
+  review: { path: "/projects/:id/review", permission: "adjudicate", topic: "reference/labeling/review" },
   adjudicate: { path: "/adjudicate/:id", permission: "adjudicate", topic: "reference/labeling/review" },
   groups: { path: "/groups/:id", permission: "adjudicate", topic: "reference/labeling/review" },
   "spot-checks": { path: "/projects/:id/spot-checks", permission: "adjudicate", topic: "reference/labeling/review" },
@@ -31,14 +31,14 @@ export const PAGES = {
 const PLACES = [
   { name: "overview", pages: ["progress"] },
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
-  { name: "review", pages: ["contested", "flags", "groups", "spot-checks"], count: toReview },
+  { name: "review", pages: ["review"], count: toReview },
   { name: "quality", pages: ["quality", "report"] },
   { name: "model", pages: ["speech", "model"] },
   { name: "export", pages: ["download", "versions"] },
   { name: "settings", pages: ["settings", "people", "webhooks"] },
 ];
 
-const TEAM_PAGES = ["contested", "flags", "groups", "spot-checks", "quality"];
+const TEAM_PAGES = ["review", "quality"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {
@@ -72,8 +72,7 @@ export class ProjectNav {
 
   constructor(project, currentPage) {
     this.#project = project;
-    // The queue is reached from the list of contested tasks.
-    this.#current = currentPage === "adjudicate" ? "contested" : currentPage;
+    this.#current = ["adjudicate", "flags", "groups", "spot-checks"].includes(currentPage) ? "review" : currentPage;
     this.showCounts({ tasks: { contested: 0 }, flags: 0, members: 0 });
     for (const nav of [this.places, this.pages]) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
   }
@@ -90,10 +89,8 @@ export class ProjectNav {
     const own = places.find(({ pages }) => pages.includes(current));
     const link = (page, isCurrent, ...content) =>
       element("a", { href: pageURL(project, page), "aria-current": isCurrent && "page" }, content);
-    const opensFlags = counts.flags > 0 && counts.tasks.contested === 0;
-    const first = ({ name, pages }) => (name === "review" && opensFlags ? "flags" : pages[0]);
-    renderIfChanged(this.places, places.map(first), () => places.map((place) =>
-      link(first(place), place === own, t(`nav.${place.name}`), element("span", { class: `count for-${place.name}` }))));
+    renderIfChanged(this.places, places.map(({ pages }) => pages[0]), () => places.map((place) =>
+      link(place.pages[0], place === own, t(`nav.${place.name}`), element("span", { class: `count for-${place.name}` }))));
     for (const [index, { count }] of places.entries()) {
       this.places.children[index].lastChild.textContent = count?.(counts) > 0 ? formatCount(count(counts)) : "";
     }

@@ -2,7 +2,7 @@ import { byId } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { showProblem } from "../review/task-facts.js";
-import { onPlainClick } from "./links.js";
+import { onPlainClick } from "../ui/plain-click.js";
 import { MemberList } from "./member-list.js";
 import { askForMerge } from "./merge-dialog.js";
 import { SettleForm } from "./settle-form.js";

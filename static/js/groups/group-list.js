@@ -6,7 +6,7 @@ import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
 import { saidInOneLine } from "../ui/said.js";
 import { emptyState } from "../ui/status.js";
-import { onPlainClick } from "./links.js";
+import { onPlainClick } from "../ui/plain-click.js";
 import { taskSummary } from "./task-summary.js";
 
 const PAGE_SIZE = 20;

@@ -113,7 +113,8 @@ function steps(project, { open, contested, undecided, comes_first: comesFirst },
       line(
         t("sample.contested", { count: contested }),
         t("sample.contested-hint"),
-        mayOpen(project, "adjudicate") && element("a", { class: "button small", href: pageURL(project, "adjudicate") }, t("sample.review")),
+        mayOpen(project, "review") &&
+          element("a", { class: "button small", href: pageURL(project, "review", { show: "contested" }) }, t("sample.review")),
       ),
   );
 }

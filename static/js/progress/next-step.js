@@ -11,6 +11,9 @@ import { line } from "../ui/section.js";
 /** The server examines this many waiting tasks, so more may be stuck. */
 const MAX_STUCK_TASKS = 500;
 
+const TO_CONTESTED = { page: "review", query: { show: "contested" } };
+const TO_FLAGS = { page: "review", query: { show: "flags" } };
+
 /**
  * @typedef {object} Step
  * @property {string} name selects its messages
@@ -24,8 +27,8 @@ export function nextSteps(project, state) {
   const first = nextStep(project, state);
   const { tasks } = state.timeline;
   const others = [
-    tasks.contested > 0 && { name: "settle", page: "adjudicate", values: { count: tasks.contested } },
-    state.flags > 0 && first.name !== "withheld" && { name: "flags", page: "flags", values: { count: state.flags } },
+    tasks.contested > 0 && { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } },
+    state.flags > 0 && first.name !== "withheld" && { name: "flags", ...TO_FLAGS, values: { count: state.flags } },
     tasks.settled > 0 && { name: "download", page: "download" },
     modelStep(project, state),
   ];
@@ -45,11 +48,11 @@ function nextStep(project, { timeline, versions, allocations, sources }) {
   const { tasks } = timeline;
   if (totalOf(tasks) === 0) return firstStep(sources);
   if (timeline.withheld_tasks > 0) {
-    return { name: "withheld", page: "flags", values: { count: timeline.withheld_tasks } };
+    return { name: "withheld", ...TO_FLAGS, values: { count: timeline.withheld_tasks } };
   }
   const obstacle = tasks.open > 0 ? lackOfPeople(project, timeline, allocations) : null;
   if (obstacle) return obstacle;
-  if (tasks.contested > 0) return { name: "settle", page: "adjudicate", values: { count: tasks.contested } };
+  if (tasks.contested > 0) return { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } };
   if (tasks.open > 0) {
     return { name: isAlone(project, timeline) ? "label" : "answer", page: "annotate", values: { count: tasks.open } };
   }
@@ -92,7 +95,7 @@ function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
 export function renderNextStep({ api, project, may }, { name, page, query, values }) {
   const kind = name === "many-stuck" ? "stuck" : name;
   const link = { class: "button small", href: pageURL(project, page, query) };
-  const action = t(name === "label" ? "start.label" : `progress.next.action.${page}`);
+  const action = t(name === "label" ? "start.label" : `progress.next.action.${page === "review" ? query.show : page}`);
   const mayWorkAlone = ["invite", "too-few"].includes(name) && project.policy !== ALONE && may("curate");
   return line(t(`progress.next.${name}.title`, values), t(`progress.next.${kind}.text`, values), [
     mayOpen(project, page) && element("a", link, action),

@@ -50,12 +50,12 @@ export class ProjectList {
     const home = homeURL(project);
     // Admins have the same role in every project.
     const details = [describeQuestions(project), !this.#session.isAdmin && t(`projects.role.${project.role}`)];
-    const actions = actionsFor(work).map(({ page, label }, index) =>
+    const actions = actionsFor(work).map(({ page, query, label }, index) =>
       element(
         "a",
         {
           class: isFirst && index === 0 ? "button primary" : "button",
-          href: pageURL(project, page),
+          href: pageURL(project, page, query),
           "aria-describedby": `project-${project.id}`,
         },
         label,
@@ -90,7 +90,7 @@ function actionsFor({ labeling, returned, contested }) {
   return [
     labeling === "ready" && { page: "annotate", label: t("projects.action.label") },
     labeling !== "ready" && returned > 0 && { page: "annotate", label: t("projects.action.read") },
-    contested > 0 && { page: "adjudicate", label: t("projects.action.settle") },
+    contested > 0 && { page: "review", query: { show: "contested" }, label: t("projects.action.settle") },
   ].filter(Boolean);
 }
 

@@ -25,14 +25,14 @@ export async function disagreementAdvice({ api, path, project }, version) {
       .map((/** @type {any} */ task) => task.id);
   const [decided, undecided] = [ids(true), ids(false)];
   const isAllDecided = decided.length > 0 && undecided.length === 0 && next === null;
-  /** @type {(page: string, text: string) => HTMLElement | false} */
-  const link = (page, text) => mayOpen(project, page) && element("a", { href: pageURL(project, page) }, text);
+  /** @type {(page: string, text: string, hash?: string) => HTMLElement | false} */
+  const link = (page, text, hash = "") => mayOpen(project, page) && element("a", { href: pageURL(project, page) + hash }, text);
   const more = stack(
     element("p", {}, t("disagreement.stays")),
     next !== null && element("p", { class: "muted" }, t("disagreement.first", { number: MAX_TASKS })),
     decided.length > 0 && element("p", {}, t("disagreement.decided", { count: decided.length })),
     element("p", {}, t(isAllDecided ? "disagreement.all-decided" : "disagreement.decide")),
-    flexRow(link("quality", t("report.see.labels.workers")), link("spot-checks", t("disagreement.spot-check"))),
+    flexRow(link("quality", t("report.see.labels.workers")), link("quality", t("disagreement.spot-check"), "#spot-checks")),
   );
   const href = `${pageURL(project, "tasks", { tasks: undecided.join(",") })}#review`;
   const text = t("disagreement.review", { count: undecided.length });

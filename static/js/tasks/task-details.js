@@ -84,7 +84,7 @@ function factsOf({ project, may }, row) {
   const { chunk } = row;
   const link = (query, text) => element("a", { href: pageURL(project, "tasks", query) }, text);
   const flagCount = formatCount(row.flags);
-  const flags = may("adjudicate") ? element("a", { href: pageURL(project, "flags") }, flagCount) : flagCount;
+  const flags = may("adjudicate") ? element("a", { href: pageURL(project, "review", { show: "flags" }) }, flagCount) : flagCount;
   const times = chunk.start !== null && { start: formatSeconds(chunk.start), end: formatSeconds(chunk.end) };
   const asText = (value) => (typeof value === "string" ? value : JSON.stringify(value));
   const shown = shapeOf(project).hasQuestions ? project.form.fields.map(({ name }) => name) : [];
@@ -111,7 +111,7 @@ function factsOf({ project, may }, row) {
 /** Says why nobody is served a task that is flagged as private. */
 export function withheldNotice({ project, may }, { withheld, state }) {
   if (!withheld || state === "discarded") return null;
-  const link = may("adjudicate") && element("a", { href: pageURL(project, "flags") }, t("flags.decide"));
+  const link = may("adjudicate") && element("a", { href: pageURL(project, "review", { show: "flags" }) }, t("flags.decide"));
   return element("p", { class: "notice warn" }, t("flags.withheld"), " ", link);
 }
 
@@ -121,7 +121,7 @@ export function decisions(page, row, task, onChange) {
   const isGold = state === "settled" && (row.hidden || row.consensus?.method === "gold");
   if (state === "discarded" || isGold || !page.may("adjudicate")) return null;
   const buttons = actionButtons(page, () => ({ selection: { tasks: [id] }, count: 1, row }), onChange);
-  const href = pageURL(page.project, "adjudicate", { task: id });
+  const href = pageURL(page.project, "review", { show: "contested", task: id });
   const correct = async () => {
     if (await correctLabel(page.api, page.project, task, { onUndo: onChange })) onChange();
   };

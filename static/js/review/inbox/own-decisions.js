@@ -1,21 +1,21 @@
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { describeDecision, recordEntry } from "../review/history-entry.js";
-import { numberedLink } from "../tasks/task-numbers.js";
-import { closeButton, openDialog } from "../ui/dialog.js";
-import { Notice } from "../ui/notice.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { describeDecision, recordEntry } from "../history-entry.js";
+import { numberedLink } from "../../tasks/task-numbers.js";
+import { closeButton, openDialog } from "../../ui/dialog.js";
+import { Notice } from "../../ui/notice.js";
 
 /**
- * Lists the expert's latest decisions in a dialog.
+ * Lists the reviewer's latest decisions in a dialog.
  *
- * @param {ProjectPage} page
- * @param {(decision: object) => Promise<void>} undo
+ * @param {import("../../frame/project-page.js").ProjectPage} page
+ * @param {(decision: any) => Promise<void>} undo
  */
 export async function openOwnDecisions({ api, project, path }, undo) {
   const notice = new Notice();
   const list = element("ol", { class: "decisions" });
   const dialog = openDialog(t("adjudicate.own-decisions"), notice.element, list, closeButton());
-  const entry = (decision) => {
+  const entry = (/** @type {any} */ decision) => {
     const onUndo = () => undo(decision).then(() => dialog.close(), (error) => notice.showError(error));
     const link = numberedLink(project, { id: decision.task });
     return recordEntry(project, [link, " · ", describeDecision(project, decision)], decision, onUndo);

@@ -1,4 +1,9 @@
-/** Follows a link without loading the page again, unless the click asks for a new tab or window. */
+/**
+ * Follows a link without loading the page again, unless the click asks for a new tab or window.
+ *
+ * @param {HTMLElement} link
+ * @param {() => unknown} handler
+ */
 export function onPlainClick(link, handler) {
   link.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
