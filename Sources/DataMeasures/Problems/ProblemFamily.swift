@@ -48,9 +48,9 @@ enum Likeness: Sendable {
     func phrase(rows: Int) -> Message {
         switch self {
         case .identical: "\(count: rows) \(rows == 1 ? "is" : "are") identical"
-        case .sameInput: "\(count: rows) \(rows == 1 ? "has" : "have") the same input"
+        case .sameInput: "\(count: rows) \(rows == 1 ? "is" : "are") copied exactly"
         case .samePair: "\(count: rows) \(rows == 1 ? "has" : "have") the same user and item"
-        case .edited: "\(count: rows) \(rows == 1 ? "has" : "have") the same text or nearly so"
+        case .edited: "\(count: rows) \(rows == 1 ? "is" : "are") copied with small changes"
         case .close: "\(count: rows) \(rows == 1 ? "has" : "have") a close twin"
         case .reworded: "\(count: rows) \(rows == 1 ? "seems" : "seem") to be reworded"
         case .sameSound: "\(count: rows) \(rows == 1 ? "has" : "have") the same sound"

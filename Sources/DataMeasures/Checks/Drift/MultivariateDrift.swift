@@ -78,17 +78,29 @@ struct MultivariateDrift: Check {
 
     private func finding(_ comparison: Comparison, _ design: SplitDesign?, _ data: PartitionedData) -> Finding {
         let (pair, auc, verdict) = (comparison.pair, comparison.auc, verdict(comparison.auc, data))
-        let features = comparison.top.prefix(3).map(\.name)
+        let features = Self.phrases(for: comparison.top.prefix(3).map(\.name), text: data.roles.text?.column)
         let statement: Message =
             verdict == .pass
             ? "a classifier cannot distinguish \(pair.other) from \(pair.base)"
-            : "a classifier can distinguish \(pair.other) from \(pair.base) in \(percent: auc.value) of pairs of rows, "
-                + "mainly by \(names: features)"
+            : "the rows of \(pair.other) look different from those of \(pair.base), mainly in \(features)"
         let interval = "\(Wording.decimal(auc.low)) – \(Wording.decimal(auc.high))"
         return data.finding(
             verdict, .init(auc.value, unit: "AUC"), in: pair.tables, statement: statement,
             advice: Message("Compare these columns between the splits. \(design.adviceOnShift)")
         ).with(statistic: "AUC \(Wording.decimal(auc.value)), \(interval)")
+    }
+
+    /// Names the features. Those that measure the text count as one.
+    private static func phrases(for features: [String], text: String?) -> Message {
+        let phrases = features.map { (feature: String) -> Message in
+            guard let text, textFeatures(text).contains(feature) else { return Message("'\(feature)'") }
+            return Message("the length of the texts or words in '\(text)'")
+        }
+        return Message(series: phrases.distinct)
+    }
+
+    private static func textFeatures(_ column: String) -> [String] {
+        ["\(column) (bytes)", "\(column) (words)", "\(column) (bytes a word)"]
     }
 
     private func comparison(_ pair: DriftPair, _ kind: SplitKind?, _ data: PartitionedData) throws -> Comparison? {
@@ -176,10 +188,11 @@ struct MultivariateDrift: Check {
             }
             return (Double(text.range(location.row).count), words)
         }
+        let names = textFeatures(name)
         return [
-            ("\(name) (bytes)", BinnedFeatures.binned(shapes.map(\.bytes))),
-            ("\(name) (words)", BinnedFeatures.binned(shapes.map(\.words))),
-            ("\(name) (bytes a word)", BinnedFeatures.binned(shapes.map { $0.bytes / max(1, $0.words) })),
+            (names[0], BinnedFeatures.binned(shapes.map(\.bytes))),
+            (names[1], BinnedFeatures.binned(shapes.map(\.words))),
+            (names[2], BinnedFeatures.binned(shapes.map { $0.bytes / max(1, $0.words) })),
         ]
     }
 

@@ -78,8 +78,7 @@ struct ClassTarget: TargetModel {
         let accuracy = Message("\(feature.description) predicts \(percent: feature.quality.accuracy) of the labels")
         let labels = feature.quality.nearlyPerfectClasses.map { classes.names[$0] }
         guard !labels.isEmpty else { return accuracy }
-        return "\(accuracy); it predicts \(count: labels.count) label\(plural: labels.count) almost perfectly: "
-            + "\(subjects: labels)"
+        return "\(accuracy), and is almost always right about \(subjects: labels)"
     }
 
     private var table: FindingTable<TargetFeature> {
