@@ -81,16 +81,15 @@ package struct DataCheckSteps {
             outcome.notCleaned = Self.unconfirmed
             return outcome
         }
-        if let doubted = try DoubtedRows(rowsIn: output + "/rows", about: input) {
+        let accepted = AcceptedFindings(of: report)
+        if let doubted = try DoubtedRows(rowsIn: output + "/rows", about: input, except: accepted) {
             try doubted.write(to: output + "/doubted")
             outcome.doubtedRows = doubted.cells.joined().count
             outcome.doubtedTasks = doubted.cells.count
         }
-        (outcome.cleaned, outcome.notCleaned) = try data.clean(rowsIn: output + "/rows", listedAs: "clean")
-        if upload.chosen.checkCleaned == true, let cleaned = outcome.cleaned {
-            // The report and the cleaned files are of use even if the settings do not fit those files.
-            outcome.remaining = try? data.problems(remainingIn: cleaned)
-        }
+        (outcome.cleaned, outcome.notCleaned) = try data.clean(
+            keeping: accepted, rowsIn: output + "/rows", listedAs: "clean")
+        outcome.remaining = data.problems(remainingIn: outcome.cleaned, after: report)
         return outcome
     }
 
@@ -120,7 +119,9 @@ package struct DataCheckSteps {
         }
         let data = try UploadedDataset(upload, cleaningInto: output + "/clean")
         (result.cleaned, result.notCleaned) = try data.clean(
-            with: changes, rowsIn: folder + "/results/rows", listedAs: "corrected/clean")
+            with: changes, keeping: AcceptedFindings(ofAllChecksIn: data.input, settings: data.settings),
+            rowsIn: folder + "/results/rows", listedAs: "corrected/clean")
+        result.remaining = data.problems(remainingIn: result.cleaned, after: nil)
         return result
     }
 

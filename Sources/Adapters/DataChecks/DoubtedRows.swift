@@ -33,13 +33,14 @@ struct DoubtedRows: Codable {
     /// The most common way in which the files write each label, such as a class number.
     private let spellings: [String: String]
 
-    /// Returns nil if no label is doubted, or the labels are not classes that one can choose from.
-    init?(rowsIn folder: String, about input: Dataset) throws {
+    /// Returns nil if no label is doubted or all of those are accepted, or if the labels are not classes that one can
+    /// choose from.
+    init?(rowsIn folder: String, about input: Dataset, except accepted: AcceptedFindings) throws {
         guard let column = input.roles.label?.column, !input.roles.schema.isMultiLabel, input.votes == nil,
             input.roles.audio == nil, input.isReadFromTables
         else { return nil }
-        let rows = try Findings.labelChecks.flatMap { try FlaggedRows(of: $0, in: folder, about: input).rows() }
-            .distinct
+        let checks = Findings.labelChecks.sorted().filter { !accepted.keepsLabels(doubtedBy: $0) }
+        let rows = try checks.flatMap { try FlaggedRows(of: $0, in: folder, about: input).rows() }.distinct
         guard !rows.isEmpty else { return nil }
         files = input.splits.flatMap { $0.files.map(\.path) }.distinct
         let classes = try files.lazy.compactMap { try Self.classLabels(in: $0) }.first

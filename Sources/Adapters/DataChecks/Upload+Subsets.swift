@@ -64,7 +64,9 @@ extension Upload {
             }
             try writer.publish()
             let files = try FolderListing(folder).files.map { "\(path)/\($0)" }
-            return (DataCheck.Outcome.Cleaned(files: files, rows: [:], dropped: writer.droppedCount, moved: 0), nil)
+            var cleaned = DataCheck.Outcome.Cleaned(files: files, rows: [:], dropped: writer.droppedCount, moved: 0)
+            cleaned.effects = writer.effects.map { DataCheck.CleaningEffect($0) }
+            return (cleaned, nil)
         } catch let error as DatasetError where error.code != "unwritable" {
             return (nil, error.code)
         }

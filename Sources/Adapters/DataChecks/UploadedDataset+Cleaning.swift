@@ -15,21 +15,21 @@ extension UploadedDataset {
     ///
     /// - Parameters:
     ///   - corrections: The labels that people have changed.
+    ///   - accepted: The findings of the uploaded files, which changed labels can make larger.
     ///   - flagged: The folder with the rows that the checks flag.
     ///   - path: The path of `cleanFolder` among the results.
     /// - Returns: What was written, or the code of the reason why the data cannot be cleaned.
-    func clean(with corrections: [DoubtedRows.Change] = [], rowsIn flagged: String, listedAs path: String) throws
-        -> (DataCheck.Outcome.Cleaned?, reason: String?)
-    {
+    func clean(
+        with corrections: [DoubtedRows.Change] = [], keeping accepted: AcceptedFindings, rowsIn flagged: String,
+        listedAs path: String
+    ) throws -> (DataCheck.Outcome.Cleaned?, reason: String?) {
         guard !input.hasRecordingPaths else { return (nil, "recordings") }
         let options = try cleanOptions(rowsIn: flagged)
         let corrected = Dictionary(grouping: corrections, by: \.cell.file).mapValues { Set($0.map(\.cell.row)) }
-        let respelled = respellings(except: options.keptSplits).filter {
+        let respelled = respellings(except: options.keptSplits, accepted).filter {
             corrected[$0.cell.file]?.contains($0.cell.row) != true
         }
         let changes = corrections + respelled
-        // People accepted the problems of the uploaded files, which changed labels can make larger.
-        let accepted = AcceptedFindings(in: input, settings: settings)
         do {
             let (plan, isConverted) = try applying(changes) { input in
                 let plan = try CleanPlan(
@@ -46,6 +46,13 @@ extension UploadedDataset {
                 },
                 rows: Dictionary(uniqueKeysWithValues: zip(plan.splits, plan.rows.map(\.count))), dropped: dropped,
                 moved: plan.changes.count - dropped)
+            var effects = try plan.effects(on: input, rowsIn: flagged).map { DataCheck.CleaningEffect($0) }
+            for (split, count) in zip(input.splits, countsBySplit(of: respelled, keptBy: plan)) where count > 0 {
+                effects.append(
+                    DataCheck.CleaningEffect(check: Findings.spellingCheck, split: split.name, respelled: count))
+            }
+            cleaned.effects = effects
+            if !corrections.isEmpty { cleaned.corrected = countsBySplit(of: corrections, keptBy: plan).reduce(0, +) }
             if !changes.isEmpty {
                 cleaned.relabeled = changes.count
                 cleaned.converted = isConverted
@@ -56,9 +63,22 @@ extension UploadedDataset {
         }
     }
 
-    /// Checks the cleaned files as the uploaded ones were checked.
-    func problems(remainingIn cleaned: DataCheck.Outcome.Cleaned) throws -> [DataCheck.RemainingProblem] {
+    /// Checks the cleaned files as the uploaded ones were checked, if the user has asked for that.
+    ///
+    /// - Parameter report: That of the uploaded files, which holds for the cleaned ones if they have the same rows.
+    func problems(remainingIn cleaned: DataCheck.Outcome.Cleaned?, after report: Report?)
+        -> [DataCheck.RemainingProblem]?
+    {
         struct Summary: Decodable { let problems: [DataCheck.RemainingProblem] }
+        guard chosen.checkCleaned == true, let cleaned else { return nil }
+        let changeCount: Int = cleaned.dropped + cleaned.moved + (cleaned.relabeled ?? 0)
+        let known = changeCount == 0 && cleaned.rows.count == input.splits.count ? report : nil
+        // The report and the cleaned files are of use even if the settings do not fit those files.
+        guard let measured = known ?? (try? measure(cleaned)) else { return nil }
+        return try? JSONDecoder().decode(Summary.self, from: Data(measured.json())).problems
+    }
+
+    private func measure(_ cleaned: DataCheck.Outcome.Cleaned) throws -> Report {
         let files = try FileManager.default.contentsOfDirectory(atPath: cleanFolder).sorted()
         let names: [String] = input.splits.map(\.name) + Split.allCases.map(\.rawValue)
         let splits = names.distinct.filter { cleaned.rows[$0, default: 0] > 0 }.map { name in
@@ -67,8 +87,20 @@ extension UploadedDataset {
         let collection = try DatasetFiles.collection(
             DatasetDescription(splits: splits), selection: .init(), roles: ColumnRoles(), options: ReadingOptions())
         let data = try load(collection, hasSplits: true)
-        return try JSONDecoder().decode(Summary.self, from: Data(Measures.run(data, settings: settings).json()))
-            .problems
+        return Measures.run(data, settings: settings)
+    }
+
+    /// For each uploaded split, the number of changed labels that are in the cleaned files.
+    private func countsBySplit(of changes: [Change], keptBy plan: CleanPlan) -> [Int] {
+        var counts = [Int](repeating: 0, count: input.splits.count)
+        guard !changes.isEmpty else { return counts }
+        let changed = Dictionary(grouping: changes, by: \.cell.file).mapValues { Set($0.map(\.cell.row)) }
+        for source in plan.rows.joined() {
+            let split = input.splits[source.split]
+            guard let file = split.file(source.row) ?? split.files.first?.path else { continue }
+            if changed[file]?.contains(split.fileRow(source.row)) == true { counts[source.split] += 1 }
+        }
+        return counts
     }
 
     private func cleanOptions(rowsIn flagged: String) throws -> CleanOptions {
@@ -79,16 +111,16 @@ extension UploadedDataset {
             // Where a model also gets other columns, a row without a text is still an example.
             let inputs = try FlaggedRows(of: Self.textCheck, in: flagged, about: input).rows().map(input.inputText)
             if !inputs.isEmpty, inputs.allSatisfy({ ($0 ?? "").allSatisfy(\.isWhitespace) }) {
-                options.dropped.append(Self.textCheck)
+                options.droppedUnlessAccepted.append(Self.textCheck)
             }
         }
         return options
     }
 
     /// The labels that were read as a more common spelling than their file has.
-    private func respellings(except kept: [String]) -> [Change] {
+    private func respellings(except kept: [String], _ accepted: AcceptedFindings) -> [Change] {
         guard chosen.unifyLabels == true, let name = input.roles.label?.column, !input.roles.schema.isMultiLabel,
-            input.votes == nil, input.isReadFromTables
+            input.votes == nil, input.isReadFromTables, !accepted.keepsSpellings(of: name)
         else { return [] }
         return input.splits.filter { !kept.contains($0.name) }.flatMap { split -> [Change] in
             guard let read = split.table[name], read.isUTF8, let original = split.original(name) else { return [] }
@@ -137,12 +169,19 @@ extension UploadedDataset {
     }
 }
 
+extension DataCheck.CleaningEffect {
+    init(_ effect: CleanEffect) {
+        self.init(check: effect.check, split: effect.split, dropped: effect.dropped, moved: effect.moved)
+    }
+}
+
 extension DataCheck.Settings {
     /// - Parameter kept: The splits that stay as they are.
     func cleanOptions(keeping kept: [String], for settings: MeasureSettings) throws -> CleanOptions {
         var options = CleanOptions(keptSplits: kept, divides: divide == true)
-        if dropViolations == true, settings.hasRules { options.dropped = ["rules"] }
-        options.dropped += drop ?? []
+        options.dropped = drop ?? []
+        options.droppedUnlessAccepted = dropUnlessAccepted ?? []
+        if dropViolations == true, settings.hasRules { options.droppedUnlessAccepted.append("rules") }
         try options.validate(for: settings)
         if acceptLoss == true { options.maxLoss = 1 }
         return options

@@ -1,7 +1,7 @@
 package import DatasetReader
 internal import MapReduce
 
-/// The duplicates and leaks that the user has accepted with a reason, and whose rows cleaning therefore leaves alone.
+/// The findings that the user has accepted with a reason, and whose rows cleaning therefore leaves alone.
 ///
 /// An acceptance can expire, or limit the size of its finding, so only running the checks tells whether it holds.
 package struct AcceptedFindings {
@@ -10,6 +10,7 @@ package struct AcceptedFindings {
         let traits: Set<CheckTrait>
         let splits: Set<String>
         let column: String?
+        let kind: String?
         var isAccepted: Bool
     }
 
@@ -24,10 +25,26 @@ package struct AcceptedFindings {
 
     /// - Parameter results: Results to which the acceptances have been applied.
     init(_ results: [CheckResult]) {
-        for check in results where Self.concernsCleaning(check.id, traits: check.traits) {
+        self.init(all: results.filter { Self.concernsCleaning($0.id, traits: $0.traits) })
+    }
+
+    /// The findings of all checks, and not only those about duplicates and leaks.
+    package init(of report: Report) { self.init(all: report.checks) }
+
+    /// Runs all checks, unless `settings` accepts nothing.
+    package init(ofAllChecksIn input: Dataset, settings: MeasureSettings) {
+        var settings = settings
+        settings.checks = nil
+        settings.takesSnapshot = false
+        settings.triesRepair = false
+        self.init(all: settings.acceptances.isEmpty ? [] : Measures.run(input, settings: settings).checks)
+    }
+
+    private init(all results: [CheckResult]) {
+        for check in results {
             entries += check.findings.filter { $0.verdict > .pass }.map {
                 Entry(
-                    check: check.id, traits: check.traits, splits: Set($0.splits), column: $0.column,
+                    check: check.id, traits: check.traits, splits: Set($0.splits), column: $0.column, kind: $0.kind,
                     isAccepted: $0.isAccepted)
             }
         }
@@ -74,6 +91,31 @@ package struct AcceptedFindings {
     /// Whether a check's own finding about these splits is accepted.
     func accepts(_ check: String, between splits: Set<String>) -> Bool {
         spares(check, column: nil, splits) { $0.check == check }
+    }
+
+    /// Whether a row that a check flags belongs only to accepted findings.
+    func keeps(_ reason: FlaggedRow.Reason, in split: String, flaggedBy check: String) -> Bool {
+        let splits = Set([split, reason.otherSplit ?? split])
+        return isAccepted(check, splits: splits, column: reason.column, kind: reason.kind)
+    }
+
+    /// Whether the labels that a check doubts are accepted as they are.
+    package func keepsLabels(doubtedBy check: String) -> Bool { isAccepted(check, splits: [], column: nil, kind: nil) }
+
+    /// Whether a column may go on spelling a value in several ways.
+    package func keepsSpellings(of column: String) -> Bool {
+        isAccepted(InconsistentValues().id, splits: [], column: column, kind: "variant")
+    }
+
+    /// A finding without splits, a column or a kind is about all of them.
+    private func isAccepted(_ check: String, splits: Set<String>, column: String?, kind: String?) -> Bool {
+        let about = entries.filter { (entry: Entry) -> Bool in
+            guard entry.check == check, entry.splits.isEmpty || splits.isSubset(of: entry.splits) else { return false }
+            return column == nil || entry.column == nil || entry.column == column
+        }
+        let ofKind = about.filter { $0.kind == kind }
+        let own = ofKind.isEmpty ? about.filter({ $0.kind == nil }) : ofKind
+        return !own.isEmpty && own.allSatisfy(\.isAccepted)
     }
 
     /// Names the accepted findings. Nil if there are none.

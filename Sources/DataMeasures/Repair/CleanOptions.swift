@@ -8,6 +8,8 @@ public struct CleanOptions: Equatable, Codable, Sendable {
     public var maxLoss: Double
     /// The checks, families and rules whose flagged rows are dropped. Only one machine can do that.
     public var dropped: [String] = []
+    /// The same, except that the rows of accepted findings stay.
+    package var droppedUnlessAccepted: [String] = []
     /// The relative sizes of training, validation and test, or of training and test. Nil for 8, 1 and 1.
     public var ratios: [Double]?
     /// Another seed gives another division of a single split, unless it is divided by time. Nil for 0.
@@ -19,6 +21,8 @@ public struct CleanOptions: Equatable, Codable, Sendable {
 }
 
 extension CleanOptions {
-    /// Rejects unknown names in `dropped`, before any data is read.
-    package func validate(for settings: MeasureSettings) throws { _ = try FlaggedDrops.resolve(dropped, settings) }
+    var allDropped: [String] { dropped + droppedUnlessAccepted }
+
+    /// Rejects unknown names of checks and rules, before any data is read.
+    package func validate(for settings: MeasureSettings) throws { _ = try FlaggedDrops.resolve(allDropped, settings) }
 }

@@ -40,6 +40,8 @@ public struct CleanPlan: Sendable {
         public let explanation: String
         /// The row that is kept instead.
         public let kept: (split: Int, row: Int)?
+        /// The check that reports the cause, unless several may.
+        let check: String?
     }
 
     /// The names of the output splits.
@@ -83,16 +85,21 @@ public struct CleanPlan: Sendable {
         _ input: Dataset, settings: MeasureSettings, options: CleanOptions, joiningSimilar: Bool,
         accepted: AcceptedFindings?, leaked: Set<RowAddress>
     ) throws(DatasetError) {
-        let accepted = accepted ?? AcceptedFindings(in: input, settings: settings)
+        let accepted =
+            accepted
+            ?? (options.droppedUnlessAccepted.isEmpty
+                ? AcceptedFindings(in: input, settings: settings)
+                : AcceptedFindings(ofAllChecksIn: input, settings: settings))
         var settings = settings
         if joiningSimilar { settings.isThorough = true }
         let partitioned = PartitionedData(PartitionedDataset(input.locatingRecordings()), settings: settings)
         do {
             let data = try partitioned.parts.whole!
             var rules = try CleanRules(partitioned, options: options, accepted: accepted)
-            if !options.dropped.isEmpty {
+            if !options.allDropped.isEmpty {
                 let kept = data.splits.indices.filter { rules.isPreserved[$0] }.map { data.splits[$0].name }
-                rules.flagged = try FlaggedDrops(options.dropped, from: input, keeping: kept, settings: settings)
+                rules.flagged = try FlaggedDrops(
+                    options, from: input, keeping: kept, accepted: accepted, settings: settings)
             }
             if !leaked.isEmpty {
                 rules.flagged = rules.flagged ?? FlaggedDrops()
@@ -158,7 +165,8 @@ public struct CleanPlan: Sendable {
             changes.append(
                 Change(
                     split: split, row: row, to: outcome.to, reason: cause.reason, explanation: cause.explanation,
-                    kept: outcome.kept.map { ($0.table, $0.ordinal) }))
+                    kept: outcome.kept.map { ($0.table, $0.ordinal) },
+                    check: rules.check(reporting: cause, of: source.address, kept: outcome.kept)))
         }
         splits = rules.outputs
         self.rows = rows

@@ -51,9 +51,11 @@ struct CleanRules {
                 "a clean copy of a tar archive would lack its recordings; unpack it and list them in a manifest first")
         }
         try Self.requireSoundReading(data.outline.account, acceptances: data.settings.acceptances)
-        let droppedChecks = try FlaggedDrops.resolve(options.dropped, data.settings).checks
+        let droppedChecks = try FlaggedDrops.resolve(options.allDropped, data.settings).checks
+        let forcedChecks = try FlaggedDrops.resolve(options.dropped, data.settings).checks
         let dropsDuplicates = droppedChecks.contains(ExactDuplicates().id)
-        let accepted = accepted.revoking(droppedChecks)
+        let dropsAcceptedDuplicates = forcedChecks.contains(ExactDuplicates().id)
+        let accepted = accepted.revoking(forcedChecks)
         let preserved = try Self.indices(of: options.keptSplits, in: splits.map(\.name))
         isPreserved = splits.indices.map(preserved.contains)
         isUnlabeled = splits.map { data.unlabeledSplits.contains($0.name) }
@@ -76,7 +78,7 @@ struct CleanRules {
         copyRule = try CopyRule(data, comparesIdentifier: chance.needsIdentifier, comparesOnlyText: dropsDuplicates)
         let names = splits.map(\.name)
         keepsDuplicates = zip(names, chance.explainsDuplicates).map { split, isChance in
-            !dropsDuplicates && (isChance || accepted.keepsDuplicates(in: split))
+            (isChance && !dropsDuplicates) || (!dropsAcceptedDuplicates && accepted.keepsDuplicates(in: split))
         }
         keepsCopies = names.map { split in
             names.map { $0 != split && accepted.keepsOverlap(foundBy: ExactOverlap().id, between: [split, $0]) }

@@ -5,16 +5,19 @@ internal import TableScans
 /// The rows that cleaning drops on request, because a check or a rule flags them.
 struct FlaggedDrops {
     private var reasons: [RowAddress: String] = [:]
+    /// The first check that flags each row.
+    private var flaggingChecks: [RowAddress: String] = [:]
     /// For the rows that are flagged only as near duplicates, the row that must stay in place of each.
     private var keptRows: [RowAddress: RowAddress] = [:]
     private(set) var warnings: [String] = []
 
     init() {}
 
-    /// Also drops these rows, which no check has flagged.
+    /// Also drops these rows, which leak although no check has flagged them.
     mutating func add(_ rows: Set<RowAddress>, reason: String) {
         for row in rows {
             reasons[row] = reason
+            flaggingChecks[row] = ExactOverlap().id
             keptRows[row] = nil
         }
     }
@@ -24,11 +27,15 @@ struct FlaggedDrops {
     /// Exact duplicates are left to `CopyRule`, because their check also finds rows that differ as stored.
     ///
     /// - Parameters:
-    ///   - names: Checks, problems, families and the names of rules.
+    ///   - options: They name checks, problems, families and rules.
     ///   - kept: The splits that lose no rows. What leaks into one of them is dropped from the other side.
-    init(_ names: [String], from input: Dataset, keeping kept: [String], settings: MeasureSettings) throws(DatasetError)
-    {
+    init(
+        _ options: CleanOptions, from input: Dataset, keeping kept: [String], accepted: AcceptedFindings,
+        settings: MeasureSettings
+    ) throws(DatasetError) {
+        let names = options.allDropped
         let (checks, rules) = try Self.resolve(names, settings)
+        let forced = try Self.resolve(options.dropped, settings)
         var settings = settings
         settings.checks = checks.union(rules.map { RuleCheck($0).id })
         settings.takesSnapshot = false
@@ -49,6 +56,10 @@ struct FlaggedDrops {
                 guard checks.contains(check.id) || rules.contains(where: { $0.name == row.reason.kind }) else {
                     continue
                 }
+                let isForced = forced.checks.contains(check.id) || forced.rules.contains { $0.name == row.reason.kind }
+                if !isForced, accepted.keeps(row.reason, in: input.splits[row.split].name, flaggedBy: check.id) {
+                    continue
+                }
                 let detail = row.reason.column.map { "'\($0)'" } ?? row.reason.kind
                 let address = RowAddress(table: row.split, ordinal: row.row)
                 if let kept = row.keptRow {
@@ -56,6 +67,7 @@ struct FlaggedDrops {
                 } else {
                     keptRows[address] = nil
                 }
+                if flaggingChecks[address] == nil { flaggingChecks[address] = check.id }
                 reasons[address, default: ""].append(flag: "\(check.id) (\(detail))")
             }
         }
@@ -78,6 +90,8 @@ struct FlaggedDrops {
 
     /// Why a row is dropped, if it is.
     subscript(row: RowAddress) -> String? { reasons.isEmpty ? nil : reasons[row] }
+
+    func check(flagging row: RowAddress) -> String? { flaggingChecks[row] }
 
     /// The row that stays in place of a near duplicate.
     func keptRow(for row: RowAddress) -> RowAddress? { keptRows[row] }

@@ -56,6 +56,8 @@ package struct Findings: Encodable {
 
     /// The checks that doubt the label of every row that they flag.
     package static let labelChecks = Measures.checkIDs(with: .doubtsLabels)
+    /// The check that finds a label in several spellings.
+    package static let spellingCheck = InconsistentValues().id
     /// The checks whose groups are copies of one recording, which should have one label.
     private static let recordingChecks = Measures.checkIDs(with: .readsRecordings)
     private static let maxExampleRows = 24

@@ -21,6 +21,8 @@ package final class CollectionCleaning {
     package private(set) var warnings: [String] = []
     package private(set) var droppedCount = 0
     package private(set) var keptCount = 0
+    /// What was done for which check, one subset after the other.
+    package private(set) var effects: [CleanEffect] = []
     /// Set this to an empty list to get what happens to each row of each subset, as CSV.
     package var planCSV: [UInt8]?
 
@@ -71,6 +73,7 @@ package final class CollectionCleaning {
             let csv = plan.csv(dataset, subset: name)
             planCSV! += isFirst ? csv[...] : csv.drop { $0 != UInt8(ascii: "\n") }.dropFirst()
         }
+        effects += plan.effects(on: dataset)
         droppedCount += plan.changes.count { $0.to == nil }
         keptCount += plan.rows.reduce(0) { $0 + $1.count }
     }

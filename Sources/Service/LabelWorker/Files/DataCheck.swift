@@ -65,7 +65,7 @@ package struct DataCheck: Codable, Sendable {
         package let ignore: [String]?
         /// The name of an uploaded YAML file with rules and accepted findings. If it names splits, they replace `files`.
         package let settingsFile: String?
-        /// Whether cleaning drops the rows that violate its rules.
+        /// Whether cleaning drops the rows that violate its rules, unless that is accepted.
         package let dropViolations: Bool?
         /// Whether cleaning leaves the test split unchanged.
         package let keepTest: Bool?
@@ -75,12 +75,15 @@ package struct DataCheck: Codable, Sendable {
         package let joinSimilar: Bool?
         /// Whether cleaning may take more than half of a split's distinct rows.
         package let acceptLoss: Bool?
-        /// Whether cleaning drops the rows whose only input is an empty text.
+        /// Whether cleaning drops the rows whose only input is an empty text, unless that is accepted.
         package let dropEmpty: Bool?
-        /// Whether cleaning gives each label its most common spelling, such as `billing` for `Billing`.
+        /// Whether cleaning gives each label its most common spelling, such as `billing` for `Billing`, unless the
+        /// spellings are accepted.
         package let unifyLabels: Bool?
-        /// The checks whose flagged rows cleaning drops.
+        /// The checks whose flagged rows cleaning drops, even those of accepted problems.
         package let drop: [String]?
+        /// The checks whose flagged rows cleaning drops, except those of accepted problems.
+        package let dropUnlessAccepted: [String]?
         /// Whether to check the cleaned files too.
         package let checkCleaned: Bool?
     }
@@ -112,6 +115,28 @@ package struct DataCheck: Codable, Sendable {
         package let rows: Int?
     }
 
+    /// What cleaning has done about the findings of one check. Each change counts for one check only.
+    package struct CleaningEffect: Codable, Sendable {
+        /// The check's id, as in the `checks` of a problem. It may have found too little for a problem.
+        package let check: String
+        /// The split that the rows were in.
+        package let split: String
+        /// The number of rows that were removed.
+        package let dropped: Int
+        /// The number of rows that changed their split.
+        package let moved: Int
+        /// The number of rows in the cleaned files whose label was respelled.
+        package let respelled: Int
+
+        package init(check: String, split: String, dropped: Int = 0, moved: Int = 0, respelled: Int = 0) {
+            self.check = check
+            self.split = split
+            self.dropped = dropped
+            self.moved = moved
+            self.respelled = respelled
+        }
+    }
+
     /// What the step that corrects the files reads.
     package struct Correction: Codable, Sendable {
         package let run: Run
@@ -139,6 +164,10 @@ package struct DataCheck: Codable, Sendable {
             package var relabeled: Int?
             /// Whether a table had to be written anew for that, so that its types may differ.
             package var converted: Bool?
+            /// The number of rows in these files whose label people have corrected.
+            package var corrected: Int?
+            /// The changes by the check that they are for.
+            package var effects: [CleaningEffect]?
 
             package init(files: [String], rows: [String: Int], dropped: Int, moved: Int) {
                 self.files = files
@@ -179,6 +208,8 @@ package struct DataCheck: Codable, Sendable {
         package var cleaned: Outcome.Cleaned?
         /// Why there is no cleaned copy, as in the outcome.
         package var notCleaned: String?
+        /// The problems of the cleaned files, as in the outcome.
+        package var remaining: [RemainingProblem]?
 
         package init() {}
     }
