@@ -13,7 +13,6 @@ import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
 import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
 import { offerWhisper } from "./annotate/whisper-offer.js";
-import { AnswerInput } from "./answers/input.js";
 import { shapeOf } from "./answers/shapes.js";
 import { byId, projectIdFromURL } from "./dom.js";
 import { DeskFlags } from "./flags/desk-flags.js";
@@ -24,10 +23,6 @@ import { UNDO_KEYS } from "./keys/actions.js";
 import { bindKey, keyHint, openShortcuts } from "./keys/keys.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { editCut } from "./player/cut-editor.js";
-import { Player } from "./player/player.js";
-import { TextContext } from "./player/text-context.js";
-
-const SILENCE = "[silence]";
 
 const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
 const { session, loading } = await Session.openWith(path);
@@ -43,18 +38,10 @@ function start() {
   const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id ? MAX_TASKS : 0) });
   const queue = new TaskQueue({ api, project, outbox, drafts });
   const history = new AnswerHistory({ api, project, outbox });
-  const player = new Player(api, { tape: byId("tape"), controls: byId("player") }, { context: true });
-  const textContext = new TextContext(api, byId("text-context"));
+  const taskView = new TaskView({ api, project }, screenOptions(() => desk));
+  const { input, player, textContext } = taskView.screen;
   const flags = new DeskFlags({ api, path, user, textContext, container: byId("flags") });
-  const input = new AnswerInput(project, {
-    api,
-    player,
-    container: byId("answer"),
-    docks: true,
-    onChange: (answer) => desk.saveDraft(answer),
-    onSubmit: () => desk.submit(),
-  });
-  const taskView = new TaskView({ project, player, textContext, input, flags });
+  taskView.onShow = (task) => flags.show(task);
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
   const tasksLeft = new TasksLeft({ api, path, outbox, queue, history });
@@ -63,7 +50,7 @@ function start() {
   });
   new OutboxView(project, outbox, history);
   reloadWhenFormChanges({ api, project, outbox, queue });
-  bindActions(desk, flags, input);
+  bindBarKeys(desk, flags, input);
   synchronize(outbox, queue, history);
   // Logging out deletes the drafts.
   session.beforeLogOut = () => queue.release({ keepsDrafted: false });
@@ -86,32 +73,35 @@ function synchronize(outbox, queue, history) {
   });
 }
 
-function bindActions(desk, flags, input) {
-  const hasTask = () => desk.task !== null;
-  // Hints avoid the keys that the input takes for itself.
-  const hasOwnUndo = project.form.questions.some(({ kind }) => kind === "transcription" || kind === "segments");
-  const avoided = [shapeOf(project).ownKey, ...(hasOwnUndo ? UNDO_KEYS : [])].join(" ");
-  const bindButton = (action, handler, when) => {
-    byId(action).append(keyHint(action, avoided));
-    byId(action).addEventListener("click", (event) => {
-      event.preventDefault();
-      handler();
-    });
-    bindKey(action, ({ key }) => handler(key), { when });
+/** @param {() => Desk} desk is built after the screen */
+function screenOptions(desk) {
+  const submit = () => desk().submit();
+  const skip = (key) => (key === "Escape" ? desk().escape() : desk().skip());
+  const isEditable = () => desk().isEditable;
+  const silence = { id: "silence", look: "quiet", label: t("desk.silence"), run: () => desk().submitSilence() };
+  return {
+    input: { onChange: (answer) => desk().saveDraft(answer), onSubmit: submit },
+    commands: [
+      { id: "submit", action: "submit", look: "primary", label: t("desk.submit"), run: submit, when: isEditable },
+      { id: "skip", action: "skip", look: "quiet", label: t("desk.skip"), run: skip },
+      { ...silence, action: shapeOf(project).isTranscript ? "silence" : undefined, when: isEditable },
+    ],
+    avoidedKeys: shapeOf(project).ownKey ?? "",
   };
-  bindButton("submit", () => desk.submit(), () => desk.isEditable);
-  bindButton("skip", (key) => (key === "Escape" ? desk.escape() : desk.skip()), hasTask);
-  bindButton("flag", () => flagTask(desk, flags, input), hasTask);
-  bindButton("undo", () => desk.undo());
-  bindKey("shortcuts", () => openShortcuts());
-  if (shapeOf(project).isTranscript) bindButton("silence", () => submitSilence(desk, input), () => desk.isEditable);
-  bindKey("history", () => desk.openPrevious());
 }
 
-/** Does not replace what the user has typed, because a slip of the finger would lose it. */
-function submitSilence(desk, input) {
-  if (["", SILENCE, desk.task.suggestion].includes(input.value) || desk.isCorrecting) desk.submit(SILENCE);
-  else desk.showProblem(t("desk.silence-not-empty"));
+function bindBarKeys(desk, flags, input) {
+  // The hint avoids the keys that the input takes for itself.
+  const hasOwnUndo = project.form.questions.some(({ kind }) => kind === "transcription" || kind === "segments");
+  const bindButton = (action, handler, when) => {
+    byId(action).append(keyHint(action, hasOwnUndo ? UNDO_KEYS.join(" ") : ""));
+    byId(action).addEventListener("click", handler);
+    bindKey(action, handler, { when });
+  };
+  bindButton("flag", () => flagTask(desk, flags, input), () => desk.task !== null);
+  bindButton("undo", () => desk.undo());
+  bindKey("shortcuts", () => openShortcuts());
+  bindKey("history", () => desk.openPrevious());
 }
 
 async function flagTask(desk, flags, input) {

@@ -5,6 +5,8 @@ import { showToast } from "../ui/toast.js";
 import { confirmedDiscard } from "../ui/unsaved.js";
 import { HistoryView, isSameAnswer } from "./history-view.js";
 
+const SILENCE = "[silence]";
+
 /**
  * The labeling loop. Every action takes effect on the page at once and reaches the server through the outbox, so the
  * user never waits for a response.
@@ -44,21 +46,15 @@ export class Desk {
     return this.#shown !== null && this.#opened?.changeable !== false;
   }
 
-  get isCorrecting() {
-    return this.#opened !== null;
-  }
-
   saveDraft(answer) {
     if (!this.isEditable) return;
     this.#parts.suggestions.stop();
     this.#parts.drafts.save(this.task.id, answer);
-    this.#parts.taskView.showProblem("");
   }
 
   /** Tells the user why their answer was not submitted. */
   showProblem(message) {
-    this.#parts.taskView.showProblem(message);
-    this.#parts.input.focusMissing();
+    this.#parts.taskView.screen.refuse(message);
   }
 
   submit(answer = this.#parts.input.value) {
@@ -75,6 +71,12 @@ export class Desk {
     taskView.showFeedback(null);
     taskView.announce(t("desk.today", { count: history.count }));
     this.#render();
+  }
+
+  /** Does not replace what the user has typed, because a slip of the finger would lose it. */
+  submitSilence() {
+    if (["", SILENCE, this.task.suggestion].includes(this.#parts.input.value) || this.#opened) this.submit(SILENCE);
+    else this.showProblem(t("desk.silence-not-empty"));
   }
 
   /** Skips the task, or closes an earlier answer without changing it. */

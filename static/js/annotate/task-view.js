@@ -2,30 +2,40 @@ import { answerText, shapeOf } from "../answers/shapes.js";
 import { byId, element, tightStack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { onPreferencesChange, preference } from "../keys/preferences.js";
+import { TaskScreen } from "../task-screen/task-screen.js";
 import { Notice } from "../ui/notice.js";
 import { excerpt } from "../ui/said.js";
 import { quoted } from "./history-view.js";
 
 const SINGLE_CHOICES = ["classification", "rating", "pairwise"];
 
-/** Shows one task: its recording, the input for its answer, and the buttons that fit. */
+/** The task screen as an annotator has it, with the hints and messages that only labeling needs. */
 export class TaskView {
+  screen;
   #project;
-  #player;
-  #textContext;
-  #input;
-  #flags;
   #feedback = new Notice(byId("feedback"));
-  // These move into the input, which takes them off the page when it changes its layout.
-  #actions = byId("actions");
-  #neighbours = byId("text-context");
+  #context = element("div", { class: "notice", id: "context", hidden: true });
+  #suggested = element("p", { class: "muted", id: "suggested", hidden: true }, t("desk.suggested"));
+  #choiceSubmits = element("span", { class: "caption", id: "choice-submits", hidden: true }, t("desk.choice-submits"));
+  #whisperOffer = element("p", { class: "notice-area note", id: "whisper-offer", hidden: true });
+  /** @type {(task: any) => void} is told the task that is shown, or null */
+  onShow = () => {};
 
-  constructor({ project, player, textContext, input, flags }) {
-    this.#project = project;
-    this.#player = player;
-    this.#textContext = textContext;
-    this.#input = input;
-    this.#flags = flags;
+  /**
+   * @param {{api: import("../api.js").API, project: any}} page
+   * @param {object} options those of `TaskScreen`
+   */
+  constructor(page, options) {
+    this.#project = page.project;
+    const pane = byId("task-pane");
+    const pending = element("p", { class: "muted", id: "suggestion-pending", hidden: true }, t("desk.suggestion-pending"));
+    this.screen = new TaskScreen(page, pane, { ...options, notices: [this.#context, this.#suggested, pending] });
+    const { actions } = this.screen;
+    actions.button("silence").classList.add("push");
+    actions.row.append(this.#choiceSubmits);
+    actions.element.append(this.#whisperOffer);
+    this.screen.element.append(...pane.children);
+    this.screen.clear();
     onPreferencesChange(() => this.#showSubmitHint());
   }
 
@@ -33,17 +43,17 @@ export class TaskView {
   showHeld({ assignment, task, returned }, draft) {
     task.assignment = assignment;
     const remark = returned && [element("p", {}, t("desk.returned")), returned.remark && quoted(returned.remark)];
+    this.#suggested.hidden = !task.suggestion || Boolean(returned);
+    this.#nameButtons(t("desk.submit"), t("desk.skip"));
     this.#show(task, draft || returned?.answer || task.suggestion || "", { context: remark, tone: "warn" });
-    byId("suggested").hidden = !task.suggestion || Boolean(returned);
-    setButtons(t("desk.submit"), t("desk.skip"));
   }
 
   /** Fills in a suggestion that arrived after its task, without interrupting the recording or a dialog. */
   showSuggestion(task) {
     const hadFocus = byId("answer").contains(document.activeElement);
-    this.#input.show(task, task.suggestion);
-    if (hadFocus) this.#input.focus();
-    byId("suggested").hidden = false;
+    this.screen.input.show(task, task.suggestion);
+    if (hadFocus) this.screen.focus();
+    this.#suggested.hidden = false;
     this.announce(t("desk.suggested"));
   }
 
@@ -51,24 +61,16 @@ export class TaskView {
   showOwn({ task, answer, counted, changeable }, draft) {
     const closed = counted ? t("desk.own.closed") : t("desk.refused.kept");
     const context = element("p", {}, changeable ? t("desk.own.correcting") : closed);
+    this.#suggested.hidden = true;
+    this.#nameButtons(t("desk.own.save"), t("desk.own.back"));
     this.#show(task, (changeable && draft) || answer, { context, isLocked: !changeable });
-    byId("suggested").hidden = true;
-    setButtons(t("desk.own.save"), t("desk.own.back"));
-    if (!changeable) byId("skip").focus();
+    if (!changeable) this.screen.actions.button("skip").focus();
   }
 
   hide() {
-    for (const id of ["tape", "player", "answer-form", "flag"]) byId(id).hidden = true;
-    byId("desk").classList.remove("wide", "has-dock");
-    this.#player.unload();
-    this.#textContext.show(null);
-    this.#flags.show(null);
-  }
-
-  /** Shows what is wrong with the answer, or nothing for "". */
-  showProblem(message) {
-    byId("answer-problem").textContent = message;
-    byId("answer-problem").hidden = message === "";
+    byId("flag").hidden = true;
+    this.screen.clear();
+    this.onShow(null);
   }
 
   /** Shows whether an answer to a gold task was correct. Without `feedback`, removes that message. */
@@ -86,49 +88,27 @@ export class TaskView {
   }
 
   #show(task, value, { context, tone = "", isLocked = false }) {
-    byId("answer-form").hidden = byId("flag").hidden = false;
-    byId("answer-form").dataset.task = task.id;
-    byId("tape").hidden = byId("player").hidden = !task.audio;
-    byId("submit").hidden = isLocked;
-    byId("silence").hidden = isLocked || !shapeOf(this.#project).isTranscript;
-    byId("whisper-offer").hidden = Boolean(task.suggestion) || Boolean(context);
-    byId("context").hidden = !context;
-    byId("context").className = `notice ${tone}`;
-    byId("context").replaceChildren(tightStack(context));
-    this.showProblem("");
-    this.#input.isLocked = false;
-    this.#input.show(task, value);
-    this.#input.isLocked = isLocked;
-    this.#arrange(isLocked);
+    const { actions } = this.screen;
+    byId("flag").hidden = false;
+    actions.button("submit").hidden = isLocked;
+    actions.button("silence").hidden = isLocked || !shapeOf(this.#project).isTranscript;
+    this.#whisperOffer.hidden = Boolean(task.suggestion) || Boolean(context);
+    this.#context.hidden = !context;
+    this.#context.className = `notice ${tone}`;
+    this.#context.replaceChildren(tightStack(context));
+    this.screen.show(task, { value, isLocked });
     this.#showSubmitHint();
-    const { dock } = this.#input;
-    for (const pane of [window, byId("desk"), dock?.reading, dock?.questions]) pane?.scrollTo({ top: 0 });
-    this.#input.focus();
-    this.#player.load(task);
-    this.#textContext.show(task);
-    this.#flags.show(task);
+    this.onShow(task);
   }
 
-  /** The buttons stay in view with the questions or the chosen labels. A locked input would disable them. */
-  #arrange(isLocked) {
-    const form = byId("answer-form");
-    const { dock } = this.#input;
-    const parent = (!isLocked && (dock?.questions ?? form.querySelector(".answer-input > .chosen-labels"))) || form;
-    if (this.#actions.parentElement !== parent) parent.append(this.#actions);
-    if (dock) dock.reading.append(this.#neighbours);
-    else form.after(this.#neighbours);
-    byId("desk").classList.toggle("has-dock", dock !== null);
-    byId("desk").classList.toggle("wide", form.querySelector(".task-items, .pair, .segment-editor") !== null);
+  #nameButtons(submit, skip) {
+    this.screen.actions.rename("submit", submit);
+    this.screen.actions.rename("skip", skip);
   }
 
   #showSubmitHint() {
     const [first, ...others] = this.#project.form.questions.filter(({ retired }) => !retired);
     const isOneChoice = others.length === 0 && SINGLE_CHOICES.includes(first?.kind) && !first.each && first.match !== "path";
-    byId("choice-submits").hidden = !isOneChoice || this.#input.isLocked || !preference("choice-submits", true);
+    this.#choiceSubmits.hidden = !isOneChoice || this.screen.input.isLocked || !preference("choice-submits", true);
   }
-}
-
-function setButtons(submit, skip) {
-  byId("submit").firstChild.textContent = submit;
-  byId("skip").firstChild.textContent = skip;
 }

@@ -40,9 +40,9 @@ export class Player extends EventTarget {
   /**
    * @param {{tape: HTMLElement, controls: HTMLElement}} containers for the waveform and for the buttons
    * @param {object} [options] `context` shows and plays the neighbouring chunks; `compact` is for a side panel; `keys`
-   *   binds the shortcuts; `autoplay` starts each recording, unless the user has turned that off
+   *   binds the shortcuts, `within` a dialog if given; `autoplay` starts each recording, unless the user has turned that off
    */
-  constructor(api, { tape, controls }, { context = false, compact = false, keys = true, autoplay = !compact } = {}) {
+  constructor(api, { tape, controls }, { context = false, compact = false, keys = true, autoplay = !compact, within } = {}) {
     super();
     this.#api = api;
     this.#options = { context, compact, keys, autoplay };
@@ -56,7 +56,7 @@ export class Player extends EventTarget {
     this.#transport.addEventListener("error", () => this.#controls.notice.show("bad", t("player.unsupported")));
     this.#tape.scrubber.addEventListener("seek", (event) => this.#transport.seek(event.detail));
     this.#tape.scrubber.addEventListener("select", (event) => this.#transport.setLoop(true, event.detail));
-    if (keys) this.#bindKeys(actions);
+    if (keys) this.#bindKeys(actions, within);
     onPreferencesChange(() => {
       this.#tape.showsSpectrogram = settings.spectrogram;
       this.#show();
@@ -166,13 +166,14 @@ export class Player extends EventTarget {
     };
   }
 
-  #bindKeys(actions) {
+  #bindKeys(actions, within) {
     const when = () => this.#task !== null;
+    const scope = { within, when, isListed: when };
     for (const [action, handler] of Object.entries(actions)) {
-      bindKey(action, handler, { when, isListed: when, repeats: REPEATING_ACTIONS.has(action) });
+      bindKey(action, handler, { ...scope, repeats: REPEATING_ACTIONS.has(action) });
     }
     const onRelease = () => this.#transport.pause();
-    bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { when, isListed: when, onRelease });
+    bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { ...scope, onRelease });
   }
 
   async #loadNeighbours() {

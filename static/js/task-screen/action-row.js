@@ -1,0 +1,106 @@
+import { actionButton, element } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { isComposing, keyOf } from "../keys/key-names.js";
+import { keyHint } from "../keys/keys.js";
+import { menu } from "../ui/menu.js";
+
+const LOOKS = { primary: "button primary", outlined: "button", quiet: "button quiet" };
+
+/**
+ * @typedef {object} Command something that can be done with the task on the screen
+ * @property {string} id the id of its button
+ * @property {string} label
+ * @property {"primary" | "outlined" | "quiet" | "menu"} look "menu" puts it under ⋯
+ * @property {(key?: string) => unknown} run gets the key that was pressed, if any
+ * @property {string} [action] the row of `keys/actions.js` whose keys run it, such as "submit" or "skip"
+ * @property {string} [keyName] replaces the action's name in the list of shortcuts
+ * @property {() => boolean} [when] while it returns false, the key does nothing, and the menu leaves the command out
+ */
+
+/** The foot of the task screen: what is wrong with the answer, a field for a note, and the buttons. */
+export class ActionRow {
+  element = element("div", { class: "stack tight desk-actions", id: "actions", "data-stays-in-view": true });
+  /** @type {HTMLTextAreaElement} is only on the screen if it has a label */
+  note = element("textarea", { class: "input", id: "note", rows: 1, maxlength: 2000, dir: "auto" });
+  /** Holds the note and the buttons. */
+  row = element("div", { class: "row" });
+  #problem = element("p", { class: "error", id: "answer-problem", role: "alert", hidden: true });
+  #write = element("div", { class: "write" }, this.note, keyHint("comment"));
+  /** @type {Map<string, HTMLElement>} */
+  #buttons = new Map();
+
+  /**
+   * @param {Command[]} commands
+   * @param {{note?: string, avoidedKeys: string}} options the note's label, and the keys that hints do not name
+   */
+  constructor(commands, { note, avoidedKeys }) {
+    for (const command of commands) if (command.look !== "menu") this.#addButton(command, avoidedKeys);
+    const inMenu = commands.filter(({ look }) => look === "menu");
+    if (inMenu.length > 0) this.row.append(moreMenu(inMenu));
+    if (note) this.#addNote(note);
+    this.element.append(this.#problem, this.row);
+  }
+
+  /** @param {string} label names the note, and stands in it while it is empty */
+  set noteLabel(label) {
+    this.note.placeholder = this.note.ariaLabel = label;
+  }
+
+  /** @param {boolean} hasNote whether a note would be kept with what the filled button does */
+  set hasNote(hasNote) {
+    this.#write.hidden = !hasNote;
+  }
+
+  /** @param {string} id of a command that is not in the menu */
+  button(id) {
+    return /** @type {HTMLElement} */ (this.#buttons.get(id));
+  }
+
+  /** @type {(id: string, label: string) => void} */
+  rename(id, label) {
+    this.button(id).children[0].textContent = label;
+  }
+
+  /**
+   * Greys a button out. It still runs its command, which can then say what is missing.
+   *
+   * @type {(id: string, isWaiting: boolean) => void}
+   */
+  setWaiting(id, isWaiting) {
+    this.button(id).classList.toggle("waiting-for-answer", isWaiting);
+  }
+
+  /** @param {string} message what is wrong with the answer, or "" */
+  showProblem(message) {
+    this.#problem.textContent = message;
+    this.#problem.hidden = message === "";
+  }
+
+  /** @type {(command: Command, avoidedKeys: string) => void} */
+  #addButton({ id, label, look, run, action }, avoidedKeys) {
+    const content = [element("span", {}, label), action && keyHint(action, avoidedKeys)];
+    const button = actionButton(LOOKS[/** @type {keyof LOOKS} */ (look)], content, () => run(), { id });
+    this.#buttons.set(id, button);
+    this.row.append(button);
+  }
+
+  /** @param {string} label */
+  #addNote(label) {
+    this.noteLabel = label;
+    this.row.prepend(this.#write);
+    // As in the questions' own texts, Enter moves on, and Shift Enter starts a line.
+    this.note.addEventListener("keydown", (event) => {
+      if (keyOf(event) !== "Enter" || isComposing(event)) return;
+      event.preventDefault();
+      if (!event.repeat) this.#buttons.get("submit")?.click();
+    });
+  }
+}
+
+/** @param {Command[]} commands */
+function moreMenu(commands) {
+  const entry = (/** @type {Command} */ { id, label, run, action }) =>
+    actionButton(null, [element("span", {}, label), action && keyHint(action)], () => run(), { id });
+  const properties = { class: "button quiet more", id: "more-actions", "aria-label": t("screen.more") };
+  return menu(properties, "⋯", () => commands.filter(({ when }) => when?.() ?? true).map(entry));
+}
