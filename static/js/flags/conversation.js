@@ -1,7 +1,7 @@
 import { element, stack } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { field, labeledBox } from "../ui/field.js";
+import { field } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
 import { said } from "../ui/said.js";
 
@@ -26,18 +26,15 @@ export function commentList(comments) {
 /**
  * A flag's comments with a form to reply.
  *
- * @param {{api: API, path: string, mayShare?: boolean}} options `path` is the
- *   project's API path; `mayShare` offers to show a reply to everybody who answers the task
+ * @param {{api: API, path: string}} options `path` is the project's API path
  */
-export function conversation(flag, { api, path, mayShare = false }) {
+export function conversation(flag, { api, path }) {
   let list = commentList(flag.comments);
   const input = element("input", { name: "text", required: true, maxlength: 2000, dir: "auto" });
-  const share = labeledBox({}, t("flags.share"));
   const form = buildForm([field(t("flags.reply"), input)], {
     action: t("flags.send"),
-    buttons: mayShare && share,
     async submit() {
-      const updated = await api.post(`${path}/flags/${flag.id}/comments`, { text: input.value, shared: share.control.checked });
+      const updated = await api.post(`${path}/flags/${flag.id}/comments`, { text: input.value });
       const previous = list;
       list = commentList(updated.comments);
       previous.replaceWith(list);

@@ -1,26 +1,11 @@
-// What reviewers have done with groups, and how that is undone.
-
-import { answerText } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { recordEntry } from "../review/history-entry.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
 import { Notice } from "../ui/notice.js";
+import { describeAct, undoAct } from "./group-acts.js";
 
 /** @typedef {import("../frame/project-page.js").ProjectPage} Page */
-
-/** @type {(project: any, act: any) => string} for an item of `GET /projects/:project/group-acts` */
-export function describeAct(project, { action, group, tasks, label }) {
-  const values = { group: String(group), count: tasks };
-  // The label is hidden until a second reviewer agrees, and empty once its data is erased.
-  if (action !== "settle" || !label) return t(`groups.did.${action}`, values);
-  return t("groups.did.settle-as", { ...values, label: answerText(project, label) });
-}
-
-/** @type {(page: Page, act: {id: number}) => Promise<unknown>} */
-export function undoAct({ api, path }, { id }) {
-  return api.delete(`${path}/group-acts/${id}`);
-}
 
 /** @type {(page: Page, inbox: import("../review/inbox.js").Inbox) => Promise<void>} lists everybody's latest actions */
 export async function openGroupHistory(page, inbox) {

@@ -1,114 +1,116 @@
 import { answerText, shapeOf } from "../answers/shapes.js";
-import { actionButton, byId, element } from "../dom.js";
+import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { Player } from "../player/player.js";
 import { answerGroups } from "../review/answer-groups.js";
-import { voteCount } from "../review/vote-count.js";
 import { markAgainst } from "../review/differences.js";
-import { playable } from "../review/task-facts.js";
+import { voteDots } from "../review/vote-count.js";
 import { numberedLink } from "../tasks/task-numbers.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
 import { countedAnswers, taskSummary } from "./task-summary.js";
 
-/** A group's tasks, each with a checkbox and with its differences from the first one marked. */
+/** A group's tasks, with their differences from the first one marked. Each is ticked until the reviewer leaves it out. */
 export class MemberList {
-  #page;
-  #player;
-  #group = null;
+  /** @type {Set<number>} the ids of the unticked tasks */
+  leftOut = new Set();
+  #list = element("ul", { class: "members", "aria-label": t("groups.members") });
+  #more;
+  element;
+  #project;
+  #handlers;
+  #basis = "text";
   #reference = "";
 
-  constructor(page) {
-    const { api } = page;
-    this.#page = page;
-    const containers = { tape: byId("tape"), controls: byId("controls") };
-    this.#player = new Player(api, containers, { compact: true, autoplay: true });
-    byId("members").addEventListener("change", () => this.#showSelection());
+  /**
+   * @param {any} project
+   * @param {{onChange: () => void, onListen: (task: any, isPlaying: boolean) => void, onMore: () => void}} handlers
+   */
+  constructor(project, handlers) {
+    this.#project = project;
+    this.#handlers = handlers;
+    this.#more = actionButton("button small", t("common.more"), handlers.onMore);
+    this.element = element("div", { class: "stack tight group-members" }, this.#list, this.#more);
   }
 
-  /** The ids of the selected tasks. */
-  get selected() {
-    return [...byId("members").querySelectorAll("input:checked")].map(({ value }) => Number(value));
+  /** Whether a task is left out that is not in the list. */
+  get hasUnlisted() {
+    return this.#listedLeftOut.length < this.leftOut.size;
   }
 
-  show(group, tasks) {
-    this.#group = group;
-    this.#reference = tasks.length === 0 ? "" : taskSummary(tasks[0], group.basis, this.#page.project);
-    this.stopPlaying();
-    byId("members").replaceChildren();
-    this.append(tasks);
+  /** Drops the left-out tasks that are no longer in the group. */
+  forgetUnlisted() {
+    this.leftOut = new Set(this.#listedLeftOut);
   }
 
-  append(tasks) {
-    byId("members").append(...tasks.map((task) => this.#row(task)));
-    this.#showSelection();
+  get #listedLeftOut() {
+    return Array.from(this.#list.querySelectorAll("input"), ({ value }) => Number(value)).filter((id) => this.leftOut.has(id));
   }
 
-  selectAll(isSelected) {
-    for (const box of byId("members").querySelectorAll("input")) box.checked = isSelected;
-    this.#showSelection();
+  /** @type {(group: any, first: any, leftOut: number[]) => void} empties the list for a group */
+  start(group, first, leftOut) {
+    this.#basis = group.basis;
+    this.#reference = first ? taskSummary(first, group.basis, this.#project) : "";
+    this.leftOut = new Set(leftOut);
+    this.#list.replaceChildren();
   }
 
-  stopPlaying() {
-    this.#player.unload();
-    byId("player").hidden = true;
+  /** @type {(tasks: any[], options: {hasMore: boolean, isEditable: boolean}) => void} */
+  append(tasks, { hasMore, isEditable }) {
+    this.#list.append(...tasks.map((task) => this.#row(task, isEditable)));
+    this.#more.hidden = !hasMore;
   }
 
-  #showSelection() {
-    const count = this.selected.length;
-    const isAll = count === this.#group.tasks;
-    byId("select-all").checked = isAll;
-    byId("select-all").indeterminate = count > 0 && !isAll;
-    const text = t(isAll ? "groups.all-selected" : "groups.selected", { count });
-    byId("selected-count").textContent = count === 0 ? "" : text;
-    // Removing and splitting must leave at least one task in the group.
-    for (const id of ["remove", "split"]) byId(id).disabled = count === 0 || isAll;
+  /** @param {boolean} isTicked for all that are listed */
+  tickAll(isTicked) {
+    const boxes = Array.from(this.#list.querySelectorAll("input"), (box) => Object.assign(box, { checked: isTicked }));
+    this.leftOut = new Set(isTicked ? [] : boxes.map(({ value }) => Number(value)));
+    this.#handlers.onChange();
   }
 
-  #row(task) {
-    const summary = taskSummary(task, this.#group.basis, this.#page.project);
-    const isEditable = ["proposed", "confirmed"].includes(this.#group.state);
-    const facts = [this.#playButton(task), numberedLink(this.#page.project, task), taskState(task.state)];
+  /** @type {(task: any, isEditable: boolean) => HTMLElement} */
+  #row(task, isEditable) {
+    const change = () => {
+      if (!this.leftOut.delete(task.id)) this.leftOut.add(task.id);
+      this.#handlers.onChange();
+    };
+    const box = { type: "checkbox", value: task.id, checked: !this.leftOut.has(task.id), disabled: !isEditable, on: { change } };
+    const text = markAgainst(taskSummary(task, this.#basis, this.#project), this.#reference, { isExact: true });
+    const facts = [this.#listenButton(task), task.state !== "open" && taskState(task.state), numberedLink(this.#project, task)];
     return element(
       "li",
       { class: "member" },
-      element(
-        "label",
-        {},
-        element("input", { type: "checkbox", value: task.id, disabled: !isEditable }),
-        said(markAgainst(summary, this.#reference, { isExact: true })),
-      ),
-      element("div", { class: "row facts" }, facts),
+      element("label", {}, element("input", box), said(text)),
+      element("div", { class: "row facts caption" }, facts),
       task.annotations.length > 0 && this.#answers(task),
     );
   }
 
-  /** Labels fit on a line. Transcripts and forms would bury the tasks, so they are folded. */
+  /** @param {any} task labels fit on a line, but transcripts and forms would bury the tasks, so they are folded */
   #answers(task) {
     const groups = countedAnswers(task);
-    const { isTyped, hasQuestions } = shapeOf(this.#page.project);
+    const { isTyped, hasQuestions } = shapeOf(this.#project);
     if (isTyped || hasQuestions) {
       const summary = t("review.answer-count", { count: task.annotations.length, different: groups.length });
-      const details = element("details", { class: "answers" }, element("summary", { class: "muted" }, summary));
-      const list = () => details.append(answerGroups(this.#page.project, task, { describe: answerText }));
+      const details = element("details", { class: "answers" }, element("summary", { class: "caption" }, summary));
+      const list = () => details.append(answerGroups(this.#project, task, { describe: answerText }));
       details.addEventListener("toggle", list, { once: true });
       return details;
     }
     const labels = groups.map(({ answer, annotations }) =>
-      element("span", {}, voteCount(annotations.length), " ", said(answerText(this.#page.project, answer, task.chunk))),
+      element("span", {}, element("bdi", {}, answerText(this.#project, answer, task.chunk)), " ", voteDots(annotations.length)),
     );
-    return element("p", { class: "row answers muted" }, labels);
+    return element("p", { class: "row answers caption" }, labels);
   }
 
-  #playButton(task) {
+  /** @param {any} task */
+  #listenButton(task) {
     if (task.chunk.text !== null) return null;
-    const click = ({ currentTarget }) => {
-      const row = currentTarget.closest("li");
-      if (row.ariaCurrent === "true") return this.#player.toggle();
-      for (const other of byId("members").children) other.ariaCurrent = other === row ? "true" : null;
-      byId("player").hidden = false;
-      return this.#player.load(playable(this.#page.api, task));
-    };
-    return actionButton("button small", t("groups.listen"), click);
+    const button = actionButton("button small", t("groups.listen"), () => {
+      const row = button.closest("li");
+      const isPlaying = row.ariaCurrent === "true";
+      for (const other of this.#list.children) other.ariaCurrent = other === row ? "true" : null;
+      this.#handlers.onListen(task, isPlaying);
+    });
+    return button;
   }
 }

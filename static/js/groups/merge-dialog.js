@@ -1,36 +1,35 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { fetchItems, itemTitle } from "../review/inbox/source.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { saidInOneLine } from "../ui/said.js";
-import { taskSummary } from "./task-summary.js";
 
 /**
- * Lets the expert choose other groups to merge into this one.
+ * Lets the reviewer choose other groups to merge into this one. Like the inbox, it shows none of their answers.
  *
- * @param {ProjectPage} page
- * @param {(groups: number[]) => Promise<void>} merge
+ * @param {import("../frame/project-page.js").ProjectPage} page
+ * @param {number} id
+ * @returns {Promise<number[] | null>} their ids, or null if there are none or the reviewer went back
  */
-export async function askForMerge({ api, project, path }, id, merge) {
-  const load = (state) => api.get(`${path}/groups?state=${state}&limit=100`);
-  const pages = await Promise.all(["proposed", "confirmed"].map(load));
-  const others = pages.flatMap(({ groups }) => groups).filter(({ group }) => group.id !== id);
+export async function askForMerge(page, id) {
+  const others = (await fetchItems(page, { kind: "group" }, null)).items.filter((item) => item.id !== id);
   if (others.length === 0) {
     openDialog(t("groups.merge"), element("p", {}, t("groups.merge-none")), closeButton());
-    return;
+    return null;
   }
-  const option = ({ group, example }) =>
+  const option = (/** @type {import("../review/inbox/source.js").Item} */ item) =>
     element(
       "label",
       { class: "merge-option" },
-      element("input", { type: "checkbox", value: group.id }),
-      saidInOneLine(taskSummary(example, group.basis, project)),
-      element("span", { class: "muted nowrap" }, t("groups.tasks", { count: group.tasks })),
+      element("input", { type: "checkbox", value: item.id }),
+      saidInOneLine(itemTitle(page.project, item)),
+      element("span", { class: "muted nowrap" }, t("groups.tasks", { count: item.tasks ?? 0 })),
     );
-  openFormDialog({
+  return openFormDialog({
     title: t("groups.merge"),
     content: [element("div", { class: "dense merge-options" }, others.map(option))],
     action: t("groups.merge-submit"),
-    submit: (form) => merge([...form.querySelectorAll(":checked")].map(({ value }) => Number(value))),
+    submit: (form) => Array.from(form.querySelectorAll("input")).filter(({ checked }) => checked).map(({ value }) => Number(value)),
   });
 }

@@ -18,7 +18,7 @@ import { UndoStack } from "./inbox/undo-stack.js";
 
 /**
  * Shows one kind of item. It is made when the first is opened, and its container is on the page only while one is open,
- * so it binds its keys `within` that. It has the page's `h1`, and a Later button with the key `skip`.
+ * so it binds its keys `within` that. It has a Later button with the key `skip`.
  *
  * @typedef {object} View
  * @property {(item: Item) => Promise<Item | false>} open loads and shows the item, and takes the focus. Resolves to the
@@ -233,7 +233,7 @@ export class Inbox {
   /** @param {string} kind */
   #attachView(kind) {
     const known = this.#views.get(kind);
-    const container = known?.container ?? element("div", { class: "inbox-view" });
+    const container = known?.container ?? element("div", { class: "task-pane" });
     byId("pane").replaceChildren(container);
     const view = known?.view ?? new this.#classes[kind](this.#page, container, this);
     this.#views.set(kind, { view, container });

@@ -1,4 +1,10 @@
 // The view that opens each kind of item in the inbox. `inbox.js` defines what a view must do.
 
+import { FlagView } from "./flag-view.js";
+import { SimilarView } from "./similar-view.js";
+
 /** @type {Record<string, import("./inbox.js").ViewClass>} by the kinds `flag`, `contested`, `group` and `spot_check` */
-export const VIEWS = {};
+export const VIEWS = {
+  flag: FlagView,
+  group: SimilarView,
+};

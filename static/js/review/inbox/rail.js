@@ -1,11 +1,11 @@
 import { byId, element, svgElement } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { textExcerpt } from "../../tasks/columns.js";
 import { onPlainClick } from "../../ui/plain-click.js";
 import { said } from "../../ui/said.js";
 import { addressOf } from "./address.js";
 import { isSameItem, itemKey, KINDS } from "./kinds.js";
 import { ListTools } from "./list-tools.js";
+import { itemTitle } from "./source.js";
 
 /** @typedef {import("./source.js").Item} Item */
 
@@ -60,17 +60,12 @@ export class Rail {
         "a",
         { href, dataset: { kind: item.kind } },
         svgElement("svg", { viewBox: "0 0 18 18", "aria-hidden": "true" }, svgElement("path", { d: icon })),
-        said(this.#title(item)),
+        said(itemTitle(this.#project, item)),
         element("span", { class: "caption" }, facts.filter(Boolean).join(" · ")),
       );
       return element("li", {}, onPlainClick(link, () => this.#inbox.open(item)));
     };
     return [key, this.#rows.get(key) ?? create()];
-  }
-
-  /** @param {Item} item */
-  #title({ chunk, filename }) {
-    return textExcerpt(this.#project, chunk) || filename || chunk.filename || t("inbox.untitled");
   }
 }
 

@@ -1,5 +1,8 @@
 // Where the inbox's items come from. No request here returns an answer, or counts one as seen.
 
+import { t } from "../../i18n/messages.js";
+import { textExcerpt } from "../../tasks/columns.js";
+
 const PAGE_SIZE = 100;
 
 /**
@@ -49,4 +52,9 @@ export async function fetchItems({ api, path }, { kind, isFinished, question, an
 /** @type {(flag: any) => Item} */
 export function flagItem({ id, reason, task }) {
   return { kind: "flag", id, reason, task: task.id, number: task.number, chunk: task.chunk };
+}
+
+/** @type {(project: any, item: Item) => string} the start of its task's text, or its recording's name */
+export function itemTitle(project, { chunk, filename }) {
+  return textExcerpt(project, chunk) || filename || chunk.filename || t("inbox.untitled");
 }
