@@ -122,6 +122,10 @@ def start(site, new_page):
     ([["prompt", "a", "b"], ["Why?", "Because.", "No idea."]], "Comparison"),
     ([["question", "answer_1", "answer_2", "topic"], ["Why?", "Because.", "No idea.", "Life"]], "Comparison"),
     ([["prompt", "chosen", "rejected"], ["Why?", "Because.", "No idea."]], "Comparison"),
+    ([["prompt", "gpt4", "llama-3", "uid"], ["Why?", "Because it is.", "No idea.", "u1"]], "Comparison"),
+    ([["prompt", "ours", "theirs"], ["Why?", "Because **it** is. " * 20, "I have no idea. " * 20]], "Comparison"),
+    ([["question", "context", "answer"], ["Why?", "It was late. " * 20, "It was too late. " * 20]], "Classification"),
+    ([["prompt", "gpt4_score", "gpt35_score"], ["Why is that?", "4", "2"]], "Classification"),
 ])
 def test_the_kind_is_proposed_from_the_columns(start, rows, kind):
     start.locator("input[type=file]").set_input_files(as_file("table.csv", rows))

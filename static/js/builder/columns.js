@@ -24,12 +24,34 @@ const MAX_NAME_BYTES = 60;
 
 const REPLY = "(response|reply|answer|output|completion|conversation|summary)";
 const ONE_REPLY = new RegExp(`^${REPLY}(\\d+|[a-h])$|^(model)?[a-h]${REPLY}$|^${REPLY}?(chosen|rejected)${REPLY}?$`);
+const MODEL = /gpt|davinci|claude|sonnet|opus|haiku|gemini|gemma|llama|mi[sx]tral|qwen|deepseek|falcon|vicuna|alpaca|olmo|grok|tuned|^phi\d|^o\d|\db$/;
+/** Long texts beside a prompt that are not a model's reply. */
+const NOT_A_REPLY = /system|reference|gold|truth|rubric|criteri|explanation|rationale|reasoning|solution|hint|note|description|^tests?$/;
+/** The min mean length of replies whose columns' names do not tell what they are. */
+const MIN_REPLY_LENGTH = 100;
 
 const plain = (/** @type {{name: string}} */ { name }) => name.toLowerCase().replace(/[\s_-]/g, "");
 const content = (/** @type {Field} */ { type }) => (type === "markdown" ? "text" : type);
 
-export const isOneReply = (/** @type {string} */ name) => ONE_REPLY.test(plain({ name }));
+const isOneReply = (/** @type {string} */ name) => ONE_REPLY.test(plain({ name }));
 export const isPrompt = (/** @type {string} */ name) => PROMPTS.includes(plain({ name }));
+
+/**
+ * The columns of replies: those that are named so, else those named after models, else the long texts beside a prompt.
+ *
+ * @param {{columns: string[], rows: string[][], roles: Record<string, string>}} table the first rows of a table
+ * @returns {string[]}
+ */
+export function replyColumns({ columns, rows, roles }) {
+  const named = columns.filter(isOneReply);
+  if (named.length > 0 || !columns.some(isPrompt)) return named;
+  const cells = (/** @type {string} */ name) => rows.map((row) => row[columns.indexOf(name)]);
+  const texts = columns.filter((name) => !NOT_A_REPLY.test(plain({ name })) && cells(name).some((cell) => /^[^[{].*\s/s.test(cell)));
+  const ofModels = texts.filter((name) => MODEL.test(plain({ name })));
+  if (ofModels.length > 1 || roles.label) return ofModels;
+  const long = texts.filter((name) => !isPrompt(name) && cells(name).join("").length >= MIN_REPLY_LENGTH * rows.length);
+  return long.some((name) => SYNONYMS.flat().includes(plain({ name }))) ? [] : long;
+}
 
 /**
  * Every column as the field that would show it, starting with those that the server proposes.

@@ -1,6 +1,6 @@
 // Proposes a project's settings from the files that it starts with.
 
-import { isOneReply, isPrompt } from "../builder/columns.js";
+import { isPrompt, replyColumns } from "../builder/columns.js";
 import { FULL_EXTENSION } from "../file-patterns.js";
 import { TEAM } from "../projects/quorums.js";
 
@@ -36,7 +36,7 @@ export function propose({ sort, files, previews: [preview] }) {
     const answers = question ? answersTo(question) : { kind, labels: preview.labels };
     return { name, columns: { ...columns, text: roles.text ?? "" }, labelColumn: question?.name ?? "", ...answers };
   }
-  const [a, b, ...more] = roles.a && roles.b ? [roles.a, roles.b] : preview.columns.filter(isOneReply);
+  const [a, b, ...more] = roles.a && roles.b ? [roles.a, roles.b] : replyColumns(preview);
   if (b && more.length === 0) return { ...plain, kind: "pairwise", columns: { a, b, text: promptColumn(preview, [a, b]) } };
   const labelColumn = [roles.label, roles.prediction].find((column) => Object.hasOwn(values, column)) ?? "";
   const text = roles.text ?? longestColumn(preview);

@@ -1,6 +1,6 @@
 // Proposes a form for the files that a project starts with.
 
-import { isOneReply, withNamedColumns } from "../builder/columns.js";
+import { replyColumns, withNamedColumns } from "../builder/columns.js";
 import { holdsFiles } from "../fields/values.js";
 import { sortOf } from "../sources/file-sorts.js";
 import { filesIn } from "../ui/folders.js";
@@ -17,7 +17,7 @@ import { answersTo, bringsAnswers, propose, teamPolicy } from "./proposal.js";
 function needsForm({ previews: [preview] }) {
   if (!preview?.form) return false;
   if (bringsAnswers(preview)) return preview.form.needed && preview.tool === "picture";
-  const isPair = Boolean(preview.roles.a && preview.roles.b) || preview.columns.filter(isOneReply).length === 2;
+  const isPair = Boolean(preview.roles.a && preview.roles.b) || replyColumns(preview).length === 2;
   const count = withNamedColumns(preview.form, preview.columns).length;
   return preview.form.needed || count > Math.max(preview.form.fields.length, isPair ? 3 : 1);
 }
