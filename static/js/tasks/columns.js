@@ -3,7 +3,7 @@
 import { partsOf, questionAsProject, readValues, valueAt } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/shapes.js";
 import { element } from "../dom.js";
-import { gistOf, textOf } from "../fields/values.js";
+import { gistOf, textOf, titleOf } from "../fields/values.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { saidInOneLine } from "../ui/said.js";
@@ -118,11 +118,13 @@ export function valueText(project, value, part) {
   return answerText(questionAsProject(project, question), value, part);
 }
 
-/** A question's name in exports. One about a field stands above that field's name. */
-export function questionHeading({ form }, { name, about }) {
-  if (!about) return element("bdi", {}, name);
+/** A question's title. One about a field stands above that field's name. */
+export function questionHeading({ form }, { about, ...question }) {
+  if (!about) return element("bdi", {}, titleOf(question));
+  const { name } = question;
   const stem = name.endsWith(`_${about}`) ? name.slice(0, -about.length - 1) : name.replace(/_[ab]$/, "");
-  return [element("small", {}, element("bdi", {}, stem)), " ", element("bdi", {}, columnName(form, about))];
+  const title = titleOf({ ...question, name: stem });
+  return [element("small", {}, element("bdi", {}, title)), " ", element("bdi", {}, columnName(form, about))];
 }
 
 function questionColumn(project, question) {
