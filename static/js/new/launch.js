@@ -66,13 +66,13 @@ export class Launch {
     const { tasks } = await this.#api.get(`${this.#path}/counts`);
     byId("proposal").hidden = true;
     const work = choices.settings.policy === ALONE ? "annotate" : "people";
-    const rest = tasks.contested > 0 ? "adjudicate" : tasks.settled > 0 ? "download" : "sources";
+    const rest = tasks.contested > 0 ? "review" : tasks.settled > 0 ? "download" : "sources";
     const page = choices.wantsWhisper ? "speech" : tasks.open > 0 ? work : rest;
-    const href = pageURL(project, page) + (page === "people" ? "#team" : "");
+    const href = pageURL(project, page, page === "review" ? { show: "contested" } : {}) + (page === "people" ? "#team" : "");
     if (isComplete) return location.assign(href);
     const names = {
       sources: t("progress.next.action.sources"),
-      adjudicate: t("progress.next.action.adjudicate"),
+      review: t("progress.next.action.contested"),
       download: t("nav.export"),
       annotate: t("start.label"),
       speech: t("speech.choose"),
