@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
+from support.forms import FormTeam, choice
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
 
@@ -83,3 +84,26 @@ def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, ne
     assert questions == ["beforeunload"]
     page.get_by_role("button", name="Archive project").click()
     expect(page.get_by_role("dialog", name="Discard your changes?")).to_be_visible()
+
+
+def test_a_change_of_labels_and_unsaved_settings_keep_each_other(site, new_page):
+    questions = [choice("safe", title="Is it safe?"), choice("kind", title="Is it kind?")]
+    team = FormTeam(site, questions, [{"text": "Hello"}], [{"name": "text"}], policy="1/1")
+    team.vote({"safe": "yes", "kind": "no"})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/settings")
+    page.locator(".form-parts summary", has_text="Is it kind?").click()
+    page.locator("[name='form.questions.1.title']").fill("Is it polite?")
+    expect(page.locator("#settings-form").get_by_label("Labels, one per line")).to_have_count(0)
+    page.get_by_role("button", name="Change its labels").click()
+    expect(page.get_by_label("Labels of the question")).to_have_value("kind")
+    page.get_by_role("button", name="Rename no").click()
+    page.get_by_label("New name").fill("rude")
+    page.keyboard.press("Enter")
+    expect(page.locator("#label-names")).to_contain_text("rude")
+    page.get_by_role("button", name="Save settings").click()
+    expect(page.get_by_text("Saved.")).to_be_visible()
+    saved = team.call("lead", "GET", team.path)["form"]["questions"]
+    assert [(each["title"], each["labels"]) for each in saved] == [
+        ("Is it safe?", ["yes", "no"]), ("Is it polite?", ["yes", "rude"])]
+    expect(page.get_by_label("Labels of the question").locator(":checked")).to_have_text("Is it polite?")

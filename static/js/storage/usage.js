@@ -12,7 +12,7 @@ export function showUsage(container, { quota, files, bytes, pending_files: pendi
   const used = bytes + pendingBytes;
   const usage = files === 0 ? t("storage.no-files") : t("storage.usage", { count: files, size: formatBytes(bytes) });
   const parts = [
-    element("p", { class: "lead" }, usage, " ", describeQuota(used, quota)),
+    element("p", {}, usage, " ", describeQuota(used, quota)),
     quota !== null &&
       element("progress", { value: quota === 0 ? 1 : Math.min(1, used / quota), "aria-label": t("storage.used") }),
     pending > 0 &&

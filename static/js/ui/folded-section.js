@@ -40,10 +40,8 @@ export class FoldedSection {
 
   /** Opens the section and moves the focus there. */
   async open() {
-    this.#fold.open = true;
-    await this.#buildOnce();
     this.#fold.querySelector("summary")?.focus({ preventScroll: true });
-    this.#fold.scrollIntoView();
+    await this.#reveal();
   }
 
   get #isInAddress() {
@@ -51,7 +49,13 @@ export class FoldedSection {
   }
 
   #followAddress() {
-    if (this.#isInAddress) this.open();
+    if (this.#isInAddress) this.#reveal();
+  }
+
+  async #reveal() {
+    this.#fold.open = true;
+    await this.#buildOnce();
+    this.#fold.scrollIntoView();
   }
 
   #toggled() {
