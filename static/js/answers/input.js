@@ -48,26 +48,22 @@ export class AnswerInput {
    * @param {API} options.api
    * @param {HTMLElement} options.container
    * @param {import("../player/player.js").Player} [options.player] plays the task's recording, to mark segments in it
-   * @param {HTMLElement} [options.afterText] is placed between the task's text and the controls
    * @param {boolean} [options.docks] whether the questions about a text stay in view while it scrolls
    * @param {boolean} [options.isLabel] whether an expert writes a label, which has no comments
    * @param {boolean} [options.showsVotes] whether the votes and disputes are shown where they are
    * @param {(draft: string) => void} [options.onChange] called when the person changes the answer
-   * @param {() => void} [options.onSubmit] called when a single choice is the whole answer, and in a dialog also for
-   *   the submit key, because the page's own binding does not reach there
+   * @param {() => void} [options.onSubmit] called when a single choice is the whole answer
    */
-  constructor(project, { container, afterText = null, docks, onChange = () => {}, onSubmit = null, ...options }) {
+  constructor(project, { container, docks, onChange = () => {}, onSubmit = null, ...options }) {
     const Widget = shapeOf(project);
     this.#dock = docks ? new Dock() : null;
     this.#showsVotes = Boolean(options.showsVotes);
     this.#onChange = () => onChange(this.draft);
     this.#widget = new Widget(project, { ...options, root: this.#root, onChange: () => this.#recordStep(), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts, this.#taskFocus, this.#status);
-    if (afterText) this.#passage.after(afterText);
     this.#bindKeys(Widget.isTyped);
     if (this.#showsVotes) this.#bindDisputeKeys();
     container.replaceChildren(this.#root);
-    if (onSubmit && container.closest("dialog")) bindKey("submit", () => onSubmit(), { within: this.#root });
   }
 
   /** The answer in its stored form, or "" if there is none yet or a dispute is open. */

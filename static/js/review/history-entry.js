@@ -5,7 +5,7 @@ import { actionButton, element } from "../dom.js";
 import { formatDateTime, formatList } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
-import { errorKindName } from "./reasons.js";
+import { errorKindName } from "./error-kinds.js";
 
 /**
  * An item of a `.decisions` list.

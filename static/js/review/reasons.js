@@ -1,12 +1,7 @@
 import { element } from "../dom.js";
-import { hasMessage, t } from "../i18n/messages.js";
+import { t } from "../i18n/messages.js";
 import { field } from "../ui/field.js";
-
-/** The name of a kind of error. The default kinds are translated, and a project's own are shown as they are. */
-export function errorKindName(kind) {
-  const key = `review.error.${kind.replaceAll(" ", "-")}`;
-  return hasMessage(key) ? t(key) : kind;
-}
+import { errorKindName } from "./error-kinds.js";
 
 /** Why an expert decided as they did: the kinds of error and a note. */
 export class Reasons {

@@ -35,8 +35,7 @@ export class ActionRow {
    */
   constructor(commands, { note, avoidedKeys }) {
     for (const command of commands) if (command.look !== "menu") this.#addButton(command, avoidedKeys);
-    const inMenu = commands.filter(({ look }) => look === "menu");
-    if (inMenu.length > 0) this.row.append(moreMenu(inMenu));
+    if (commands.some(({ look }) => look === "menu")) this.#addMenu(commands);
     if (note) this.#addNote(note);
     this.element.append(this.#problem, this.row);
   }
@@ -46,9 +45,18 @@ export class ActionRow {
     this.note.placeholder = this.note.ariaLabel = label;
   }
 
-  /** @param {boolean} hasNote whether a note would be kept with what the filled button does */
+  /** Whether a note would be kept with what the filled button does. */
+  get hasNote() {
+    return this.row.contains(this.#write) && !this.#write.hidden;
+  }
+
   set hasNote(hasNote) {
     this.#write.hidden = !hasNote;
+  }
+
+  startNote() {
+    this.#write.classList.add("wanted");
+    this.note.focus();
   }
 
   /** @param {string} id of a command that is not in the menu */
@@ -79,9 +87,23 @@ export class ActionRow {
   /** @type {(command: Command, avoidedKeys: string) => void} */
   #addButton({ id, label, look, run, action }, avoidedKeys) {
     const content = [element("span", {}, label), action && keyHint(action, avoidedKeys)];
-    const button = actionButton(LOOKS[/** @type {keyof LOOKS} */ (look)], content, () => run(), { id });
+    const button = actionButton(LOOKS[/** @type {keyof LOOKS} */ (look)], content, () => run(), { id, "data-look": look });
     this.#buttons.set(id, button);
     this.row.append(button);
+  }
+
+  /** @param {Command[]} commands */
+  #addMenu(commands) {
+    const properties = { class: "button quiet more", id: "more-actions", "aria-label": t("screen.more") };
+    // The style sheet leaves out what a narrow window has no room for.
+    const isDisplaced = (/** @type {HTMLElement} */ part) => part.isConnected && !part.hidden && !part.checkVisibility();
+    const isListed = (/** @type {Command} */ { id, look, when = () => true }) =>
+      look === "menu" ? when() : isDisplaced(this.button(id));
+    const entries = () => [
+      isDisplaced(this.#write) && actionButton(null, t("screen.write-note"), () => this.startNote()),
+      ...commands.filter(isListed).map(menuEntry),
+    ];
+    this.row.append(menu(properties, "⋯", entries));
   }
 
   /** @param {string} label */
@@ -97,10 +119,8 @@ export class ActionRow {
   }
 }
 
-/** @param {Command[]} commands */
-function moreMenu(commands) {
-  const entry = (/** @type {Command} */ { id, label, run, action }) =>
-    actionButton(null, [element("span", {}, label), action && keyHint(action)], () => run(), { id });
-  const properties = { class: "button quiet more", id: "more-actions", "aria-label": t("screen.more") };
-  return menu(properties, "⋯", () => commands.filter(({ when }) => when?.() ?? true).map(entry));
+/** @param {Command} command */
+function menuEntry({ id, look, label, run, action }) {
+  const content = [element("span", {}, label), action && keyHint(action)];
+  return actionButton(null, content, () => run(), { id: look === "menu" && id });
 }

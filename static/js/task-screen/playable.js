@@ -4,7 +4,7 @@
  * @type {(api: import("../api.js").API, task: any) => any}
  */
 export function playable(api, task) {
-  if (task.audio !== undefined) return task;
+  if (task.audio !== undefined && task.peaks !== undefined) return task;
   const url = (/** @type {string} */ file) => (task.chunk.text === null ? api.url(`/tasks/${task.id}/${file}`) : null);
   return { ...task, audio: url("audio"), peaks: url("peaks") };
 }

@@ -182,10 +182,10 @@ export class TaskScreen {
     for (const { action, keyName: name, run, when = () => true } of commands) {
       if (action) bindKey(action, ({ key }) => run(key), { within, name, when: () => hasTask() && when(), isListed: isOpen });
     }
-    const { note, element: row } = this.actions;
-    if (!row.contains(note)) return;
-    bindKey("comment", () => note.focus(), { within, when: () => hasTask() && note.checkVisibility(), isListed: isOpen });
-    bindLeavingFields(row, () => focusTask(this.#answer));
+    const { actions } = this;
+    if (!actions.hasNote) return;
+    bindKey("comment", () => actions.startNote(), { within, when: () => hasTask() && actions.hasNote, isListed: isOpen });
+    bindLeavingFields(actions.element, () => focusTask(this.#answer));
   }
 
   /**

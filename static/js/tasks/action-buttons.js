@@ -1,6 +1,6 @@
-import { askForMoreAnswers } from "../adjudicate/ask-more.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { askForMoreAnswers } from "../review/ask-more.js";
 import { askForLabel } from "../review/correct-label.js";
 import { withAction } from "../ui/row-action.js";
 import { actOnTasks } from "./task-actions.js";

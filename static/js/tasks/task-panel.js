@@ -139,7 +139,7 @@ export class TaskPanel extends EventTarget {
 }
 
 function createPlayer(api) {
-  return new Player(api, { tape: byId("tape"), controls: byId("controls") }, { compact: true, keys: false });
+  return new Player(api, { tape: byId("panel-tape"), controls: byId("controls") }, { compact: true, keys: false });
 }
 
 function heading(row) {

@@ -23,7 +23,8 @@ export function guardDialogs() {
     if (dialog) edits.set(dialog, (edits.get(dialog) ?? new Set()).add(control));
   });
   document.addEventListener("close", ({ target }) => edits.delete(/** @type {HTMLDialogElement} */ (target)), true);
-  document.addEventListener("keydown", press);
+  // After the bindings of `keys.js`, with which Esc first leaves a task's text field.
+  addEventListener("keydown", press);
 }
 
 /** @param {KeyboardEvent} event */

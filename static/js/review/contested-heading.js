@@ -1,0 +1,37 @@
+import { t } from "../i18n/messages.js";
+
+/** What the disputes of a kind of question are called. Those of other kinds, and of several, are parts. */
+const SUBJECTS = /** @type {Record<string, string>} */ ({ span: "names", transcription: "words" });
+
+/**
+ * Says what a contested task needs from the reviewer now.
+ *
+ * @param {any} project
+ * @param {any} task
+ * @param {{open: number, agreed: number} | null} first the input's disputes when the task opened
+ * @param {number} open how many of them are left
+ * @returns {[title: string, sequel?: string]}
+ */
+export function contestedSentences(project, task, first, open) {
+  const count = countedAnswers(task);
+  const subject = subjectOf(project);
+  if (!first || first.open === 0 || (subject === "parts" && first.open + first.agreed === 1)) {
+    // Another expert may have decided the task before it had answers that differ.
+    return [count > 1 ? t("adjudicate.question.answers", { count }) : t("adjudicate.question.second-opinion")];
+  }
+  if (open === 0) return [t("adjudicate.question.none-left")];
+  const title = t(`adjudicate.question.${subject}`, { count: open });
+  return first.agreed > 0 && open === first.open ? [title, t("adjudicate.question.agreed", { count: first.agreed })] : [title];
+}
+
+/** @param {{annotations: {set_aside: boolean}[]}} task */
+function countedAnswers({ annotations }) {
+  return annotations.filter((annotation) => !annotation.set_aside).length;
+}
+
+/** @param {{form: {questions: {kind: string, match?: string, retired?: boolean}[]}}} project */
+function subjectOf({ form }) {
+  const voted = form.questions.filter(({ retired, match }) => !retired && match !== "none");
+  const [kind, ...others] = new Set(voted.map((question) => question.kind));
+  return (others.length === 0 && SUBJECTS[kind]) || "parts";
+}
