@@ -44,7 +44,7 @@ function start() {
   taskView.onShow = (task) => flags.show(task);
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
-  const tasksLeft = new TasksLeft({ api, path, outbox, queue, history });
+  const tasksLeft = new TasksLeft({ api, project, outbox, queue, history });
   const desk = new Desk({
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });

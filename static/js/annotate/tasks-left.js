@@ -16,20 +16,24 @@ export class TasksLeft {
   #bounds = { min: 0, max: 0 };
   /** The server tells annotators large numbers only in hundreds. This counts their own steps in between. */
   #estimate;
+  #mayCount;
+  /** The project's open tasks, which stand in where the server has stopped counting the user's. Otherwise 0. */
+  #open = 0;
   #nextAt = 0;
   #isScheduled = false;
 
   /**
    * @param {object} parts
    * @param {import("../api.js").API} parts.api
-   * @param {string} parts.path the project's API path
+   * @param {{id: number, permissions: string[]}} parts.project
    * @param {import("./outbox.js").Outbox} parts.outbox
    * @param {EventTarget} parts.queue
    * @param {import("./history.js").AnswerHistory} parts.history
    */
-  constructor({ api, path, outbox, queue, history }) {
+  constructor({ api, project, outbox, queue, history }) {
     this.#api = api;
-    this.#path = `${path}/tasks-left`;
+    this.#path = `/projects/${project.id}`;
+    this.#mayCount = project.permissions.includes("results");
     this.#estimate = Number(sessionStorage.getItem(this.#storageKey));
     this.#outbox = outbox;
     this.#history = history;
@@ -46,7 +50,7 @@ export class TasksLeft {
   }
 
   get #storageKey() {
-    return `quorum.estimate.${this.#path}`;
+    return `quorum.estimate.${this.#path}/tasks-left`;
   }
 
   #schedule() {
@@ -60,8 +64,10 @@ export class TasksLeft {
     const { revision, pending } = this.#outbox;
     if (pending.length > 0) return;
     // The queue and the outbox report a lost connection.
-    const bounds = await this.#api.get(this.#path).catch(() => null);
+    const bounds = await this.#api.get(`${this.#path}/tasks-left`).catch(() => null);
     if (!bounds) return;
+    const counts = bounds.max === null && this.#mayCount && (await this.#api.get(`${this.#path}/counts`).catch(() => null));
+    this.#open = counts ? counts.tasks.open : 0;
     this.#nextAt = performance.now() + (bounds.min < FEW_TASKS ? INTERVAL_MS.few : INTERVAL_MS.many);
     if (revision === this.#outbox.revision) {
       this.#estimate = Math.min(Math.max(this.#estimate, bounds.min), bounds.max ?? bounds.min);
@@ -77,6 +83,7 @@ export class TasksLeft {
     Object.assign(byId("own-progress"), { hidden: min <= 0 || max === null, max: done + (max ?? min), value: done });
     this.#element.hidden = min <= 0;
     if (min === max) this.#element.textContent = t("desk.left.exactly", { count: min });
+    else if (this.#open > 0) this.#element.textContent = t("desk.left.open", { limit: this.#open });
     else if (max !== null && min === 1) this.#element.textContent = t("desk.left.under", { limit: max + 1 });
     else if (this.#estimate > min) this.#element.textContent = t("desk.left.about", { limit: this.#estimate });
     else this.#element.textContent = t("desk.left.over", { limit: min });

@@ -12,7 +12,7 @@ const MAX_QUESTIONS_BENEATH = 7;
 /** The two panes of the labeling screen: the task, which scrolls, and the questions, which stay in view. */
 export class Dock {
   reading = element("div", { class: "reading", tabindex: 0, role: "region", "aria-label": t("fields.all") });
-  questions = element("div", { class: "dock" });
+  questions = element("div", { class: "dock", "data-stays-in-view": true });
   #content = element("div", { class: "reading-content" });
 
   constructor() {

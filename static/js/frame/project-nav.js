@@ -10,7 +10,6 @@ export const PAGES = {
   progress: { path: "/projects/:id", permission: "results", topic: "reference/labeling/index" },
   tasks: { path: "/projects/:id/tasks", permission: "results", topic: "reference/labeling/find" },
   review: { path: "/projects/:id/review", permission: "adjudicate", topic: "reference/labeling/review" },
-  adjudicate: { path: "/adjudicate/:id", permission: "adjudicate", topic: "reference/labeling/review" },
   quality: { path: "/projects/:id/quality", permission: "results", topic: "reference/labeling/quality" },
   report: { path: "/projects/:id/report", permission: "results", topic: "reference/labeling/report" },
   speech: { path: "/projects/:id/speech", permission: "curate", topic: "tutorials/whisper", applies: mayUseWhisper },
@@ -69,7 +68,7 @@ export class ProjectNav {
 
   constructor(project, currentPage) {
     this.#project = project;
-    this.#current = currentPage === "adjudicate" ? "review" : currentPage;
+    this.#current = currentPage;
     this.showCounts({ tasks: { contested: 0 }, flags: 0, members: 0 });
     for (const nav of [this.places, this.pages]) new ResizeObserver(() => revealCurrent(nav)).observe(nav);
   }

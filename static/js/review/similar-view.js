@@ -1,13 +1,11 @@
 import { shapeOf } from "../answers/shapes.js";
-import { folded } from "../dom.js";
 import { applyActs } from "../groups/group-acts.js";
 import { MemberList } from "../groups/member-list.js";
 import { askForMerge } from "../groups/merge-dialog.js";
 import { t } from "../i18n/messages.js";
 import { playable } from "../task-screen/playable.js";
-import { TaskScreen } from "../task-screen/task-screen.js";
+import { DecisionScreen } from "./decision-screen.js";
 import { KeptDrafts } from "./kept-drafts.js";
-import { Reasons } from "./reasons.js";
 
 /** Each listed task counts as seen, so a large group is loaded on request. */
 const PAGE_SIZE = 50;
@@ -18,9 +16,7 @@ export class SimilarView {
   #inbox;
   #screen;
   #members;
-  #reasons;
-  #reasonsFold;
-  /** @type {KeptDrafts<{label: string, leftOut: number[], errors: string[], note: string}>} */
+  /** @type {KeptDrafts<import("./decision-screen.js").Draft & {leftOut: number[]}>} */
   #drafts = new KeptDrafts("group");
   /** @type {import("./inbox.js").Item} */
   #item = { kind: "group", id: 0 };
@@ -28,8 +24,6 @@ export class SimilarView {
   #group = null;
   /** @type {number | null} the cursor for more of its tasks */
   #next = null;
-  /** What the input holds before the reviewer does anything. */
-  #untouched = "";
   #isSending = false;
 
   /**
@@ -46,10 +40,7 @@ export class SimilarView {
       onListen: (task, isPlaying) => (isPlaying ? this.#screen.player.toggle() : this.#screen.player.load(playable(page.api, task))),
       onMore: () => this.#exclusively(() => this.#loadMore()),
     });
-    this.#reasons = new Reasons(page.project);
-    this.#reasonsFold = folded(t("review.note"), this.#reasons.element);
-    this.#reasonsFold.addEventListener("input", onChange);
-    this.#screen = new TaskScreen(page, container, { input: { isLabel: true, onChange }, commands: this.#commands() });
+    this.#screen = new DecisionScreen(page, container, { onEdit: onChange, commands: this.#commands() });
   }
 
   get isEdited() {
@@ -71,12 +62,11 @@ export class SimilarView {
     // A locked screen would disable the button for more, and an unticked task must be in sight.
     while (this.#next !== null && (!isEditable || this.#members.hasUnlisted)) await this.#loadMore();
     this.#members.forgetUnlisted();
-    this.#reasons.value = draft ?? {};
-    const parts = { heading: heading(group), above: [this.#members.element], below: [isEditable && this.#reasonsFold] };
+    const parts = { heading: heading(group), above: [this.#members.element] };
     const value = isEditable ? "" : (first.consensus?.label ?? "");
     this.#screen.show(exampleOf(this.#page.project, first), { ...parts, value, isLocked: !isEditable });
-    this.#untouched = this.#screen.input.draft;
-    if (draft?.label) this.#screen.input.take(draft.label);
+    this.#screen.asksWhy = isEditable;
+    this.#screen.restore(draft);
     for (const command of ["submit", "dissolve"]) this.#screen.actions.button(command).hidden = !isEditable;
     this.#onChange();
     const { number, chunk } = first;
@@ -119,10 +109,9 @@ export class SimilarView {
   }
 
   #onChange() {
-    const { input, actions } = this.#screen;
+    const { input, actions, draft } = this.#screen;
     const leftOut = [...this.#members.leftOut];
-    const isEdited = input.draft !== this.#untouched || leftOut.length > 0 || !this.#reasons.isEmpty;
-    this.#drafts.set(this.#group.id, isEdited ? { label: input.draft, leftOut, ...this.#reasons.value } : null);
+    this.#drafts.set(this.#group.id, draft || leftOut.length > 0 ? { ...draft, leftOut } : null);
     actions.rename("submit", t("groups.settle", { count: this.#tickedCount }));
     actions.setWaiting("submit", input.value === "" || this.#tickedCount === 0);
   }
@@ -154,7 +143,7 @@ export class SimilarView {
     await this.#finish([
       ...(tasks.length > 0 ? [{ action: "remove", tasks }] : []),
       ...(this.#group.state === "proposed" ? [{ action: "confirm" }] : []),
-      { action: "settle", label: input.value, ...this.#reasons.value },
+      { action: "settle", label: input.value, ...this.#screen.reasons },
     ]);
   }
 

@@ -1,7 +1,7 @@
 // Lifts a toast from its lower corner until it covers no bar of buttons, and no control of a task that is being answered.
 
-/** The bars that stay at the window's lower edge, so that scrolling cannot uncover them. */
-const BARS = ".dock, [data-stays-in-view], .decision, #verdict, #panel-actions, .task-page .selection, .task-foot, .save-bar";
+/** Marks a bar that stays at the window's lower edge, so that scrolling cannot uncover it. */
+const BARS = "[data-stays-in-view]";
 const CONTROLS = ".desk :is(button, input, textarea, select, summary, label)";
 
 /**
