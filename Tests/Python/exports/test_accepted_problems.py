@@ -103,3 +103,52 @@ def test_cleaning_on_the_page_keeps_accepted_duplicates(site):
     site.lead.call("POST", f"{check.root}/accepted-problems", COPIES | {"problem": "duplicates.rows"})
     assert check.run()["outcome"]["cleaned"]["dropped"] == 0
     assert check.run(drop=["duplicates.exact"])["outcome"]["cleaned"]["dropped"] == 20
+
+
+def effects_of(state: dict) -> dict:
+    return {(each["check"], each["split"]): (each["dropped"], each["moved"], each["respelled"])
+            for each in state["outcome"]["cleaned"]["effects"]}
+
+
+def test_cleaning_says_what_it_does_for_each_check_and_leaves_what_is_accepted(site):
+    rows = [[str(number), sentence(number), ["no", "yes"][number % 2], ""] for number in range(100)]
+    repeats = [[str(100 + number), *rows[number][1:]] for number in range(10)]
+    faulty = [["200", "", "no", ""], ["201", "", "no", ""], ["202", sentence(202), "No", ""]]
+    test = [[str(300 + at), sentence(number), ["no", "yes"][number % 2], ""]
+            for at, number in enumerate([0, 1, 2, *range(400, 420)])]
+    check = DataCheck(site.lead, {"train.csv": as_csv(rows + repeats + faulty), "test.csv": as_csv(test)})
+    expected = {
+        ("stats.text", "train"): (2, 0, 0), ("integrity.values", "train"): (0, 0, 1),
+        ("duplicates.exact", "train"): (10, 0, 0), ("leakage.exact_overlap", "test"): (3, 0, 0)}
+    assert effects_of(check.run(drop_empty=True, unify_labels=True)) == expected
+
+    def accept(found_by: str) -> dict:
+        problem = next(each for each in check.report()["problems"] if found_by in each["checks"])
+        return effects_of(check.accept(problem["id"], "It is meant to be so."))
+
+    del expected["integrity.values", "train"]
+    assert accept("integrity.values") == expected
+    # The second empty row is still a duplicate, which nobody has accepted.
+    del expected["stats.text", "train"]
+    assert accept("stats.text") == expected | {("duplicates.exact", "train"): (11, 0, 0)}
+    # The rows that leak are among the accepted duplicates.
+    assert accept("duplicates.exact") == {("leakage.exact_overlap", "test"): (3, 0, 0)}
+
+
+def test_only_the_violations_of_rules_that_are_not_accepted_are_dropped(site):
+    settings = b"""
+        columns: {id: {max: 29}}
+        accept: [{check: rules.range, column: id, splits: [test], reason: Test has other numbers.}]
+    """
+    train = [*TRAIN[:30], ["50", sentence(50), "no", ""]]
+    check = DataCheck(site.lead, {"train.csv": as_csv(train), "test.csv": as_csv(TEST[2:])})
+    check.add("quorum.yaml", settings)
+    for choice in {"drop_violations": True}, {"drop_unless_accepted": ["rules.range"]}:
+        assert effects_of(check.run(settings_file="quorum.yaml", **choice)) == {("rules.range", "train"): (1, 0, 0)}
+    assert check.run(settings_file="quorum.yaml", drop=["rules.range"])["outcome"]["not_cleaned"] == "nothing_left"
+
+
+def test_accepted_labels_do_not_go_to_people(site):
+    check = DataCheck(site.lead, {"all.csv": as_csv(TRAIN)})
+    assert check.run()["outcome"]["doubted_rows"] == 2
+    assert check.accept("labels.conflicts", "Both are right.")["outcome"]["doubted_rows"] == 0

@@ -2,7 +2,7 @@
 
 import json
 import re
-import tarfile
+import zipfile
 
 import pytest
 from playwright.sync_api import expect
@@ -25,40 +25,61 @@ def download(page, name: str) -> bytes:
     return started.value.path().read_bytes()
 
 
+def cleaned(page, name: str = "cleaned.zip") -> dict[str, bytes]:
+    """The files of the page's one download, without quotes."""
+    with page.expect_download() as started:
+        page.get_by_role("button", name="Clean and download").click()
+    assert started.value.suggested_filename == name
+    if not name.endswith(".zip"):
+        return {name: started.value.path().read_bytes().replace(b'"', b"")}
+    with zipfile.ZipFile(started.value.path()) as archive:
+        return {member: archive.read(member).replace(b'"', b"") for member in archive.namelist()}
+
+
+def accept(page, problem, reason: str) -> None:
+    problem.get_by_role("button", name="Accept with a reason").click()
+    page.keyboard.type(reason + "\n")
+    expect(page.get_by_role("listitem").filter(has_text="lead accepted").filter(has_text=reason)).to_be_visible()
+
+
 def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/")
     page.get_by_role("link", name="Check a dataset").click()
     drop(page, **{"reviews_train.csv": as_csv(TRAIN), "reviews_test.csv": as_csv(TEST)})
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
-    expect(page.get_by_role("article", name="Copies across splits")).to_contain_text("2 of 12 test rows are also in")
+    copies = page.get_by_role("article", name="Copies across splits")
+    expect(copies).to_contain_text("2 of the 12 rows in test have a copy in train.")
+    expect(copies).to_contain_text("Fixed in the download. 2 rows are removed from test.")
     expect(page.locator(".example-line")).to_contain_text(re.compile(f"Example .{TRAIN[0][1][:20]}.* → no"))
-    assert download(page, "test-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
+    assert cleaned(page)["test.csv"] == as_csv(TEST[2:])
 
-    expect(page.get_by_role("article", name="Conflicting labels")).to_contain_text("row 32")
-    page.get_by_role("button", name="Send these rows to people").click()
+    conflicts = page.get_by_role("article", name="Conflicting labels")
+    expect(conflicts).to_contain_text(re.compile("row 32.*Still in the download.*the labels of 2 rows"))
+    conflicts.get_by_role("button", name="Send them to people").click()
     page.get_by_role("button", name="Create the project").click()
-    page.get_by_role("link", name="Start labeling").click()
+    conflicts.get_by_role("link", name="Start labeling").click()
     expect(page.get_by_text(TRAIN[3][1])).to_be_visible()
     page.keyboard.press("2")
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Export").click()
     page.get_by_role("link", name="Get the corrected dataset").click()
-    expect(page.locator("main .button.primary").first).to_have_text("Get the corrected files")
+    expect(conflicts).to_contain_text("Tasks settled: 1 of 1.")
     expect(page.get_by_role("button", name="Send them to people")).to_have_count(0)
-    page.get_by_role("button", name="Get the corrected files").click()
-    corrected = [*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]]
-    page.get_by_text("Corrected files without cleaning").click()
-    assert download(page, "reviews_train-corrected.csv") == as_csv(corrected)
+    # The download fetches the corrections by itself.
+    files = cleaned(page)
+    assert (files["train.csv"], files["test.csv"]) == (as_csv(TRAIN[:30]), as_csv(TEST[2:]))
+    # The corrected row has become a duplicate, so it is not in the download.
+    expect(conflicts).to_contain_text(re.compile("Fixed in the download.*0 corrected labels. 1 corrected row is removed"))
+    conflicts.get_by_text("Corrected files without cleaning").click()
+    assert download(page, "reviews_train-corrected.csv") == as_csv([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
     assert download(page, "reviews_test-corrected.csv") == as_csv(TEST)
-    assert download(page, "train-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TRAIN[:30])
-    assert download(page, "test-corrected-cleaned.csv").replace(b'"', b"") == as_csv(TEST[2:])
 
     page.goto("/")
     expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train")
 
 
-def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
+def test_each_problem_is_fixed_or_accepted_in_place(site, new_page):
     personal = [[str(50 + row), f"<i>{sentence(50 + row)} kim{row}@posteo.de", "no", ""] for row in range(4)]
     more = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(60, 80)]
     page = new_page(site.base)
@@ -76,28 +97,43 @@ def test_problems_are_solved_and_accepted_in_place_with_undo(site, new_page):
     page.keyboard.type("<b>Our samples.\n")
     expect(page.get_by_role("listitem").filter(has_text="lead accepted")).to_contain_text("<b>Our samples.")
     expect(copies).to_have_count(0)
+    assert cleaned(page)["test.csv"] == as_csv(TEST)
     page.get_by_role("button", name="Reopen").click()
 
-    copies.get_by_role("button", name="Remove them from test").click()
-    expect(page.get_by_text("No longer found: 2 of the 12 rows in test")).to_be_visible()
+    copies.get_by_label("Leave test unchanged").check()
+    expect(copies).to_contain_text("2 rows are removed from train.")
+    expect(copies.get_by_label("Leave test unchanged")).to_be_focused()
     personal_data = open_finding(page, "Personal data")
     expect(personal_data).to_contain_text("<i>")
-    personal_data.get_by_role("button", name="Remove 4 rows").click()
-    expect(page.get_by_text("No longer found: Personal data")).to_be_visible()
-    expect(headline).to_contain_text(re.compile("You can train on the cleaned files.*observation"))
-    open_finding(page, "Missing values").get_by_role("button", name="Accept with").click()
-    page.keyboard.type("Notes are rare.\n")
-    expect(page.get_by_role("listitem").filter(has_text="Notes are rare.")).to_contain_text("Missing values.")
-    expect(headline).to_contain_text("You can train on the cleaned files.")
-    assert b"posteo" not in download(page, "train-cleaned.csv") and faults_of(page) == []
-    page.reload()
-    page.get_by_role("button", name="Undo").first.click()
-    expect(headline).to_contain_text("Do not train on this yet.")
+    personal_data.get_by_label("Remove these rows").check()
+    expect(personal_data).to_contain_text("4 rows are removed from train.")
+    expect(headline).to_contain_text(re.compile("Train on the cleaned files.*observation"))
+    expect(page.locator("#download")).to_contain_text("60 rows: 48 in train and 12 in test. 6 rows are removed.")
+    files = cleaned(page)
+    assert b"posteo" not in files["train.csv"] and files["test.csv"] == as_csv(TEST) and faults_of(page) == []
+    with page.expect_download() as log:
+        page.get_by_role("link", name="List of removed and moved rows").click()
+    assert log.value.path().read_bytes().count(b"dropped") == files["changes.csv"].count(b"dropped") == 6
 
-    with page.expect_download(lambda file: file.suggested_filename == "train-cleaned.csv") as train, \
-            page.expect_download(lambda file: file.suggested_filename == "test-cleaned.csv"):
-        page.get_by_role("button", name="Clean and download").click()
-    assert b"posteo" in train.value.path().read_bytes()
+    page.reload()
+    open_finding(page, "Personal data").get_by_label("Remove these rows").uncheck()
+    expect(page.locator("#download")).to_contain_text("2 rows are removed.")
+    assert b"posteo" in cleaned(page)["train.csv"]
+
+
+def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    train = table([*range(100), *range(20)])
+    drop(page, **{"train.csv": train, "test.csv": table([*range(200, 230), *range(4)])})
+    headline = page.get_by_role("heading", level=1)
+    expect(headline).to_have_text("Train on the cleaned files. The download fixes 2 defects of your files.")
+    accept(page, page.get_by_role("article", name="Duplicates"), "People ask twice.")
+    expect(headline).to_contain_text("The download fixes 1 defect of your files. What you have accepted stays.")
+    files = cleaned(page)
+    assert (files["train.csv"], files["test.csv"]) == (train, table(range(200, 230)))
+    accept(page, page.get_by_role("article", name="Copies across splits"), "Known.")
+    expect(headline).to_contain_text("Every problem is accepted.")
 
 
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
@@ -106,12 +142,31 @@ def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(faulty), "test.csv": as_csv([[*row[:3], ""] for row in TEST[2:]])})
-    assert download(page, "train-cleaned.csv").replace(b'"', b"") == as_csv(rows)
-    page.get_by_text("Cleaning options").click()
-    page.get_by_label("Remove the rows whose text is empty").uncheck()
-    page.get_by_label("Give each label its most common spelling").uncheck()
-    page.get_by_role("button", name="Check with these choices").click()
-    expect(page.get_by_text("Cleaning found no row")).to_be_visible()
+    assert cleaned(page)["train.csv"] == as_csv(rows)
+    page.get_by_role("article").get_by_label("Remove the rows whose text is empty").uncheck()
+    expect(page.locator("#download")).to_contain_text("in test. 1 label gets its usual spelling.")
+    page.get_by_role("article").get_by_label("Give each label its most common spelling").uncheck()
+    expect(page.locator("#download")).to_contain_text("No row is removed or changed.")
+
+
+def test_one_table_comes_back_as_one_table_unless_it_is_divided(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"questions.csv": table([*range(100), *range(20)])})
+    assert cleaned(page, "questions-cleaned.csv") == {"questions-cleaned.csv": table(range(100))}
+    page.get_by_label("Divide the cleaned rows").check()
+    expect(page.locator("#download")).to_contain_text("80 in train, 10 in validation")
+    assert set(cleaned(page, "questions-cleaned.zip")) == {"train.csv", "validation.csv", "test.csv", "changes.csv"}
+
+
+def test_a_split_loses_most_of_its_rows_only_on_request(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": table(range(100)), "test.csv": table(range(85, 105))})
+    expect(page.locator("#download")).to_contain_text("A split would lose most or all of its rows.")
+    expect(page.get_by_role("button", name="Clean and download")).to_have_count(0)
+    page.get_by_label("Clean even if a split loses most of its rows").check()
+    assert cleaned(page)["test.csv"] == table(range(100, 105))
 
 
 def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
@@ -129,11 +184,10 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     expect(page.get_by_role("listitem").filter(has_text="<b>The vendor's samples.").first).to_be_visible()
     expect(page.get_by_role("article", name="Copies across splits")).to_have_count(0)
 
-    page.get_by_text("Cleaning options").click()
-    page.get_by_label("Also remove the rows that break a rule").check()
-    page.get_by_role("button", name="Check with these choices").click()
+    finding.get_by_label("Remove these rows").check()
+    expect(finding).to_contain_text("Fixed in the download. 1 row is removed from test.")
     # The two accepted copies stay.
-    expect(page.get_by_text("Cleaning removed 2 rows.")).to_be_visible()
+    assert cleaned(page)["test.csv"] == as_csv(TEST[:-1])
 
 
 def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
@@ -143,12 +197,26 @@ def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     drop(page, **{"tickets.csv": mislabeled(right).to_csv(index=False).encode()})
     finding = open_finding(page, "Likely wrong labels")
     expect(finding.get_by_role("listitem").filter(has_text=right.text[0]).last).to_contain_text(right.label[0])
-    expect(page.get_by_role("region", name="Labels for people")).not_to_contain_text(
-        "Other wrong labels are not found")
-    page.get_by_role("button", name="Send these rows to people").click()
+    expect(page.locator("#report")).not_to_contain_text("Other wrong labels are not found")
+    finding.get_by_role("button", name="Send them to people").click()
     page.get_by_role("button", name="Create the project").click()
     page.get_by_role("link", name="Start labeling").click()
     expect(page.get_by_text(right.text[0])).to_be_visible()
+
+
+def test_conflicting_and_wrong_labels_share_one_button_and_one_count(site, new_page):
+    rows = mislabeled(tickets(200))
+    rows.loc[200] = [rows.text[1], rows.label[2]]
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"tickets.csv": rows.to_csv(index=False).encode()})
+    expect(page.get_by_role("article").filter(has_text="these labels together with those under")).to_have_count(2)
+    count = site.lead.call("GET", f"/api/v1/data-checks/{page.url.split('=')[1]}")["outcome"]["doubted_rows"]
+    send = page.get_by_role("button", name="Send them to people")
+    expect(page.get_by_role("article").filter(has=send)).to_contain_text(f"{count} rows in all")
+    send.click()
+    expect(page.get_by_role("dialog")).to_contain_text(
+        f"{count} rows. Equal rows share a task, so that makes {count - 1}")
 
 
 def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site, new_page):
@@ -171,10 +239,10 @@ def test_a_check_that_passes_says_what_it_found(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": as_csv(rows), "test.csv": as_csv([[f"9{row[0]}", *row[1:]] for row in TEST[2:]])})
-    expect(page.get_by_text("Cleaning removed 1 row.")).to_be_visible()
+    expect(page.locator("#download")).to_contain_text("1 row is removed.")
     page.get_by_text("checks passed").click()
     expect(open_finding(page, "Exact duplicates").get_by_text(sentence(-1))).to_have_count(2)
-    expect(page.get_by_role("region", name="Labels for people")).to_contain_text("Other wrong labels are not found")
+    expect(page.locator("#report")).to_contain_text("Other wrong labels are not found")
 
 
 @pytest.mark.slow
@@ -284,14 +352,12 @@ def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by
     copies = page.get_by_role("article", name="Copies across splits")
     expect(copies).to_contain_text("in 2 of 3 subsets")
     assert faults_of(page) == []
-    with page.expect_download() as started:
-        page.get_by_role("button", name="Download the cleaned files").click()
-    with tarfile.open(started.value.path()) as archive:
-        assert archive.extractfile("clean/it/train.csv").read() == table(range(3000, 3058))
+    expect(copies).to_contain_text("4 rows are removed from train.")
+    assert cleaned(page)["it/train.csv"] == table(range(3000, 3058))
 
     subsets.get_by_role("button", name="Open the subset de").click()
     expect(copies).to_contain_text("2 of 22 test rows are also in train")
-    assert download(page, "test-cleaned.csv") == table(range(1060, 1080))
+    assert cleaned(page)["test.csv"] == table(range(1060, 1080))
     copies.get_by_role("button", name="Accept with a reason").click()
     page.keyboard.type("Samples.\n")
     expect(headline).to_contain_text("Every problem is accepted.")

@@ -88,7 +88,7 @@ SCENES = {
     "evaluation-start": ("vic", "/projects/{topics}/model#compare", ".drop"),
     "evaluation": ("lead", "/projects/{evaluated}/model#compare", "#result h4"),
     "check-start": ("lead", "/check", "#earlier a"),
-    "check": ("lead", "/check?id={check}", "#outcomes a"),
+    "check": ("lead", "/check?id={check}", "#download a"),
     "report-standalone": ("lead", "/api/v1/projects/{topics}/versions/v1/report.html", "h1"),
     "people": ("lead", "/projects/{topics}/people", "table"),
     "allocations": ("lead", "/projects/{topics}/people#allocations", "#reserved"),
@@ -140,7 +140,7 @@ def site(tmp_path_factory):
 @pytest.fixture(scope="module")
 def projects(site):
     check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
-    check.run()
+    check.run(check_cleaned=True)
     return create_sample_projects(site) | {
         "drafted": create_model_project(site), "check": check.id,
         "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site)}

@@ -3,7 +3,6 @@ import { byId, element, flexRow, renderIfChanged } from "../dom.js";
 import { TABLE_TITLES } from "../file-extensions.js";
 import { formatDate, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { verdictsOf } from "../report/checks.js";
 import { progressOf, reportSummary } from "../report/report-view.js";
 import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
@@ -11,14 +10,18 @@ import { shownName, withShownName } from "../ui/folders.js";
 import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { loadReport, showChecks } from "./check-list.js";
-import { cleaningOptions } from "./cleaning-options.js";
+import { CleaningOptions, DEFAULT_OPTIONS } from "./cleaning-options.js";
 import { collectionBody, openSubset } from "./collection-report.js";
+import { resultURL } from "./context.js";
 import { descriptionEditor, descriptionText, selectFaultyLine } from "./description.js";
 import { doubtsView } from "./doubts.js";
+import { downloadSummary, saveDownload } from "./download.js";
 import { isSettingsFile, isTable, newestSettingsFile, splitsByName } from "./file-names.js";
-import { FileReport } from "./file-report.js";
+import { fileReportBody } from "./file-report.js";
 import { guessesSection } from "./guesses.js";
-import { cleanedSection, doubtedSection, hasChanges, resultURL, saveCleanedFiles } from "./outcomes.js";
+import { placeOfFocus } from "./focus.js";
+import { Plan } from "./plan.js";
+import { showCheckVerdict } from "./verdict.js";
 
 const BUSY_INTERVAL_MS = 500;
 
@@ -31,8 +34,10 @@ export class CheckView {
   #report = null;
   /** @type {import("../report/checks.js").Findings} */
   #findings = { checks: {} };
-  /** Whether to download the cleaned files when the run has ended. */
-  #savesCleaned = false;
+  /** Whether to save the download once the corrections are in it. */
+  #savesCorrected = false;
+  /** @type {(() => void) | null} returns to the option that has started the run */
+  #restoreFocus = null;
   #timer = 0;
   /** Files that are dropped during an upload wait for it. */
   #uploads = Promise.resolve();
@@ -53,7 +58,7 @@ export class CheckView {
     return `/data-checks/${encodeURIComponent(this.#id ?? "")}`;
   }
 
-  /** @returns {import("./file-report.js").Context} */
+  /** @returns {import("./context.js").Context} */
   get #context() {
     return {
       api: this.#api,
@@ -78,7 +83,7 @@ export class CheckView {
   }
 
   async #showStart() {
-    for (const id of ["proposal", "reading", "description", "steps", "outcomes", "setup", "report", "keeping"]) byId(id).hidden = true;
+    for (const id of ["proposal", "reading", "description", "steps", "download", "report", "keeping"]) byId(id).hidden = true;
     showHeadline(byId("headline"), t("check.title"));
     renderIfChanged(byId("status"), "start", () => element("p", { class: "lead" }, t("check.purpose")));
     this.#showDropZone("start");
@@ -143,7 +148,7 @@ export class CheckView {
   async #runWithNewFiles(known) {
     const check = await this.#api.get(this.#path);
     if (!hasData(check)) return;
-    const settings = check.settings ?? { files: [], drop_empty: true, unify_labels: true };
+    const settings = check.settings ?? { files: [], ...DEFAULT_OPTIONS };
     const added = check.files.slice(check.settings ? known : 0);
     const files = settings.files && splitsByName(added, settings.files);
     const settingsFile = newestSettingsFile(added);
@@ -153,12 +158,13 @@ export class CheckView {
 
   /** @param {object} settings */
   async #run(settings) {
-    await this.#follow(await this.#api.post(`${this.#path}/runs`, settings));
+    await this.#follow(await this.#api.post(`${this.#path}/runs`, { ...settings, check_cleaned: true }));
   }
 
   /** @param {any} check one that has started to run */
   async #follow(check) {
-    if (!document.activeElement?.matches("#reading select")) byId("headline").focus();
+    this.#restoreFocus = placeOfFocus();
+    if (!document.activeElement?.matches("#reading select")) byId("headline").focus({ preventScroll: this.#restoreFocus !== null });
     await this.#show(check);
   }
 
@@ -177,16 +183,13 @@ export class CheckView {
     if (report) await this.#showReport(check, report);
     else this.#showState(check);
     // The old report stays during a run, so that the page does not jump.
-    byId("report").inert = byId("proposal").inert = byId("description").inert = state === "checking";
+    for (const id of ["download", "proposal", "description", "report"]) byId(id).inert = state === "checking";
     byId("steps").hidden = !report;
-    byId("outcomes").hidden = !report || Boolean(report.doubts);
-    byId("setup").hidden = byId("outcomes").hidden || project !== null;
     if (state !== "checking") {
-      byId("report").hidden = !report;
+      byId("report").hidden = byId("download").hidden = !report;
       this.#showReading(check, report);
-      const saves = this.#savesCleaned && outcome?.cleaned;
-      this.#savesCleaned = false;
-      if (saves) await saveCleanedFiles(this.#context, outcome.cleaned);
+      this.#restoreFocus?.();
+      this.#restoreFocus = null;
     }
     this.#showDropZone(project === null ? "more" : null);
     this.#showKeeping(check);
@@ -232,15 +235,20 @@ export class CheckView {
    * @param {import("../report/checks.js").Report} report
    */
   async #showReport(check, report) {
-    const view = new FileReport(this.#context, check, report, this.#findings);
-    view.showVerdict(byId("headline"));
+    const [context, findings, plan] = [this.#context, this.#findings, new Plan(check, report)];
+    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(nullOn(404)));
+    const options = new CleaningOptions(context, check, report, findings, plan);
+    const checked = { check, report, findings, plan, options, tasks: counts?.tasks ?? null };
+    const shown = [check, checked.tasks];
+    showCheckVerdict(byId("headline"), report, plan);
     renderIfChanged(byId("status"), ["report", check.settings], () =>
       [this.#wayBack(check), !report.subsets && !report.doubts && reportSummary(report, "files")]);
-    renderIfChanged(byId("steps"), check, () => this.#steps(check, report));
-    renderIfChanged(byId("report"), check, () =>
-      (report.subsets ? collectionBody(this.#context, check, report, this.#findings) : view.body()));
-    renderIfChanged(byId("setup"), check, () => cleaningOptions(check, report, this.#context.run));
-    await this.#showOutcomes(check);
+    renderIfChanged(byId("steps"), shown, () => this.#steps(checked));
+    renderIfChanged(byId("download"), shown, () => !report.doubts && [downloadSummary(context, check, report, plan), options.ofDownload()]);
+    renderIfChanged(byId("report"), shown, () => (report.subsets ? collectionBody : fileReportBody)(context, checked));
+    const saves = this.#savesCorrected && check.state === "done";
+    this.#savesCorrected &&= check.state === "correcting";
+    if (saves && plan.cleaned) await saveDownload(context, check, plan.cleaned);
   }
 
   /** @param {any} check one that may be about one of several subsets */
@@ -250,40 +258,22 @@ export class CheckView {
     return subset ? flexRow(element("p", {}, t("check.subsets.only", { name: subset })), back) : null;
   }
 
-  /**
-   * @param {any} check
-   * @param {import("../report/checks.js").Report} report
-   */
-  #steps({ settings, outcome, project }, report) {
-    const clean = async () => {
-      await this.#run({ ...settings, check_cleaned: true });
-      this.#savesCleaned = true;
-    };
-    const main = settings.check_cleaned || report.subsets
-      ? busyButton("button primary", t("check.cleaned.download"), () => saveCleanedFiles(this.#context, outcome.cleaned))
-      : busyButton("button primary", t("check.clean"), clean);
+  /** @param {import("./file-report.js").Checked} checked */
+  #steps({ check, plan, tasks }) {
+    const { cleaned } = plan;
+    // People may have settled or changed labels since the files were written.
+    const correct = tasks?.settled && (async () => {
+      await this.#api.post(`${this.#path}/corrections`);
+      this.#savesCorrected = true;
+      await this.load();
+    });
+    const save = correct || (cleaned && (() => saveDownload(this.#context, check, cleaned)));
+    const isCorrecting = check.state === "correcting";
+    const look = plan.hasChanges || correct ? "button primary" : "button";
     return [
-      project === null && hasChanges(outcome.cleaned) && main,
+      save && busyButton(look, t(isCorrecting ? "check.correcting" : "check.clean"), save, { disabled: isCorrecting }),
       element("a", { class: "button", href: resultURL(this.#context, "report.html"), download: true }, t("report.save-page")),
     ];
-  }
-
-  /** @param {any} check */
-  async #showOutcomes(check) {
-    const counts = check.project && (await this.#api.get(`/projects/${check.project}/counts`).catch(nullOn(404)));
-    const context = this.#context;
-    const hasModel = (verdictsOf(this.#report?.checks ?? [])["labels.errors"] ?? "skipped") !== "skipped";
-    renderIfChanged(byId("outcomes"), [check, counts?.tasks], () => {
-      const cleaned = element("div", { id: "cleaned" }, cleanedSection(context, check));
-      if (this.#report?.subsets) return cleaned;
-      const doubted = element("div", { id: "doubted" }, doubtedSection(context, check, counts?.tasks, hasModel));
-      return counts && check.corrected?.settled !== counts.tasks.settled ? [doubted, cleaned] : [cleaned, doubted];
-    });
-    if (!counts || byId("outcomes").nextElementSibling === byId("reading")) return;
-    // Once people have the rows, their corrections come before the report.
-    byId("reading").before(byId("outcomes"));
-    byId("status").append(element("p", { class: "muted" }, t("check.before-corrections")));
-    scrollTo(0, 0);
   }
 
   /** @param {any} check */

@@ -14,13 +14,14 @@ import { observationsSection, problemsTitle } from "../report/report-view.js";
 import { busyButton } from "../ui/row-action.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
+import { resultURL } from "./context.js";
 import { decisionsOf, locateRow } from "./file-report.js";
-import { resultURL } from "./outcomes.js";
+import { planLine } from "./plan-text.js";
 
 /**
  * @typedef {import("../report/checks.js").Report} Report
  * @typedef {import("../report/checks.js").Problem} Problem
- * @typedef {import("./file-report.js").Context} Context
+ * @typedef {import("./context.js").Context} Context
  */
 
 const MAX_BUTTONS = 6;
@@ -33,10 +34,10 @@ const LOOKS = { fail: "fail", warn: "warn", pass: "pass", unchecked: "skipped", 
  * @type {(context: Context, check: any, subset?: string) => Promise<void>}
  */
 export const openSubset = ({ run }, { settings }, subset) =>
-  run({ ...settings, subset, check_cleaned: undefined, drop: undefined, divide: undefined });
+  run({ ...settings, subset, drop: undefined, drop_unless_accepted: undefined, divide: undefined });
 
-/** @type {(context: Context, check: any, report: Report, findings: import("../report/checks.js").Findings) => unknown[]} */
-export function collectionBody(context, check, report, findings) {
+/** @type {(context: Context, checked: import("./file-report.js").Checked) => unknown[]} */
+export function collectionBody(context, { check, report, findings, plan }) {
   const problems = withoutQuestions(report.problems ?? [], findings);
   const listed = problems.filter(isDefect);
   const decisions = decisionsOf(context, check, report);
@@ -45,7 +46,7 @@ export function collectionBody(context, check, report, findings) {
     "aria-label": t("check.subsets.open", { name }),
   });
   const view = (/** @type {Problem} */ problem) => {
-    const article = groupView(problem, report, (name) => open(name, ""));
+    const article = groupView(problem, report, (name) => open(name, ""), planLine(plan, problem, false));
     // The API names a problem by its id and its splits.
     const isUnique = problems.filter(({ id }) => id === problem.id).length === 1;
     const { accept } = decisions;
@@ -89,8 +90,8 @@ function across({ across: found }) {
   return text ? element("p", { class: "caption" }, text) : null;
 }
 
-/** @type {(problem: Problem, report: Report, open: (name: string) => Node) => HTMLElement} quotes the subset that is harmed most */
-function groupView(problem, report, open) {
+/** @type {(problem: Problem, report: Report, open: (name: string) => Node, status?: Node) => HTMLElement} quotes the subset that is harmed most */
+function groupView(problem, report, open, status) {
   const { id, severity } = problem;
   const name = problemName(id);
   const names = subsetsWith(problem, report);
@@ -104,6 +105,7 @@ function groupView(problem, report, open) {
   const details = [
     wording.paragraphs,
     quotedRows(own.quotes ?? [], { locate: locateRow }),
+    status,
     element("p", { class: "muted" }, adviceOf(own)),
     names.length > 0 && flexRow(t("check.subsets.in-full"), names.slice(0, MAX_BUTTONS).map(open)),
     rest.length > 0 && element("p", { class: "caption" }, t("check.subsets.also", { names: formatList(rest) })),

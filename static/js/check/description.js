@@ -4,7 +4,7 @@ import { element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
-import { resultURL } from "./outcomes.js";
+import { resultURL } from "./context.js";
 import { withoutRoles } from "./roles.js";
 
 const FILE_NAME = "quorum.yaml";
@@ -23,7 +23,7 @@ export function descriptionText({ outcome, settings }) {
 /**
  * The editor. It is folded away, unless the description needs attention.
  *
- * @param {import("./file-report.js").Context} context
+ * @param {import("./context.js").Context} context
  * @param {any} check
  * @param {boolean} isDoubtful
  */

@@ -19,7 +19,7 @@ const MAX_NAMES = 4;
 const MAX_CELLS = { line: 3, table: 8 };
 
 /**
- * @param {import("./file-report.js").Context} context
+ * @param {import("./context.js").Context} context
  * @param {any} check
  * @param {Report} report
  * @param {Cell[]} example

@@ -1,5 +1,7 @@
 // What the names of uploaded files say about them.
 
+import { FULL_EXTENSION } from "../file-patterns.js";
+
 const SPLIT_WORDS = {
   train: /^train(ing)?(set|data)?$/,
   validation: /^(val|valid|validation|dev|devel|eval)(set|data)?$/,
@@ -33,6 +35,16 @@ export function guessSplit(filename) {
 /** @param {{name: string, path?: string}} file an uploaded one, which has a path if it came in a folder or an archive */
 export function pathOf({ name, path }) {
   return path ?? name;
+}
+
+/** @param {string} path */
+export function baseName(path) {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/** @type {(path: string, suffix: string) => string} such as `train-cleaned.csv` */
+export function withSuffix(path, suffix) {
+  return baseName(path).replace(FULL_EXTENSION, `-${suffix}$&`);
 }
 
 /** @param {string} path one of a report */

@@ -6,6 +6,7 @@ import { hasMessage, t } from "../i18n/messages.js";
 import { splitName } from "../report/checks.js";
 import { headed, rowCountSentence } from "../report/reading.js";
 import { select } from "../ui/field.js";
+import { helpTip } from "../ui/help-tip.js";
 import { busyButton } from "../ui/row-action.js";
 import { said } from "../ui/said.js";
 import { table } from "../ui/table.js";
@@ -52,7 +53,7 @@ export function guessesSection(check, report, findings, run) {
   ];
   const section = headed(
     t("reading.title"),
-    [report && rowCountSentence(report), " ", !isFixed && t("reading.hint")],
+    [report && rowCountSentence(report), " ", !isFixed && t("reading.hint"), " ", report && helpTip(t("reading.used-as"), t("reading.uses"))],
     element(
       "div",
       { class: "reading-tables dense" },

@@ -1,24 +1,39 @@
 // The headline of a data check, whose reading may be doubtful, and which may have subsets.
 
-import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { hasAccepted, incompleteSearches, leakageGap, problemName } from "../report/checks.js";
-import { fitnessOf, showVerdict, tallyKey, withObservationCount } from "../report/headline.js";
-import { verdict } from "../ui/status.js";
+import { hasAccepted, incompleteSearches, isDefect, leakageGap, problemName } from "../report/checks.js";
+import { fitnessOf, headlineOf, showHeadlineOf, tallyKey, withObservationCount } from "../report/headline.js";
+import { headingOf } from "../report/problem-text.js";
 
 /**
  * @typedef {import("../report/checks.js").Report} Report
- * @typedef {[look: "pass" | "warn" | "fail" | "skipped", answer: string, sequel: string]} Headline
+ * @typedef {import("../report/headline.js").Headline} Headline
  */
 
-/** @type {(heading: HTMLElement, report: Report) => void} */
-export function showCheckVerdict(heading, report) {
-  if (!report.doubts && !report.subsets) return showVerdict(heading, report);
-  /** @type {Headline} */
-  const headline = report.doubts ? ["warn", t("check.doubtful"), t("check.doubtful.why")] : ofCollection(report);
-  const [look, answer, reason] = headline;
-  const sequel = report.doubts ? reason : withObservationCount(reason, report.problems ?? []);
-  renderIfChanged(heading, [look, answer, sequel], () => [verdict(look, answer), element("span", {}, " ", sequel)]);
+/** @type {(heading: HTMLElement, report: Report, plan?: import("./plan.js").Plan) => void} */
+export function showCheckVerdict(heading, report, plan) {
+  if (report.doubts) return showHeadlineOf(heading, ["warn", t("check.doubtful"), t("check.doubtful.why")]);
+  if (!report.subsets) return showHeadlineOf(heading, plan ? ofPlan(report, plan) : headlineOf(report));
+  const [look, answer, reason] = ofCollection(report);
+  showHeadlineOf(heading, [look, answer, withObservationCount(reason, report.problems ?? [])]);
+}
+
+/**
+ * The verdict on the uploaded files, until the download fixes all their defects. Then it is that on the download.
+ *
+ * @type {(report: Report, plan: import("./plan.js").Plan) => Headline}
+ */
+function ofPlan(report, plan) {
+  const defects = plan.problems.filter(isDefect);
+  const fixed = defects.filter((problem) => plan.fixes(problem)).length;
+  if (fixed === 0) return headlineOf(report);
+  if (fixed < defects.length || plan.added.length > 0) {
+    const [look, answer] = headlineOf(report);
+    return [look, answer, `${headingOf(defects[0], report)} ${t("check.verdict.some-fixed", { part: fixed, count: defects.length })}`];
+  }
+  const [look, answer] = headlineOf({ ...report, problems: [] }, t("check.verdict.fit"));
+  const tally = [t("check.verdict.fixed", { count: fixed }), report.checks.some(hasAccepted) && t("check.verdict.rest-accepted")];
+  return [look, answer, withObservationCount(tally.filter(Boolean).join(" "), report.problems ?? [])];
 }
 
 /** @type {(report: Report) => Headline} */

@@ -80,7 +80,7 @@ export function hasAccepted({ findings = [] }) {
 
 /** @type {(check: Check, trait: string) => boolean} */
 export function hasTrait({ id, traits }, trait) {
-  return traits?.includes(trait) ?? FORMER_TRAITS[trait].test(id);
+  return traits?.includes(trait) ?? FORMER_TRAITS[trait]?.test(id) ?? false;
 }
 
 /** @type {(check: Check, report: Report) => boolean} whether it found equal words, which recordings may well share */

@@ -94,7 +94,7 @@ const CHARTS = {
   "drift.multivariate": ({ pairs }) =>
     pairs.map((/** @type {any} */ { to, features }) => [
       inSplit(t("report.chart.telling"), to),
-      largest(features, ({ share }) => share).map(({ feature, share }) => [feature, share]),
+      largest(features, ({ share }) => share).map(({ feature, share }) => [featureName(feature), share]),
     ]),
   "bias.label_rate": ({ columns }) =>
     columns.map((/** @type {any} */ { column, label, groups }) => [
@@ -184,6 +184,12 @@ function barChart([heading, bars], showsFlaws) {
   );
   const list = element("ul", { class: showsFlaws ? "shares flawed" : "shares" }, items);
   return bars.length > 0 && [element("h3", {}, heading), list];
+}
+
+/** @param {string} feature a column, or a measure of its texts, as in `title (bytes)` */
+function featureName(feature) {
+  const [, column, measure] = /^(.*) \((bytes|words|bytes a word)\)$/s.exec(feature) ?? [];
+  return measure ? t(`report.feature.${measure.replaceAll(" ", "-")}`, { column }) : feature;
 }
 
 /** @param {string} tag */

@@ -9,6 +9,7 @@ import { headingOf } from "./problem-text.js";
 /**
  * @typedef {import("./checks.js").Report} Report
  * @typedef {import("./checks.js").Problem} Problem
+ * @typedef {[look: "pass" | "warn" | "fail" | "skipped", answer: string, sequel: string]} Headline
  */
 
 /**
@@ -22,28 +23,28 @@ export function fitnessOf(report) {
 }
 
 /**
- * Fills the page's headline with the report's verdict.
- *
- * @param {HTMLElement} heading
  * @param {Report} report
- * @param {"uploaded" | "cleaned"} [files] which of a data check's files it is about
+ * @param {string} [fit] the answer for data that is fit to train on
+ * @returns {Headline}
  */
-export function showVerdict(heading, report, files = "uploaded") {
+export function headlineOf(report, fit = t("report.verdict.pass")) {
   const fitness = fitnessOf(report);
   const problems = problemsOf(report);
   const defect = problems.find(isDefect);
-  const look = { unchecked: "warn", small: "skipped" }[fitness] ?? fitness;
-  const isPartial = fitness === "pass" && incompleteSearches(report).length > 0;
-  const isAccepted = report.checks.some(hasAccepted);
-  // The uploaded files can have had further defects, which cleaning has removed.
-  const tally = files === "cleaned" && isAccepted ? "check.cleaned.accepted" : tallyKey(problems, isAccepted, isPartial ? "partial" : fitness);
-  const sequel = withObservationCount(defect ? headingOf(defect, report) : t(tally), problems);
-  const plain = files === "cleaned" && fitness === "pass" ? "check.cleaned.fit" : `report.verdict.${fitness}`;
-  const answer = t(isPartial ? "report.verdict.partial" : plain);
-  renderIfChanged(heading, [answer, sequel, files], () => [
-    verdict(/** @type {any} */ (look), answer),
-    element("span", {}, " ", files === "cleaned" && `${t("check.cleaned.after")} `, sequel),
-  ]);
+  const look = /** @type {Headline[0]} */ ({ unchecked: "warn", small: "skipped" }[fitness] ?? fitness);
+  const state = fitness === "pass" && incompleteSearches(report).length > 0 ? "partial" : fitness;
+  const reason = defect ? headingOf(defect, report) : t(tallyKey(problems, report.checks.some(hasAccepted), state));
+  return [look, state === "pass" ? fit : t(`report.verdict.${state}`), withObservationCount(reason, problems)];
+}
+
+/** @type {(heading: HTMLElement, headline: Headline) => void} */
+export function showHeadlineOf(heading, [look, answer, sequel]) {
+  renderIfChanged(heading, [look, answer, sequel], () => [verdict(look, answer), element("span", {}, " ", sequel)]);
+}
+
+/** @type {(heading: HTMLElement, report: Report) => void} fills the page's headline with the report's verdict */
+export function showVerdict(heading, report) {
+  showHeadlineOf(heading, headlineOf(report));
 }
 
 /**

@@ -4,12 +4,14 @@ import { element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { sentenceView } from "../i18n/stored-messages.js";
 import { describeCheck } from "./checks.js";
-import { hasOwnHeading, headingOf } from "./problem-text.js";
+import { hasOwnHeading, headingOf, isAboutExactCopies } from "./problem-text.js";
 
 /**
  * @typedef {import("./checks.js").Problem} Problem
  * @typedef {import("./checks.js").Report} Report
  * @typedef {import("../i18n/stored-messages.js").Sentence} Sentence
+ * @typedef {{heading: string | Node, paragraphs: HTMLElement[], statement?: Node}} Wording `statement` is the report's own
+ *   sentence, if the heading says the same in plainer words
  */
 
 const MAX_OPEN_LINES = 5;
@@ -17,18 +19,20 @@ const MAX_OPEN_LINES = 5;
 /**
  * Returns a problem's heading, and below it a paragraph for each line and one for the remarks.
  *
- * @type {(problem: Problem, report: Report) => {heading: string | Node, paragraphs: HTMLElement[]}}
+ * @type {(problem: Problem, report: Report) => Wording}
  */
 export function wordingOf(problem, report) {
+  const heading = headingOf(problem, report);
+  if (!hasOwnHeading(problem)) return { heading, paragraphs: paragraphsOf(problem) };
   // A heading that was written for this problem would only repeat the first statement.
-  if (hasOwnHeading(problem)) return wordingByStatement(problem, report);
-  return { heading: headingOf(problem, report), paragraphs: paragraphsOf(problem) };
+  const wording = wordingByStatement(problem, report);
+  return isAboutExactCopies(problem) ? { ...wording, heading, statement: sentenceView(sentencesByLine(problem)[0][0]) } : wording;
 }
 
 /**
  * Returns a problem's first statement as its heading, and the paragraphs that say the rest.
  *
- * @type {(problem: Problem, report: Report) => {heading: string | Node, paragraphs: HTMLElement[]}}
+ * @type {(problem: Problem, report: Report) => Wording}
  */
 export function wordingByStatement(problem, report) {
   const [[statement, ...details] = [], ...others] = sentencesByLine(problem);
@@ -39,7 +43,7 @@ export function wordingByStatement(problem, report) {
 /**
  * Returns the one line of an observation, and the paragraphs that say more than that line.
  *
- * @type {(problem: Problem, report: Report) => {heading: string | Node, paragraphs: HTMLElement[]}}
+ * @type {(problem: Problem, report: Report) => Wording}
  */
 export function wordingOfObservation(problem, report) {
   if (!problem.observation) return wordingOf(problem, report);

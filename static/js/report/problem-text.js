@@ -9,6 +9,8 @@ import { problemName } from "./checks.js";
  * @typedef {import("./checks.js").Report} Report
  */
 
+const EXACT_CHECKS = ["duplicates.exact", "leakage.exact_overlap"];
+
 /** @type {(problem: Problem, report: Report) => string} one sentence with its figure */
 export function headingOf(problem, report) {
   const { id, rows: count, of_rows: total, splits, columns = [] } = problem;
@@ -17,7 +19,14 @@ export function headingOf(problem, report) {
   if (!total) return t("problem.rows", { name, count });
   const place = placeOf(problem, report);
   const other = splits[1] ? splitWord(splits[1]) : "";
-  return t(hasOwnHeading(problem) ? `problem.found.${id}` : "problem.found.any", { name, count, total, place, other });
+  const isAlike = problem.lines && !isAboutExactCopies(problem) && hasMessage(`problem.alike.${id}_other`);
+  const key = isAlike ? `problem.alike.${id}` : hasOwnHeading(problem) ? `problem.found.${id}` : "problem.found.any";
+  return t(key, { name, count, total, place, other });
+}
+
+/** @param {Problem} problem whether most rows of its first line are equal to another, and not only like it */
+export function isAboutExactCopies({ lines }) {
+  return EXACT_CHECKS.includes(lines?.[0].checks[0] ?? "");
 }
 
 /** @type {(problem: Problem) => boolean} whether its heading is a sentence that was written for its id */

@@ -30,12 +30,13 @@ export function problemView(problem, report, findings, subject) {
   const isCovered = problem.defect?.lines?.some(({ checks }) => checks.includes(check.id));
   const rows = copiedRows(problem, findings) ?? (isCovered ? undefined : findings.checks[check.id]);
   /** @type {import("./report-view.js").Actions} */
-  const { main, status, more } = isCovered && !rows ? {} : subject.actions(problem, check, rows);
-  const { heading, paragraphs } = (isDefect(problem) ? wordingOf : wordingOfObservation)(problem, report);
+  const { main, status, choices, more } = isCovered && !rows ? {} : subject.actions(problem, check, rows);
+  const { heading, paragraphs, statement } = (isDefect(problem) ? wordingOf : wordingOfObservation)(problem, report);
   const meaning = describeCheck(check.id, "meaning");
   const lead = paragraphs.length > 0 ? paragraphs : element("p", { class: "muted" }, meaning);
   const names = others.map(({ id }) => problemName(id));
   const words = stack(
+    statement && element("p", {}, statement),
     paragraphs.length > 0 && element("p", {}, meaning),
     check.verdict !== "pass" && element("p", {}, adviceOf(problem)),
     comparesTranscripts(check, report) && element("p", {}, t("report.transcripts")),
@@ -59,29 +60,16 @@ export function problemView(problem, report, findings, subject) {
     // The flagged rows are listed with the details.
     const quotes = quoted === problem.quotes && quotedRows(quoted, subject);
     // An observation may be intended, so its line does not urge a repair.
-    const fold = folded(heading, lead, quotes, details, problem.observation && actions);
+    const fold = folded(heading, lead, quotes, choices, details, problem.observation && actions);
     article.append(element("div", {}, fold, status));
     if (!problem.observation) article.append(actions);
     return article;
   }
   const quotes = quotedRows(quoted, subject);
   const fold = folded(t(rows ? "problem.more-rows" : "problem.more"), details);
-  const body = element("div", {}, element("h3", {}, heading), lead, quotes, status, fold);
+  const body = element("div", {}, element("h3", {}, heading), lead, quotes, status, choices, fold);
   article.append(shareView(problem, report), body, actions);
   return article;
-}
-
-/**
- * A problem in one line.
- *
- * @param {"pass" | "warn" | "fail"} look
- * @param {string} text
- * @param {Node | false} [action]
- */
-export function briefLine(look, text, action) {
-  const mark = element("p", { class: "finding-share" }, verdict(look, t(`report.mark.${look}`)));
-  const actions = element("div", { class: "finding-actions" }, action);
-  return element("div", { class: "finding brief" }, mark, element("p", {}, text), actions);
 }
 
 /** @type {(problem: Problem, report: Report) => HTMLElement} */

@@ -18,10 +18,11 @@ import { headed, withoutQuestions } from "./reading.js";
  * @typedef {import("./checks.js").Check} Check
  * @typedef {import("./checks.js").Problem} Problem
  * @typedef {import("./checks.js").Rows} Rows
- * @typedef {{main?: Node | false, status?: Node, more?: unknown}} Actions `more` is folded away with the evidence
+ * @typedef {{main?: unknown, status?: unknown, choices?: unknown, more?: unknown}} Actions children of `element`; `more` is
+ *   folded away with the evidence, and so are the `choices` of an observation
  * @typedef {import("./examples.js").Origin & import("./acceptance.js").Decisions & {
  *   actions: (problem: Problem, check: Check, rows?: Rows) => Actions, titleOf?: (question: string) => string,
- *   remark?: string, repaired?: {lines: Node[], solved: Problem[], added: number}}} Subject
+ *   remark?: string}} Subject
  */
 
 const MAX_NAMED_COLUMNS = 3;
@@ -54,9 +55,8 @@ export function reportSummary(report, subject) {
  */
 export function reportBody(report, findings, subject) {
   const view = (/** @type {Problem} */ problem) => problemView(problem, report, findings, subject);
-  const { lines, solved, added } = subject.repaired ?? { lines: [], solved: [], added: 0 };
   const listed = problemsOf(report);
-  const open = withoutQuestions(listed, findings).filter((problem) => !solved.includes(problem));
+  const open = withoutQuestions(listed, findings);
   const passed = report.checks.filter((check) =>
     check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
   const withRows = passed.filter(({ id }) => findings.checks[id]);
@@ -64,8 +64,6 @@ export function reportBody(report, findings, subject) {
   // A few wrong labels are worth correcting, so they are not folded away with the rest.
   const doubts = withRows.filter((check) => hasTrait(check, "doubts_labels"));
   const [defects, observations] = [open.filter(isDefect), observationsOf(open)];
-  const count = defects.length + added;
-  const title = subject.repaired && count > 0 ? t("problem.left", { count }) : problemsTitle(report, count);
   const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
   const silent = passed.filter((check) => !withRows.includes(check));
   const folds = [
@@ -77,7 +75,7 @@ export function reportBody(report, findings, subject) {
     skippedChecks(report),
   ];
   return [
-    (count + lines.length > 0 || report.doubts) && headed(title, [subject.remark, " ", tip], lines, defects.map(view)),
+    (defects.length > 0 || report.doubts) && headed(problemsTitle(report, defects.length), [subject.remark, " ", tip], defects.map(view)),
     observationsSection(observations.map(view)),
     doubts.length > 0 && headed(t("problem.doubts"), t("problem.doubts.hint"), doubts.map(noteOf).map(view)),
     element("div", { class: "folds" }, folds),
@@ -92,7 +90,7 @@ export function observationsSection(views) {
 /** @type {(report: Report, count: number) => string} what a doubtful reading has found holds only if the reading does */
 export function problemsTitle({ doubts }, count) {
   if (doubts) return count === 0 ? t("problem.if-right.none") : t("problem.if-right", { total: count });
-  return count === 0 ? t("problem.none-left") : t("problem.count", { count });
+  return t("problem.count", { count });
 }
 
 /** @type {(check: Check, rows?: Rows) => Problem} the rows that a passed check has flagged */
