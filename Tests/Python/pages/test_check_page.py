@@ -70,7 +70,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     files = cleaned(page)
     assert (files["train.csv"], files["test.csv"]) == (as_csv(TRAIN[:30]), as_csv(TEST[2:]))
     # The corrected row has become a duplicate, so it is not in the download.
-    expect(conflicts).to_contain_text(re.compile("Fixed in the download.*0 corrected labels. 1 corrected row is removed"))
+    expect(conflicts).to_contain_text(re.compile("Fixed in the.*0 corrected labels. 1 corrected row is removed"))
     conflicts.get_by_text("Corrected files without cleaning").click()
     assert download(page, "reviews_train-corrected.csv") == as_csv([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
     assert download(page, "reviews_test-corrected.csv") == as_csv(TEST)

@@ -99,7 +99,7 @@ export class CleaningOptions {
     const { settings } = this.#check;
     const effects = this.#plan.effectsOn(problem);
     const label = this.#report.settings.columns.label?.column;
-    const hasSpellings = problem.checks.some((id) => this.#findings.checks[id]?.kinds.variant && this.#findings.checks[id].columns[label]);
+    const hasSpellings = problem.checks.map((id) => this.#findings.checks[id]).some((rows) => rows?.kinds.variant && rows.columns[label]);
     const isLeak = this.#hasTrait(problem, "finds_copies") || (problem.id.startsWith("leakage.") && effects.length > 0);
     const isOffered = {
       drop_empty: problem.checks.includes(EMPTY_TEXTS) && this.#hasEmptyTexts && (!settings.drop_empty || effects.length > 0),

@@ -10,7 +10,11 @@ import { headingOf } from "../report/problem-text.js";
  * @typedef {import("../report/headline.js").Headline} Headline
  */
 
-/** @type {(heading: HTMLElement, report: Report, plan?: import("./plan.js").Plan) => void} */
+/**
+ * @param {HTMLElement} heading
+ * @param {Report} report
+ * @param {import("./plan.js").Plan} [plan] without it, the verdict is only about the uploaded files
+ */
 export function showCheckVerdict(heading, report, plan) {
   if (report.doubts) return showHeadlineOf(heading, ["warn", t("check.doubtful"), t("check.doubtful.why")]);
   if (!report.subsets) return showHeadlineOf(heading, plan ? ofPlan(report, plan) : headlineOf(report));
