@@ -22,10 +22,10 @@ from labeling import PORT, Server
 
 BASE = f"http://127.0.0.1:{PORT}"
 ACCOUNT = {"name": "lead", "password": "correct horse battery staple"}
-PROJECT_PAGES = ["", "/tasks", "/spot-checks", "/flags", "/quality", "/sources", "/versions", "/people",
+PROJECT_PAGES = ["", "/tasks", "/review", "/quality", "/sources", "/versions", "/people",
                  "/settings"]
 PAGES = ["/", *(f"/projects/1{page}" for page in PROJECT_PAGES),
-         *(f"/{page}/1" for page in ["annotate", "adjudicate", "groups", "webhooks"])]
+         *(f"/{page}/1" for page in ["annotate", "adjudicate", "webhooks"])]
 SEARCHES: dict[str, dict[str, str]] = {
     "everything": {},
     "a frequent word": {"q": "refund"},

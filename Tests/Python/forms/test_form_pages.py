@@ -191,8 +191,8 @@ def test_recordings_and_pictures_on_the_desk_and_with_a_flag(site, new_page):
     assert team.answers() == [{"heard": ["four", "seven"]}]
 
     team.call("ann", "POST", f"/tasks/{team.tasks()[0]['id']}/flags", {"reason": "question", "note": "Why?"})
-    log_in(page, "lead", f"{team.path}/flags")
-    expect(page.locator(".flag img")).to_have_js_property("naturalWidth", 160)
+    log_in(page, "lead", f"{team.path}/review?show=flags")
+    expect(page.locator("#answer img")).to_have_js_property("naturalWidth", 160)
 
 
 def test_suggestions_and_gold_may_cover_only_some_questions(site, new_page):

@@ -34,18 +34,6 @@ def open_page(site, new_page, address: str):
 
 
 @pytest.mark.slow
-def test_review_lists_only_the_contested_words_of_a_transcript(site, new_page):
-    project = site.create_project("Contested words", policy="2/2", match="word")
-    site.upload_speech(project)
-    project = Project(site.lead, project["id"], project["name"])
-    rows = [{"annotator": f"mate {side}", "label": f"hold the {side} line"} for side in ("bow", "stern")]
-    project.import_rows("annotations", [row | {"task": project.tasks()[0]["id"]} for row in rows])
-    page = open_page(site, new_page, f"/projects/{project.id}/review")
-    page.get_by_role("button", name="Show answers").click()
-    expect(page.locator("tbody .answers")).to_have_text("bow against stern")
-
-
-@pytest.mark.slow
 def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
     page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
     expect(page.get_by_role("heading", name="7 answers, 6 different")).to_be_visible()
@@ -250,10 +238,11 @@ def test_the_filters_of_review_reach_beyond_its_first_hundred_tasks(site, new_pa
         {"id": n, "safe": "yes", "kind": "yes"} | own for n in range(102) for own in ({"annotator": "first"}, second[n])
     ], "&as=annotations")
     page = open_page(site, new_page, f"{team.path}/review")
+    page.get_by_role("button", name="Contested 102").click()
     page.locator("[name=annotator]").select_option("late")
-    expect(page.locator("tbody .said")).to_have_text(["Text 100"])
+    expect(page.locator("#inbox .said")).to_have_text(["Text 100"])
     page.locator("[name=annotator]").select_option("")
-    page.get_by_role("button", name="Show answers").click()
     page.get_by_label("Contested question").select_option(label="Kind?")
-    page.get_by_role("link", name="Review 1 task").click()
-    expect(page.locator("#task")).to_contain_text("Text 101")
+    expect(page.locator("#inbox .said")).to_have_text(["Text 101"])
+    page.goto(f"{team.path}/review?annotator=late")
+    expect(page.locator("#answer")).to_contain_text("Text 100")

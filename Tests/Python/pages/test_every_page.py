@@ -62,15 +62,14 @@ SCENES = {
     "tasks-open": ("lead", "/projects/{topics}/tasks?state=open", "tbody tr"),
     "tasks-speech": ("vic", "/projects/{speech}/tasks?task=1", "canvas"),
     "tasks-empty": ("lead", "/projects/{empty}/tasks", ".empty"),
-    "review": ("rae", "/projects/{topics}/review", "tbody tr"),
-    "review-empty": ("lead", "/projects/{empty}/review", "h1 span"),
+    "review": ("rae", "/projects/{topics}/review", "#begin"),
+    "review-empty": ("lead", "/projects/{empty}/review", ".empty a"),
     "settle-speech": ("rae", "/adjudicate/{speech}", "canvas"),
     "settle-labels": ("rae", "/adjudicate/{topics}", ".said"),
-    "groups": ("rae", "/groups/{topics}", ".said"),
-    "groups-one": ("rae", "/groups/{topics}?group=1", ".member"),
-    "spot-checks": ("lead", "/projects/{topics}/spot-checks", "h1"),
+    "review-similar": ("rae", "/projects/{topics}/review?show=similar&group=1", ".member"),
+    "review-no-similar": ("rae", "/projects/{speech}/review?show=similar", ".empty button"),
     "spot-checks-checking": ("rae", "/projects/{topics}/spot-checks?check=1", ".said"),
-    "flags": ("rae", "/projects/{speech}/flags", "article"),
+    "flags": ("rae", "/projects/{speech}/review?show=flags", "canvas"),
     "quality": ("lead", "/projects/{topics}/quality", "table"),
     "model-none": ("lead", "/projects/{empty}/model", "#connect form"),
     "model-stopped": ("lead", "/projects/{drafted}/model", "#failures table"),
@@ -102,6 +101,8 @@ DIALOGS = {
     "flag": ("desk-speech", "desk.flag"),
     "shortcuts": ("desk-speech", "desk.shortcuts"),
     "cut": ("flags", "flags.move-cut"),
+    "find-similar": ("review-similar", "groups.look"),
+    "group-history": ("review-similar", "groups.history"),
     "lookup": ("tasks", "tasks.lookup.title"),
     "correct": ("tasks", "tasks.panel.correct"),
     "set-label": ("tasks-open", "tasks.action.label"),
@@ -195,8 +196,6 @@ def open_scene(page, site, scene, projects):
         page.locator("input[type=file]").set_input_files(speech)
     if scene == "evaluation":
         page.locator("#choice .primary").click()
-    if scene.startswith("groups"):
-        page.locator("#accept").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()
     return page
 

@@ -73,7 +73,7 @@ def test_the_counts_of_tasks_and_labels_are_those_of_the_spreadsheet(team, page)
     states = [f"All {total} tasks", f"{settled} settled", "9 open", "1 contested", "0 discarded"]
     expect(page.locator("#state option")).to_have_text(states)
     page.goto(f"{team.path}/review")
-    expect(page.locator("h1")).to_contain_text("1 contested task")
+    expect(page.locator(".inbox-filters button")).to_contain_text(["All 2", "Contested 1", "Flags 1"])
     page.goto("/")
     expect(page.locator("main")).to_contain_text(f"{settled} of {total} settled")
 

@@ -70,11 +70,11 @@ def test_groups_by_meaning_leave_out_what_differs_in_substance(site, new_page):
     project, page = Project(site.lead, site.data), new_page(site.base)
     lines = "\n".join(json.dumps({"text": text}) for pair in alike + unlike for text in pair)
     site.lead.call("POST", f"{project.root}/imports?filename=a.jsonl&as=items", lines.encode(), "text/plain")
-    log_in(page, "lead", f"/groups/{project.id}")
-    page.get_by_role("button", name="Show the groups").click()
+    log_in(page, "lead", f"/projects/{project.id}/review?show=similar")
+    page.locator("#pane").get_by_role("button", name="Find similar tasks").click()
     page.get_by_label("What may differ").select_option("the wording")
-    page.locator("#look").click()
-    expect(page.locator(".group-row")).to_contain_text(["delivery address"])
+    page.get_by_role("button", name="Search").click()
+    expect(page.locator("#inbox a")).to_contain_text(["delivery address"])
     project.call("POST", "groups", {"basis": "text", "by_meaning": True, "likeness": 0.5})
     assert [each["group"]["tasks"] for each in project.call("GET", "groups")["groups"]] == [2, 2]
     with pytest.raises(AssertionError, match="classified or rated"):
