@@ -23,7 +23,7 @@ export class MemberList {
 
   /**
    * @param {any} project
-   * @param {{onChange: () => void, onListen: (task: any, isPlaying: boolean) => void, onMore: () => void}} handlers
+   * @param {{onChange: () => void, onListen: (task: any, isLoaded: boolean) => void, onMore: () => void}} handlers
    */
   constructor(project, handlers) {
     this.#project = project;
@@ -107,9 +107,9 @@ export class MemberList {
     if (task.chunk.text !== null) return null;
     const button = actionButton("button small", t("groups.listen"), () => {
       const row = button.closest("li");
-      const isPlaying = row.ariaCurrent === "true";
+      const isLoaded = row.ariaCurrent === "true";
       for (const other of this.#list.children) other.ariaCurrent = other === row ? "true" : null;
-      this.#handlers.onListen(task, isPlaying);
+      this.#handlers.onListen(task, isLoaded);
     });
     return button;
   }

@@ -22,7 +22,7 @@ export async function askForMerge(page, id) {
     element(
       "label",
       { class: "merge-option" },
-      element("input", { type: "checkbox", value: item.id }),
+      element("input", { type: "checkbox", name: "groups", value: item.id }),
       saidInOneLine(itemTitle(page.project, item)),
       element("span", { class: "muted nowrap" }, t("groups.tasks", { count: item.tasks ?? 0 })),
     );
@@ -30,6 +30,6 @@ export async function askForMerge(page, id) {
     title: t("groups.merge"),
     content: [element("div", { class: "dense merge-options" }, others.map(option))],
     action: t("groups.merge-submit"),
-    submit: (form) => Array.from(form.querySelectorAll("input")).filter(({ checked }) => checked).map(({ value }) => Number(value)),
+    submit: (form) => new FormData(form).getAll("groups").map(Number),
   });
 }

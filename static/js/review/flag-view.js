@@ -1,4 +1,4 @@
-import { actionButton, element } from "../dom.js";
+import { actionButton, element, tightStack } from "../dom.js";
 import { commentList } from "../flags/conversation.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -11,6 +11,7 @@ import { flagItem } from "./inbox/source.js";
 import { KeptDrafts } from "./kept-drafts.js";
 
 /** @typedef {import("./inbox.js").Outcome} Outcome */
+/** @typedef {import("../tasks/task-actions.js").TaskAction} TaskAction */
 
 /** A flag or a question: the task without anybody's answer, the conversation, and what can be done about it. */
 export class FlagView {
@@ -38,16 +39,18 @@ export class FlagView {
     const once = (/** @type {(flag: any) => Promise<unknown>} */ work) => () => this.#exclusively(work);
     const discard = once((flag) => this.#discard(flag));
     const resolve = once((flag) => this.#setResolved(flag, flag.resolved_at === null));
+    // A stray Enter must not hand private details back to the annotators.
+    const submit = () => (withholds(this.#flag) ? discard() : resolve());
+    const later = t("review.later");
     const labelIt = actionButton("button quiet small push", t("flags.label-myself"), () => this.#label(this.#flag));
     this.#screen = new TaskScreen(page, container, {
       note: t("flags.reply"),
       controls: element("div", { class: "row" }, this.#shareLabel, labelIt),
       commands: [
-        // A stray Enter must not hand private details back to the annotators.
-        { id: "submit", action: "submit", look: "primary", label: "", run: () => (withholds(this.#flag) ? discard() : resolve()) },
+        { id: "submit", action: "submit", look: "primary", label: "", run: submit },
         { id: "release", look: "outlined", label: t("flags.release"), run: resolve },
         { id: "move-cut", look: "outlined", label: t("flags.move-cut"), run: once((flag) => this.#moveCut(flag)) },
-        { id: "skip", action: "skip", look: "quiet", label: t("review.later"), keyName: t("review.later"), run: () => this.#later() },
+        { id: "skip", action: "skip", look: "quiet", label: later, keyName: later, run: () => inbox.later(flagItem(this.#flag)) },
         { id: "reply", look: "menu", label: t("flags.only-reply"), run: once((flag) => this.#replyOnly(flag)) },
         { id: "discard", action: "discard", look: "menu", label: t("flags.discard"), run: discard },
       ],
@@ -61,7 +64,7 @@ export class FlagView {
 
   /** @param {import("./inbox.js").Item} item */
   async open({ id }) {
-    const flag = await this.#page.api.get(this.#address({ id })).catch((error) => {
+    const flag = await this.#page.api.get(this.#address({ id })).catch((/** @type {any} */ error) => {
       if (error.status !== 404) throw error;
     });
     if (!flag) return false;
@@ -101,7 +104,7 @@ export class FlagView {
   #showConversation({ comments, author, created_at: time }) {
     const byline = element("p", { class: "note muted" }, t("flags.by", { name: author, time: formatDateTime(time) }));
     const beginsWithNote = comments[0]?.created_at === time;
-    this.#conversation.replaceChildren(element("div", { class: "stack tight" }, !beginsWithNote && byline, commentList(comments)));
+    this.#conversation.replaceChildren(tightStack(!beginsWithNote && byline, commentList(comments)));
   }
 
   #onInput() {
@@ -112,10 +115,6 @@ export class FlagView {
     const alone = { discard: t("flags.discard"), resolve: t("flags.resolve"), reopen: t("flags.reopen") };
     actions.rename("submit", hasReply ? t(`flags.reply-and.${outcome}`) : alone[outcome]);
     actions.showProblem("");
-  }
-
-  #later() {
-    return this.#inbox.later(flagItem(this.#flag));
   }
 
   /** @param {(flag: any) => Promise<unknown>} work is left out while other work is under way, so nothing is sent twice */
@@ -197,7 +196,7 @@ export class FlagView {
     });
   }
 
-  /** @type {(flag: any, request: object) => Promise<{action: import("../tasks/task-actions.js").TaskAction, outcome: Outcome}>} */
+  /** @type {(flag: any, request: object) => Promise<{action: TaskAction, outcome: Outcome}>} */
   async #act({ task }, request) {
     const { api, path } = this.#page;
     const action = await api.post(`${path}/task-actions`, { ...request, tasks: [task.id] });

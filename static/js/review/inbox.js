@@ -47,7 +47,7 @@ export class Inbox {
   #bar;
   #rail;
   #restingPane;
-  #undoStack = new UndoStack((item) => this.open(item));
+  #undoStack = new UndoStack((item) => this.#reopen(item));
   /** @type {View | null} */
   #openView = null;
   /** Items are opened one after another, so that a slow response cannot replace a later one. */
@@ -89,6 +89,7 @@ export class Inbox {
     const isOpen = isSameItem(item, this.#list.current);
     const following = this.#list.after(item);
     this.#list.remove(item, outcome);
+    if (this.#list.filter.isFinished) this.refresh();
     return isOpen ? this.#advance(following) : Promise.resolve();
   }
 
@@ -117,6 +118,7 @@ export class Inbox {
 
   /** @param {Item} item is loaded again if it is already open */
   async open(item) {
+    this.#bar.closeList();
     const following = this.#list.after(item);
     if (!(await this.#show(item))) await this.#advance(following);
   }
@@ -145,7 +147,13 @@ export class Inbox {
   reopenUndone(item) {
     this.#undoStack.forget(item);
     showToast(t("adjudicate.undone"));
-    return this.open(item);
+    return this.#reopen(item);
+  }
+
+  /** @param {Item} item waits again */
+  async #reopen(item) {
+    await this.open(item);
+    this.refresh();
   }
 
   async #followAddress() {
@@ -200,7 +208,6 @@ export class Inbox {
   async #show(item) {
     const move = this.#leave();
     this.#list.current = item;
-    this.#bar.closeList();
     const showing = this.#opening.then(() => move !== this.#moves || this.#load(item, move));
     this.#opening = showing.then(() => {}, () => {});
     try {

@@ -37,7 +37,10 @@ export class SimilarView {
     const onChange = () => this.#onChange();
     this.#members = new MemberList(page.project, {
       onChange,
-      onListen: (task, isPlaying) => (isPlaying ? this.#screen.player.toggle() : this.#screen.player.load(playable(page.api, task))),
+      onListen: (task, isLoaded) => {
+        const { player } = this.#screen;
+        return isLoaded ? player.toggle() : player.load(playable(page.api, task));
+      },
       onMore: () => this.#exclusively(() => this.#loadMore()),
     });
     this.#screen = new DecisionScreen(page, container, { onEdit: onChange, commands: this.#commands() });

@@ -37,5 +37,7 @@ export function addressOf(project, { kind, isFinished, question, annotator }, it
 
 /** @type {(project: any, filter: Filter, item: Item | null, options?: {isNewEntry?: boolean}) => void} */
 export function writeAddress(project, filter, item, { isNewEntry = false } = {}) {
-  history[isNewEntry ? "pushState" : "replaceState"]({ isListOnly: item === null }, "", addressOf(project, filter, item));
+  const address = addressOf(project, filter, item);
+  if (isNewEntry) history.pushState({ isListOnly: true }, "", address);
+  else history.replaceState(history.state, "", address);
 }

@@ -60,6 +60,7 @@ export class ItemList {
 
   set current(item) {
     this.#current = item;
+    this.#restored = this.#restored.filter((each) => !isSameItem(each, item));
     if (item) this.#insert(item, 0);
     this.#onChange();
   }
@@ -148,7 +149,7 @@ export class ItemList {
    */
   async nextToOpen(following) {
     const firstOf = (/** @type {Item[]} */ items) => items.find((item) => this.find(item) && !this.isPostponed(item));
-    const atHand = () => this.#restored.shift() ?? firstOf(following) ?? firstOf(this.#items);
+    const atHand = () => this.#restored[0] ?? firstOf(following) ?? firstOf(this.#items);
     let item = atHand();
     if (item) return item;
     await Promise.all(this.#sending.values());
@@ -183,13 +184,13 @@ export class ItemList {
   #insert(item, index) {
     const own = this.#indexOf(item);
     this.#dismissed.delete(itemKey(item));
-    if (item.chunk) this.#items = own < 0 ? this.#items.toSpliced(Math.max(index, 0), 0, item) : this.#items.with(own, item);
+    if (own >= 0) this.#items[own] = { ...this.#items[own], ...item };
+    else if (item.chunk) this.#items.splice(Math.max(index, 0), 0, item);
   }
 
   /** @param {Item} item */
   #drop(item) {
     this.#items = this.#items.filter((each) => !isSameItem(item, each));
-    this.#restored = this.#restored.filter((each) => !isSameItem(item, each));
     if (isSameItem(item, this.#current)) this.#current = null;
     this.#onChange();
   }

@@ -69,6 +69,7 @@ export class RestingPane {
       return { title, step: link(`${pageURL(page.project, "quality")}#spot-checks`, t("inbox.to-spot-checks")) };
     }
     const hasOthers = kind && Object.entries(counts).some(([other, count]) => other !== kind && count > 0);
-    return { title, step: hasOthers ? showAll(undefined) : link(homeURL(page.project), t("flags.to-progress")) };
+    const text = kind !== "flag" && page.project.adjudication.experts > 1 && t("inbox.second-reviewer");
+    return { title, text, step: hasOthers ? showAll(undefined) : link(homeURL(page.project), t("flags.to-progress")) };
   }
 }

@@ -38,7 +38,7 @@ export class UndoStack {
 
   /** @param {Item} item its latest step was undone in another way */
   forget({ kind, id }) {
-    const step = this.#steps.findLast(({ item }) => item.kind === kind && item.id === id);
+    const step = this.#steps.filter(({ item }) => item.kind === kind && item.id === id).pop();
     this.#steps = this.#steps.filter((each) => each !== step);
   }
 
