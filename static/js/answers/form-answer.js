@@ -14,6 +14,7 @@ import {
 } from "./forms.js";
 import { answerText, shapeOf } from "./question-shapes.js";
 import { showSide } from "./side-tabs.js";
+import { bringIntoSight } from "./sight.js";
 
 /**
  * @typedef {import("./forms.js").Part} Part
@@ -131,20 +132,23 @@ export class FormAnswer {
     const slot = this.#missing;
     if (!slot) return this.#unfinishedSegments?.missingMessage ?? "";
     if (slot === this.#gate) return t("answers.missing.commit");
+    if (slot.widget.disputes?.open) return slot.widget.missingMessage;
     return t("answers.missing.form", { question: partTitle(slot.part), hint: slot.widget.missingMessage });
   }
 
   get disputes() {
-    const { slots } = this.#cursor;
-    if (this.#isSingle) return slots[0]?.widget.disputes ?? null;
-    const sum = (/** @type {"open" | "agreed"} */ key) => slots.reduce((all, { disputes }) => all + (disputes?.[key] ?? 0), 0);
-    return { open: sum("open"), agreed: sum("agreed") };
+    const segments = [...this.#segments.values()];
+    const voted = this.#cursor.slots.filter(({ part }) => !isComment(part.question) && !this.#segments.has(part.question.each));
+    if (voted.length === 1 && segments.every(({ missingCount }) => missingCount === 0)) return voted[0].widget.disputes ?? null;
+    const all = [...voted.map(({ disputes }) => disputes), ...segments.map(({ missingCount }) => ({ open: missingCount, agreed: 0 }))];
+    return { open: all.reduce((sum, { open }) => sum + open, 0), agreed: all.reduce((sum, { agreed }) => sum + agreed, 0) };
   }
 
   /** @param {boolean} showsWho */
   set showsWho(showsWho) {
     this.#showsWho = showsWho;
-    for (const { slots } of this.#pools.values()) for (const { widget } of slots) widget.showsWho = showsWho;
+    for (const { slots } of this.#pools.values()) for (const slot of slots) slot.showsWho = showsWho;
+    for (const questions of this.#segments.values()) questions.showsWho = showsWho;
   }
 
   get currentQuestion() {
@@ -223,6 +227,7 @@ export class FormAnswer {
   focus() {
     // Everybody starts by reading, so the page does not scroll to the question.
     if (!this.#votes || ![...this.#segments.values()].some((own) => own.focusFirstGap())) this.#cursor.focus();
+    if (this.#votes && this.currentQuestion?.closest(".dock")) bringIntoSight(this.currentQuestion);
   }
 
   focusMissing() {
@@ -332,7 +337,7 @@ export class FormAnswer {
     slot.element.dataset.position = part.position;
     if (used.has(part.key)) slot.followEnds();
     else {
-      slot.widget.showsWho = this.#showsWho;
+      slot.showsWho = this.#showsWho;
       const around = { votes: this.#votes, fields: this.#fields };
       slot.show(this.#task, value, { prefill, ...around, suggested: this.#suggestedWords(part.question) });
       if (shapeOf(part.question).isTimed) this.#about(slot).start(this.#task, initial, around);
@@ -359,6 +364,7 @@ export class FormAnswer {
     const form = { cursor: this.#cursor, options: this.#options, onSelect: () => this.#update() };
     const questions = this.#segments.get(name) ?? new SegmentQuestions(this.#project, slot, form);
     this.#segments.set(name, questions);
+    questions.showsWho = this.#showsWho;
     this.#questionPane.after(slot.widget.transcript.element);
     return questions;
   }

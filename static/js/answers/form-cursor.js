@@ -60,10 +60,11 @@ export class FormCursor {
     return texts.find((slot) => slot === this.#passedText) ?? next ?? texts.at(-1);
   }
 
-  /** Starts again at the first open question. An optional text would take the first digit, so it comes last. */
+  /** Starts again at the first open question or dispute. An optional text would take the first digit, so it comes last. */
   rewind() {
     const open = this.slots.filter((slot) => slot.isOpen);
-    this.#mark(open.find((slot) => !slot.isOptionalText) ?? open[0]);
+    const choices = open.filter((slot) => !slot.isOptionalText);
+    this.#mark(choices.find((slot) => !slot.isAgreed) ?? choices[0] ?? open[0]);
   }
 
   focus() {
@@ -85,7 +86,7 @@ export class FormCursor {
   moveOn() {
     if (this.#isPointing) return;
     const index = this.slots.findIndex((slot) => slot === this.#current);
-    const later = this.slots.slice(index + 1).filter((slot) => slot.isOpen);
+    const later = this.slots.slice(index + 1).filter((slot) => slot.isOpen && !slot.isAgreed);
     // Passing a text about a segment would select another segment, so the way on is left to Enter.
     if (later[0]?.isOptionalText && later[0].element.matches(".about-segment")) return;
     if (this.#takeDetour()) return;

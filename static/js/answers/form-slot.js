@@ -3,25 +3,24 @@ import { t } from "../i18n/messages.js";
 import { keyHint } from "../keys/keys.js";
 import { said } from "../ui/said.js";
 import { isComment, partTitle, questionAsProject, storedValue } from "./forms.js";
-import { digitHint } from "./option.js";
 import { shapeOf } from "./question-shapes.js";
+import { remarkList } from "./votes/remarks.js";
+import { withVotes } from "./votes/shapes.js";
 
 /** A longer question would not fit into its field. */
 const MAX_PLACEHOLDER_LENGTH = 30;
 
-/** One part of a form on the page, with its votes for an expert. Widgets bind keys, so slots are used again. */
+/** One part of a form on the page, with its votes for a reviewer. Widgets bind keys, so slots are used again. */
 export class FormSlot {
   element;
   widget;
   /** @type {import("./forms.js").Part} */
   part;
   #root = element("fieldset", { class: "stack tight", role: "none" });
-  #summary = element("summary");
   #subject = element("p", { class: "slot-subject" });
   #side = element("bdi", { class: "slot-side", "aria-hidden": "true" });
-  #voteList = element("div", { class: "slot-votes", tabindex: -1, role: "group", "aria-label": t("review.answers") });
-  /** @type {string[]} the votes that digits choose; inputs that are not typed have digits of their own */
-  #texts = [];
+  /** For a reviewer, what the input does not show: who left it blank, or the comments. */
+  #notes = element("div", { class: "slot-notes" });
   #clear;
   /** A long value is slow to convert, and is asked for several times with each key. */
   #last = { given: "", stored: "" };
@@ -33,7 +32,7 @@ export class FormSlot {
   /** @type {import("../review/form-votes.js").FormVotes | null} */
   #votes = null;
   #onChange;
-  #onChosen;
+  #showsWho = false;
 
   /**
    * @param {any} project
@@ -43,10 +42,9 @@ export class FormSlot {
    */
   constructor(project, part, { isLabel, showsVotes, onChange, onChosen, ...shared }) {
     const { question } = part;
-    const Widget = shapeOf(question);
-    this.part = part;
     this.#isReadOnly = isLabel && isComment(question);
-    this.#onChosen = onChosen;
+    const Widget = showsVotes && !this.#isReadOnly ? withVotes(question) : shapeOf(question);
+    this.part = part;
     this.#onChange = () => {
       this.#showValue();
       onChange();
@@ -54,15 +52,14 @@ export class FormSlot {
     const options = { ...shared, showsVotes, root: this.#root, isInForm: true, onChange: this.#onChange, onChosen };
     // Under its field, the question need not name it.
     this.widget = new Widget(questionAsProject(project, { ...question, about: null }), options);
-    this.#clear = actionButton("button quiet small", t("answers.form.clear"), () => this.#take(""));
+    this.#clear = actionButton("button quiet small", t("answers.form.clear"), () => this.#clearValue());
     // What is typed is cleared in its field.
     const clear = !isComment(question) && this.#clear;
     const optional = element("p", { class: "row note muted slot-optional" }, t("answers.form.optional"), clear);
     if (!this.#isReadOnly) this.#root.append(...this.widget.parts, question.optional ? optional : "");
     const properties = { class: "form-slot", dataset: { question: question.name } };
-    this.element = showsVotes
-      ? element("details", properties, this.#summary, this.#voteList, this.#root)
-      : element("div", { ...properties, role: "group" }, this.#subject, this.#root);
+    this.element = element("div", { ...properties, role: "group" }, this.#subject, this.#root, showsVotes && this.#notes);
+    if (this.#isReadOnly) this.#root.hidden = true;
     if (isComment(question) && !isLabel) this.#showAsComment();
   }
 
@@ -80,22 +77,26 @@ export class FormSlot {
 
   /** A question without parts is one dispute until it is answered. */
   get disputes() {
-    const isAgreed = this.#votes?.standing(this.part)?.state === "settled";
-    return this.widget.disputes ?? { open: Number(this.isMissing), agreed: Number(isAgreed) };
+    return this.widget.disputes ?? { open: Number(this.isMissing), agreed: Number(this.isAgreed) };
+  }
+
+  /** Whether its vote has settled, so that a reviewer need not stop at it. */
+  get isAgreed() {
+    return this.#votes?.standing(this.part)?.state === "settled" && !this.isMissing;
   }
 
   get isEmpty() {
-    return this.#isReadOnly && this.#voteList.childElementCount === 0;
+    return this.#isReadOnly && this.#notes.childElementCount === 0;
   }
 
   /** Whether the keys stop at it. */
   get isOpen() {
-    return !this.#isReadOnly && !this.#isCommitted && this.element.open !== false;
+    return !this.#isReadOnly && !this.#isCommitted;
   }
 
-  /** Whether Enter stops at it. A reviewer also has to look at an optional question that is still open. */
+  /** Whether Enter stops at it. A reviewer also has to look at an optional question that is disputed. */
   get isRequired() {
-    return !this.part.question.optional || this.#votes !== null;
+    return this.#votes ? !this.isAgreed : !this.part.question.optional;
   }
 
   get isTyped() {
@@ -105,8 +106,15 @@ export class FormSlot {
   /** Whether it may stay blank, and would take a digit as text. */
   get isOptionalText() {
     const { question } = this.part;
-    const hasChoices = this.#texts.length > 0 || this.#task.offered?.length > 0;
+    const hasChoices = this.#task.annotations?.length > 0 || this.#task.offered?.length > 0;
     return Boolean(question.optional && this.isTyped && !hasChoices);
+  }
+
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    if (showsWho === this.#showsWho) return;
+    this.#showsWho = this.widget.showsWho = showsWho;
+    this.#showNotes();
   }
 
   /** @param {boolean} isLocked */
@@ -129,7 +137,6 @@ export class FormSlot {
     this.#votes = votes;
     const isCommitted = Object.hasOwn(JSON.parse(committed ?? "{}"), question.name);
     if (isCommitted !== this.#isCommitted) this.#root.disabled = this.#isCommitted = isCommitted;
-    this.#texts = votes && shapeOf(question).isTyped && !this.#isReadOnly ? votes.answers(this.part) : [];
     // With texts to verify, the prefill waits in the field until it is chosen.
     this.widget.show({ ...this.#task, ...suggested, prefill }, value || (offered?.length ? "" : prefill));
     // An item or a turn stands right above its questions.
@@ -138,10 +145,7 @@ export class FormSlot {
     this.#side.textContent = this.#subject.hidden ? subject : "";
     if (subject) this.#root.querySelector("legend")?.prepend(this.#side);
     if (subject) this.element.ariaLabel = partTitle(this.part);
-    if (votes) {
-      const standing = votes.standing(this.part);
-      this.element.open = standing?.state !== "settled" || (standing.label ?? "") !== value;
-    }
+    this.#showNotes();
     this.#showValue();
   }
 
@@ -154,10 +158,7 @@ export class FormSlot {
   }
 
   focus() {
-    if (this.#votes) this.element.open = true;
-    const isChoosing = this.#texts.length > 0 && ["", ...this.#texts].includes(this.value);
-    if (isChoosing) this.#voteList.focus({ preventScroll: true });
-    else this.widget.focus();
+    this.widget.focus();
   }
 
   /** Puts the caret into the text field, also where there are texts to choose from. */
@@ -167,20 +168,11 @@ export class FormSlot {
 
   /** @param {string} digit */
   press(digit) {
-    if (this.#texts.length === 0) return this.widget.press?.(digit);
-    if (document.activeElement?.matches("textarea")) return false;
-    const text = this.#texts[Number(digit) - 1];
-    if (digit === "0") this.widget.focus();
-    else if (text) {
-      this.#take(text);
-      this.#onChosen();
-    }
-    return true;
+    return this.widget.press?.(digit);
   }
 
-  /** @param {string} value */
-  #take(value) {
-    this.widget.show(this.#task, value);
+  #clearValue() {
+    this.widget.show(this.#task, "");
     this.#onChange();
     this.focus();
   }
@@ -197,16 +189,17 @@ export class FormSlot {
   }
 
   #showValue() {
-    const { value, part } = this;
-    this.#clear.classList.toggle("spent", value === "");
+    this.#clear.classList.toggle("spent", this.value === "");
+    const isContested = this.#votes?.standing(this.part)?.state === "contested";
+    this.element.classList.toggle("undecided", isContested && (this.isMissing || this.value === ""));
+  }
+
+  #showNotes() {
     if (!this.#votes) return;
-    const onChoose = (/** @type {string} */ answer) => this.#take(answer);
-    this.#summary.replaceChildren(this.#votes.summary(part, value));
-    if (shapeOf(part.question).isTimed) return;
-    if (this.#isReadOnly) return this.#voteList.replaceChildren(...this.#votes.comments(part));
-    const hint = this.#texts.length > 0 ? digitHint : undefined;
-    this.#voteList.replaceChildren(...this.#votes.votes(part, { reference: value, onChoose, hint }));
-    this.#voteList.append(this.#votes.disputed(part) ?? "");
-    if (hint) this.#voteList.append(element("p", { class: "note muted digits-hint" }, t("review.form.digits")));
+    const [remarks, blanks] = [this.#isReadOnly ? this.#votes.remarks(this.part) : [], this.#votes.blanks(this.part)];
+    this.#notes.replaceChildren();
+    if (blanks > 0) this.#notes.append(element("p", { class: "note muted" }, t("review.form.blanks", { number: blanks })));
+    if (remarks.length === 0) return;
+    this.#notes.append(element("p", { class: "note muted" }, partTitle(this.part)), remarkList(remarks, this.#showsWho));
   }
 }

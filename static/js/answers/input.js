@@ -11,6 +11,8 @@ import { Dock } from "./dock.js";
 import { EditHistory } from "./edit-history.js";
 import { shapeOf } from "./shapes.js";
 import { bringIntoSight } from "./sight.js";
+import { ColumnNames } from "./votes/column-names.js";
+import { withVotes } from "./votes/shapes.js";
 
 /** The longest text, in characters, that gets each size of type. Longer ones are "long". */
 const SIZES = { short: 160, medium: 500 };
@@ -28,6 +30,7 @@ const SIZES = { short: 160, medium: 500 };
  * With `showsVotes`, a widget's task has `annotations`, and `details` while it is contested. In a form, these are about
  * the widget's own question. The widget may have `disputes`, a `showsWho` setter, and `takeProposal(index)` and
  * `stepDispute(step)`, which return whether they did something. It calls `onChosen` when its last dispute is decided.
+ * `votes/shapes.js` adds all this to most widgets.
  */
 export class AnswerInput {
   #root = element("fieldset", { class: "answer-input", role: "none" });
@@ -41,6 +44,7 @@ export class AnswerInput {
   #history = new EditHistory("");
   #onChange;
   #showsVotes;
+  #columnNames;
 
   /**
    * @param {object} project
@@ -55,9 +59,10 @@ export class AnswerInput {
    * @param {() => void} [options.onSubmit] called when a single choice is the whole answer
    */
   constructor(project, { container, docks, onChange = () => {}, onSubmit = null, ...options }) {
-    const Widget = shapeOf(project);
+    const Widget = options.showsVotes ? withVotes(project, shapeOf(project)) : shapeOf(project);
     this.#dock = docks ? new Dock() : null;
     this.#showsVotes = Boolean(options.showsVotes);
+    this.#columnNames = new ColumnNames(options.api, project, this.#root);
     this.#onChange = () => onChange(this.draft);
     this.#widget = new Widget(project, { ...options, root: this.#root, onChange: () => this.#recordStep(), onSubmit });
     this.#root.append(this.#passage, ...this.#widget.parts, this.#taskFocus, this.#status);
@@ -88,7 +93,8 @@ export class AnswerInput {
 
   /** @param {boolean} showsWho whether the votes name their people, and compared texts their columns */
   set showsWho(showsWho) {
-    this.#widget.showsWho = showsWho;
+    this.#widget.showsWho = this.#columnNames.isShown = showsWho;
+    this.#columnNames.draw();
   }
 
   /** The panes in which the task is shown, or null if it is not docked. */
@@ -122,10 +128,12 @@ export class AnswerInput {
     // The questions about a recording stand right below its player.
     if (this.#dock) this.#setDocked(!task.audio);
     if (task.id !== this.#task?.id) noteNewTask();
-    this.#task = { ...task, chunk };
+    // A reviewer sees compared texts in the order of their columns, and named by position like everybody.
+    this.#task = { ...(this.#showsVotes && { swapped: false }), ...task, chunk };
     this.#widget.show(this.#task, start);
     this.#history = new EditHistory(this.#undoState);
     this.dock?.arrange();
+    if (this.#showsVotes) this.#columnNames.draw();
     this.#taskFocus.hidden = taskPane(this.#root) !== null;
     const length = text.length + (this.#widget.text?.textContent.length ?? 0);
     this.#root.dataset.length = Object.entries(SIZES).find(([, max]) => length <= max)?.[0] ?? "long";
@@ -169,7 +177,7 @@ export class AnswerInput {
     const hasText = () => isTyped || Boolean(this.#widget.textToWrite);
     // A slash on the lanes of segments has just gone to the words, and is typed there.
     const canWrite = () => hasText() && !this.isLocked && !document.activeElement.matches("textarea");
-    const write = () => (isTyped ? this.#widget.focus() : this.#widget.startWriting());
+    const write = () => (this.#widget.startWriting ? this.#widget.startWriting() : this.#widget.focus());
     bindKey("comment", write, { within, when: canWrite, isListed: hasText });
     bindLeavingFields(within, () => focusTask(within));
     within.addEventListener("keydown", (event) => this.#scrollFromOption(event));

@@ -57,6 +57,11 @@ export class OptionAnswer {
     this.parts[0].replaceChildren(...this.#list.parts);
   }
 
+  /** @param {string | number} position */
+  controlValue(position) {
+    return position === "" ? "" : [...this.#positions].find(([, own]) => own === Number(position))?.[0];
+  }
+
   focus() {
     this.#list.focus();
   }

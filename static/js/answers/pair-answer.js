@@ -6,10 +6,12 @@ import { PAIR_LABELS, swapSides } from "./kinds.js";
 import { question, segment } from "./option.js";
 import { RadioGroup } from "./radio-group.js";
 
+const SIDE_NAMES = { a: t("fields.first"), b: t("fields.second") };
+
 /**
  * The input for a comparison: two texts side by side, and a choice between them.
  *
- * The first text is always called A. For a swapped task that is the imported `b`, but `value` always refers to the
+ * The texts are named by their position. For a swapped task the first is the imported `b`, but `value` always refers to the
  * imported `a` and `b`. A form shows the sides itself, as the options of a ranking.
  */
 export class PairAnswer {
@@ -18,7 +20,8 @@ export class PairAnswer {
   static describe(project, answer, { options }, { swapped }) {
     const position = ["a", "b"].indexOf(answer);
     if (options && position >= 0) return t("answers.form.better", { name: optionAt(options, position).title });
-    return PAIR_LABELS[swapped ? swapSides(answer) : answer] ?? answer;
+    const shown = swapped ? swapSides(answer) : answer;
+    return shown in SIDE_NAMES ? t("answers.form.better", { name: SIDE_NAMES[shown] }) : (PAIR_LABELS[shown] ?? answer);
   }
 
   parts;
@@ -56,7 +59,7 @@ export class PairAnswer {
     this.#isSwapped = options ? options[0]?.position === 1 : Boolean(swapped);
     const side = (name) =>
       tightStack(
-        element("p", { class: "field-title" }, t(`answers.text.${name}`)),
+        element("p", { class: "field-title", "data-field": this.#swapped(name) }, SIDE_NAMES[name]),
         said(chunk[this.#swapped(name)] ?? "", { language, tag: "p" }),
       );
     this.text.replaceChildren(side("a"), side("b"));
@@ -65,12 +68,17 @@ export class PairAnswer {
       const answer = this.#swapped(choice.control.value);
       const shown = optionAt(sides, ["a", "b"].indexOf(answer));
       const sentence = PairAnswer.describe(this.#project, answer, { options }, { swapped });
-      const name = answer === "tie" ? t("answers.neither") : shown.title;
+      const name = answer === "tie" ? t("answers.neither") : options ? shown.title : SIDE_NAMES[choice.control.value];
       choice.control.ariaLabel = sentence;
-      choice.querySelector("bdi").textContent = options ? name : sentence;
+      choice.querySelector("bdi").textContent = name;
       choice.querySelector(".side-start").dataset.text = shown.text;
     }
     this.#radios.value = this.#swapped(value);
+  }
+
+  /** @param {string} answer */
+  controlValue(answer) {
+    return this.#swapped(answer);
   }
 
   focus() {

@@ -103,7 +103,8 @@ export class FieldsView {
   #part(className, title, content, place) {
     const questions = element("div", { class: "own-questions" });
     if (place) this.#places.set(JSON.stringify(place), questions);
-    const heading = element("p", { class: "field-title" }, element("bdi", {}, title));
+    const field = place?.[1] === null && place[0];
+    const heading = element("p", { class: "field-title", "data-field": field }, element("bdi", {}, title));
     return element("div", { class: className }, heading, element("div", { class: "field-content" }, content), questions);
   }
 

@@ -64,8 +64,6 @@ export const ACTIONS = {
   "segment-snap": ["G", "Alt+Shift+G"],
   "segment-zoom-in": ["Plus", "="],
   "segment-zoom-out": ["-"],
-  "segment-take": ["V", "Alt+Shift+V"],
-  "segment-difference": ["C", "Alt+Shift+C"],
 
   "mark-all": ["Alt+C"],
   "next-uncertain": ["Alt+W"],

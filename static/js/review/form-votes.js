@@ -3,13 +3,13 @@ import {
   valueAt, writeValues,
 } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/question-shapes.js";
+import { explainedQuestion, orderNote, SHORT_KINDS } from "../answers/votes/form-remarks.js";
 import { actionButton, element } from "../dom.js";
-import { comparedFields, fieldTitle, fieldValues, itemTitle } from "../fields/values.js";
+import { fieldValues, formAsShown } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
-import { answerGroups, groupAnswers } from "./answer-groups.js";
-import { disputedParts } from "./disputed-parts.js";
+import { answerGroups } from "./answer-groups.js";
 
 /**
  * @typedef {import("../answers/forms.js").Part} Part
@@ -18,8 +18,6 @@ import { disputedParts } from "./disputed-parts.js";
 
 /** A question can be about thousands of segments. */
 const ROWS_AT_ONCE = 50;
-/** The kinds whose answers take only a few words. */
-export const SHORT_KINDS = ["classification", "rating", "pairwise"];
 
 /** The answers to a task with a form, question by question. */
 export class FormVotes {
@@ -38,12 +36,11 @@ export class FormVotes {
    * @param {any} task an item of `GET /projects/:project/tasks`
    */
   constructor(project, task) {
-    const { form } = project;
+    const form = formAsShown(project.form, task);
     this.#project = project;
     this.#form = form;
     this.#task = task;
     for (const annotation of task.annotations) {
-      if (annotation.set_aside) continue;
       const [values, keys] = [annotation.answer, annotation.key].map((answer) => readValues(form, answer));
       this.#answers.push({ annotation, values, keys });
     }
@@ -73,12 +70,12 @@ export class FormVotes {
 
   /** The answers that count. */
   get counted() {
-    return this.#answers;
+    return this.#answers.filter(({ annotation }) => !annotation.set_aside);
   }
 
-  /** Those of each answer that counts. */
-  get values() {
-    return this.#answers.map(({ values }) => values);
+  /** Also those that are set aside. */
+  get all() {
+    return this.#answers;
   }
 
   /**
@@ -99,9 +96,8 @@ export class FormVotes {
    */
   votes(part, options) {
     const { question } = part;
-    const asked = this.#asked(part);
-    const annotations = asked.filter(({ answer }) => answer !== "");
-    const blanks = isComment(question) ? 0 : asked.length - annotations.length;
+    const annotations = this.annotations(part).map((annotation) => ({ ...annotation, suggestion: null }));
+    const blanks = this.blanks(part);
     const task = { annotations, chunk: part };
     return [
       annotations.length > 0 && answerGroups(questionAsProject(this.#project, question), task, options),
@@ -110,34 +106,32 @@ export class FormVotes {
   }
 
   /**
-   * What is disputed within a part, or null.
+   * How many were asked a part, and left it blank.
    *
    * @param {Part} part
    */
-  disputed(part) {
-    const { question } = part;
-    // The votes are on the ends that have settled, and the reviewer may have changed those since.
-    const options = linkedQuestion(this.#form, question)
-      ? partOptions(this.#form, question, new Map(), this.#settled)
-      : part.options;
-    return disputedParts(questionAsProject(this.#project, question), this.standing(part)?.details, { ...part, options });
+  blanks(part) {
+    return isComment(part.question) ? 0 : this.#asked(part).filter(({ answer, set_aside }) => answer === "" && !set_aside).length;
   }
 
   /**
-   * Each comment with its author's vote, and with the option that "the first" meant to them.
+   * The comments that stand beside no option, each with its author's vote.
    *
-   * @param {Part} part
+   * @param {Part} part a comment
    */
-  comments(part) {
-    return this.#asked(part).filter(({ answer }) => answer !== "").map(({ answer, values, shown_order: order }) => {
-      const vote = this.#shortAnswers(values);
-      const facts = [
-        vote && t("review.comment.vote", { vote }),
-        order?.length > 0 && t("review.comment.saw-first", { name: this.#optionTitle(order[0]) }),
-      ];
-      const captions = facts.filter(Boolean).map((fact) => element("p", { class: "caption" }, fact));
-      return element("div", { class: "comment-quote" }, said(answer, { tag: "p" }), captions);
+  remarks(part) {
+    const explained = explainedQuestion(this.#form, part.question);
+    const loose = this.annotations(part).filter(({ values, position }) => !explained || valueAt(values, explained, position) === "");
+    return loose.map((annotation) => {
+      const vote = this.#shortAnswers(annotation.values);
+      return this.#remark(annotation, annotation.answer, vote && t("review.comment.vote", { vote }));
     });
+  }
+
+  /** @type {(annotation: any, text: string, vote?: string) => import("../answers/votes/remarks.js").Remark} */
+  #remark({ annotator, shown_order: order, set_aside: isSetAside }, text, vote = "") {
+    const facts = [vote, orderNote(this.#form, order), isSetAside && t("review.set-aside")];
+    return { text, annotator, facts: facts.filter(Boolean) };
   }
 
   /** @param {Values} values */
@@ -153,13 +147,6 @@ export class FormVotes {
     }).join(" · ");
   }
 
-  /** @param {string} name an entry of `shown_order`: a field, a label, or an item such as "replies 1" */
-  #optionTitle(name) {
-    const [, list, number] = name.match(/^(.+) (\d+)$/) ?? [];
-    const isItem = comparedFields(this.#form).includes(list);
-    return isItem ? itemTitle(this.#form, list, Number(number) - 1) : fieldTitle(this.#form, name);
-  }
-
   /**
    * Each answer to a part, with relations moved to the part's ends.
    *
@@ -167,25 +154,20 @@ export class FormVotes {
    * @returns {string[]}
    */
   given(part) {
-    return this.annotations(part).map(({ answer }) => answer);
+    return this.annotations(part).filter(({ set_aside }) => !set_aside).map(({ answer }) => answer);
   }
 
   /**
-   * Those who have answered a part, each with only that answer.
+   * Those who have answered a part, each with only that answer, and with the `remarks` that explain it.
    *
    * @param {Part} part
    */
   annotations(part) {
-    return this.#asked(part).filter(({ answer }) => answer !== "");
-  }
-
-  /**
-   * The answers that `votes` lists, in its order.
-   *
-   * @param {Part} part
-   */
-  answers(part) {
-    return groupAnswers(this.#asked(part).filter(({ answer }) => answer !== "")).map(({ answer }) => answer);
+    const comments = this.#form.questions.filter((each) => explainedQuestion(this.#form, each)?.name === part.question.name);
+    return this.#asked(part).filter(({ answer }) => answer !== "").map((annotation) => {
+      const texts = comments.map((comment) => valueAt(annotation.values, comment, annotation.position));
+      return { ...annotation, remarks: texts.filter(Boolean).map((text) => this.#remark(annotation, text)) };
+    });
   }
 
   /**
@@ -255,7 +237,7 @@ export class FormVotes {
       const [given, key] = [values, keys].map((all) => joined.flatMap((at) => valueAt(all, question, at) || []).join(" "));
       const moved = this.#withEndsOf(part, given, values);
       const answer = moved || given;
-      return [{ ...annotation, answer, values, key: moved || key || answer, suggestion: null }];
+      return [{ ...annotation, answer, values, position, key: moved || key || answer }];
     });
   }
 

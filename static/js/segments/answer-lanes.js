@@ -1,3 +1,4 @@
+import { proposalKey } from "../answers/votes/tally.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { differences, withMatchedSpeakers } from "./comparison.js";
@@ -6,7 +7,8 @@ import { byTime, regionName, tracksOf } from "./segments.js";
 
 /**
  * @typedef {import("./segments.js").Segment} Segment
- * @typedef {{name: string, segments: Segment[]}} Version what has a quorum, or one person's answer
+ * @typedef {{name: string, segments: Segment[], annotator?: string, isSetAside?: boolean}} Version what has a quorum, or
+ *   one person's answer
  */
 
 /** Shorter differences are shaded, but the key does not stop at them. */
@@ -22,7 +24,9 @@ export class AnswerLanes {
   #compared = [];
   /** @type {string | null} */
   #comparedWith = null;
-  #taken = -1;
+  /** Where the difference starts that was visited last. */
+  #visited = -1;
+  #showsWho = false;
 
   /** @param {import("./segment-answer.js").SegmentAnswer} editor */
   constructor(editor) {
@@ -30,36 +34,59 @@ export class AnswerLanes {
     editor.axis.followWheelOver(this.element);
   }
 
+  get count() {
+    return this.#versions.length;
+  }
+
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    this.#showsWho = showsWho;
+    this.show(this.#versions);
+  }
+
   /** @param {Version[]} versions */
   show(versions) {
-    [this.#versions, this.#comparedWith, this.#taken] = [versions, null, -1];
+    [this.#versions, this.#comparedWith, this.#visited] = [versions, null, -1];
     const { axis } = this.#editor;
     const seek = (/** @type {MouseEvent} */ event) => axis.seek(axis.timeAt(event));
-    this.element.replaceChildren(...versions.map(({ name }, index) => {
+    this.element.replaceChildren(...versions.map((_, index) => {
+      const name = this.#nameOf(index);
       const title = t("segments.start-from", { name });
       const button = { class: "lane-name", type: "button", title, "aria-label": title, on: { click: () => this.take(index) } };
       const canvas = element("canvas", { role: "img", "aria-label": name, on: { click: seek } });
-      return element("div", { class: "lane" }, element("button", button, element("bdi", {}, name)), canvas);
+      return element("div", { class: "lane" }, element("button", button, element("bdi", {}, name), proposalKey(index)), canvas);
     }));
     this.#editor.redraw();
   }
 
-  /** Replaces the expert's segments with a version, by default the next one. */
-  take(index = (this.#taken + 1) % this.#versions.length) {
-    if (!this.#versions[index]) return;
-    this.#taken = index;
+  /** @param {number} index of the version that replaces the reviewer's segments */
+  take(index) {
     this.#editor.timeline.replaceAll(this.#versions[index].segments);
-    this.#editor.announce(t("segments.taken", { name: this.#versions[index].name }));
+    this.#editor.announce(t("segments.taken", { name: this.#nameOf(index) }));
     this.#editor.focus();
   }
 
-  visitNextDifference() {
-    const { axis } = this.#editor;
+  /**
+   * Goes to the next or previous difference, and returns whether there is one.
+   *
+   * @param {1 | -1} step
+   */
+  visitDifference(step) {
     const all = this.#compare().flatMap(({ differing }) => differing)
       .filter(({ start, end }) => end - start >= MIN_DIFFERENCE).sort(byTime);
-    const next = all.find(({ start }) => start > axis.playhead) ?? all[0];
-    if (next) axis.visit(next);
+    const next = (step > 0 ? all : all.reverse()).find(({ start }) => Math.sign(start - this.#visited) === step);
+    if (next) {
+      this.#visited = next.start;
+      this.#editor.axis.visit(next);
+    }
     this.#editor.announce(next ? t("segments.difference", { name: regionName(next) }) : t("segments.no-difference"));
+    return next !== undefined;
+  }
+
+  /** @param {number} index */
+  #nameOf(index) {
+    const { name, annotator, isSetAside } = this.#versions[index];
+    return [(this.#showsWho && annotator) || name, isSetAside && t("review.set-aside")].filter(Boolean).join(" · ");
   }
 
   /** @param {import("./lane.js").Colors} colors */
@@ -70,6 +97,7 @@ export class AnswerLanes {
     const tracks = [...new Set([...timeline.tracks, ...used])];
     const rows = tracks.filter((track) => used.includes(track));
     this.element.style.setProperty("--rows", rows.length);
+    this.element.classList.toggle("without-keys", Boolean(timeline.selected));
     compared.forEach(({ segments, differing }, index) => {
       const canvas = this.element.children[index].lastChild;
       const shades = differing.map(({ start, end, track }) =>
@@ -78,7 +106,7 @@ export class AnswerLanes {
         start, end, row: rows.indexOf(track), color: colors.track(tracks.indexOf(track)), border: 1,
         text: answers[timeline.writtenQuestion] || track,
       }));
-      canvas.ariaLabel = t("segments.differences", { name: this.#versions[index].name, number: differing.length });
+      canvas.ariaLabel = t("segments.differences", { name: this.#nameOf(index), number: differing.length });
       drawLane(canvas, [...shades, ...boxes], { view, colors, rows: rows.length });
     });
   }

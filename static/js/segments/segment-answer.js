@@ -79,11 +79,7 @@ export class SegmentAnswer {
     this.#lanes = new TrackLanes(this);
     this.answerLanes = new AnswerLanes(this);
     this.#inspector = new Inspector(timeline);
-    const reviewing = showsVotes && {
-      "segment-take": { run: () => this.answerLanes.take(), edits: true },
-      "segment-difference": { run: () => this.answerLanes.visitNextDifference() },
-    };
-    this.#toolbar = new Toolbar(this, { ...movingCommands(this), ...editingCommands(this), ...reviewing });
+    this.#toolbar = new Toolbar(this, { ...movingCommands(this), ...editingCommands(this) }, showsVotes);
     const named = { role: "application", "aria-label": project.question, "aria-describedby": this.#status.id };
     this.#board = element(
       "div",
@@ -108,6 +104,11 @@ export class SegmentAnswer {
 
   get value() {
     return this.timeline.value;
+  }
+
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    this.answerLanes.showsWho = showsWho;
   }
 
   get isLocked() {
@@ -135,6 +136,27 @@ export class SegmentAnswer {
    */
   isTyping({ key, altKey, ctrlKey, metaKey }) {
     return this.timeline.writtenQuestion !== "" && /^(\p{L}|Dead|Process)$/u.test(key) && !(altKey || ctrlKey || metaKey);
+  }
+
+  /**
+   * While a segment is selected, letters edit it.
+   *
+   * @param {number} index
+   */
+  offersProposal(index) {
+    return !this.timeline.selected && index >= 0 && index < this.answerLanes.count;
+  }
+
+  /** @param {number} index */
+  takeProposal(index) {
+    if (!this.offersProposal(index)) return false;
+    this.answerLanes.take(index);
+    return true;
+  }
+
+  /** @param {1 | -1} step */
+  stepDispute(step) {
+    return this.answerLanes.count > 0 && this.answerLanes.visitDifference(step);
   }
 
   /** @param {string} digit */

@@ -34,6 +34,7 @@ export class SegmentQuestions {
   #fields;
   /** @type {import("../review/form-votes.js").FormVotes | null} */
   #votes = null;
+  #showsWho = false;
 
   /**
    * @param {any} project
@@ -66,6 +67,17 @@ export class SegmentQuestions {
     return [...this.#shown.values()].map(({ slot }) => slot);
   }
 
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    this.#showsWho = showsWho;
+    for (const slot of this.slots) slot.showsWho = showsWho;
+  }
+
+  /** How many required answers the segments lack. */
+  get missingCount() {
+    return this.#gaps.filter(({ question }) => !question.optional).length;
+  }
+
   /** Names a required answer that a segment lacks, or is "". */
   get missingMessage() {
     const gap = this.#missing;
@@ -85,7 +97,6 @@ export class SegmentQuestions {
     // With a thousand segments, opening a task in one go would hold the page for too long.
     answerLanes.show([]);
     setTimeout(() => answerLanes.show(versionsOf(votes, this.#parent.part, this.#questions)));
-    this.#parent.element.open ||= this.#questions.some(({ name }) => task.questions?.[name]?.state === "contested");
   }
 
   /**
@@ -172,8 +183,8 @@ export class SegmentQuestions {
     const isStale = shown.id !== id || shown.value !== value || (this.#votes && slot.part.regions !== part.regions);
     slot.part = part;
     slot.isLocked = this.#editor.isLocked;
+    slot.showsWho = this.#showsWho;
     if (isStale) slot.show(this.#task, value, { prefill: "", votes: this.#votes, fields: this.#fields });
-    if (this.#votes) slot.element.open = true;
     slot.element.dataset.position = part.position;
     this.#shown.set(part.question.name, { slot, id, value });
     return slot;

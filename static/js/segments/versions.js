@@ -20,8 +20,9 @@ export function answersAt(values, questions, position) {
 export function versionsOf(votes, part, questions) {
   const read = (/** @type {Values} */ values) => readRegions(valueAt(values, part.question))
     .map((region, position) => newSegment(region, answersAt(values, questions, position)));
-  const answers = votes.values.filter((values) => valueAt(values, part.question) !== "").map(read);
-  const versions = answers.map((segments, index) => ({ name: t("segments.answer", { number: index + 1 }), segments }));
+  const answers = votes.all.filter(({ values }) => valueAt(values, part.question) !== "");
+  const versions = answers.map(({ annotation: { annotator, set_aside: isSetAside }, values }, index) =>
+    ({ name: t("segments.answer", { number: index + 1 }), annotator, isSetAside, segments: read(values) }));
   const { details, label } = votes.standing(part) ?? {};
   return details || label ? [{ name: t("segments.quorum"), segments: read(votes.agreedValues) }, ...versions] : versions;
 }

@@ -35,6 +35,19 @@ export function rankingText(stored, options) {
 }
 
 /**
+ * Like `rankingText`, with a mark on each option whose place differs between the rankings.
+ *
+ * @type {(rankings: Name[][][], options: Option[]) => unknown[]} the content of an element for each ranking
+ */
+export function markedRankings(rankings, options) {
+  const differs = (/** @type {Name} */ name) =>
+    new Set(rankings.map((tiers) => tiers.findIndex((tier) => tier.includes(name)))).size > 1;
+  const named = (/** @type {Name} */ name) => element(differs(name) ? "mark" : "span", {}, element("bdi", {}, titleOf(name, options)));
+  return rankings.map((tiers) => tiers.flatMap((tier, place) =>
+    tier.map((name, within) => [within > 0 ? " = " : place > 0 && " > ", named(name)])));
+}
+
+/**
  * Why a ranking is contested. If every pair has a quorum, they contradict each other.
  *
  * @type {(details: {draft: Name[][], undecided: any[]}, options: Option[]) => HTMLElement[]}
