@@ -77,8 +77,20 @@ def test_the_stated_number_of_labels_starts_the_training_which_the_page_shows(sq
     page.reload()
     expect(page.locator("h1")).to_contain_text("The model is learning from 100 labels.")
     expect(page.get_by_role("progressbar", name="Training is in progress")).to_be_visible()
+    status["classifier"]["progress"] = 0.4
+    expect(page.get_by_role("progressbar", name="It has read")).to_have_attribute("value", "0.4")
     desk.serve(1)
     assert desk.trained()["model"] is not None
+
+
+def test_imported_suggestions_do_not_displace_the_built_in_model(sqlite_team, new_page):
+    desk = Desk(sqlite_team, tickets(60), model=None)
+    rows = [{"task": task, "label": ticket.guess} for task, ticket in desk.tickets.items()]
+    desk.send(rows, "imported", {"as": "predictions", "model": "imported"})
+    page = open_model_page(new_page, desk)
+    expect(page.get_by_role("button", name="Draw a sample")).to_be_visible()
+    expect(page.locator("h1")).to_contain_text("The built-in model needs no API key.")
+    expect(page.get_by_label("API key", exact=True)).to_be_hidden()
 
 
 def test_a_project_that_is_too_small_for_the_built_in_model_says_so(sqlite_team, new_page):

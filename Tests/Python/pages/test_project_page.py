@@ -127,21 +127,43 @@ def test_a_new_project_has_no_chart_before_two_settled_tasks_and_then_no_pace(sq
     expect(page.locator("#timeline")).to_be_hidden()
     project.work("ann", limit=24)
     page.reload()
-    expect(page.locator("#timeline h2")).to_contain_text("25 tasks")
+    expect(page.locator("#timeline h2")).to_contain_text("25 tasks were settled in the first")
     expect(page.locator("#timeline p")).to_have_text("It is too early to say when you will finish.")
 
 
 @pytest.mark.parametrize("age, steps", [(59, 60), (69, 10)])
-def test_the_chart_of_a_stalled_project_has_days_or_weeks_from_its_first_label(sqlite_team, page, age, steps):
+def test_the_chart_of_a_stalled_project_has_days_or_weeks_from_its_first_answer(sqlite_team, page, age, steps):
     project = Project(sqlite_team)
     today = date(2026, 12, 31)
-    days = [{"date": str(today - timedelta(ago)), "settled": 5} for ago in (age, 20)]
+    days = [{"date": str(today - timedelta(ago)), "settled": 5} for ago in (age - 2, 20)]
+    first = today - timedelta(age)
     tasks = {"settled": 10, "open": 7, "contested": 1, "discarded": 0}
     timeline = project.call("GET", "timeline") | {"today": str(today), "days": days, "tasks": tasks, "pace": 0}
+    timeline["started_at"] = f"{first}T12:00:00Z"
     page.route("**/timeline?*", lambda route: route.fulfill(json=timeline))
     page.goto(f"/projects/{project.id}")
     expect(page.locator("#timeline h2")).to_contain_text("Nothing has been settled since December 11")
     expect(page.locator("#timeline p")).to_have_text("8 tasks are left.")
-    first = today - timedelta(age)
     expect(page.locator(".growth .below").first).to_contain_text(f"{first:%b} {first.day}")
+    assert page.locator(".growth .trend").get_attribute("d").count("L") == steps
+
+
+@pytest.mark.parametrize("now, left, title, axis, steps", [
+    ("09:25", 8, "in the first 5 minutes", ["2:51 PM", "Now"], 5),
+    ("10:20", 8, "in the first 60 minutes", ["2:51 PM", "Now"], 60),
+    ("10:21", 8, "in the first 2 hours", ["2 PM", "Now"], 2),
+    ("16:00", 0, "in the first 4 minutes", ["2:51 PM", "2:55 PM"], 4),
+])
+def test_the_chart_of_a_young_project_has_local_minutes_or_hours(sqlite_team, new_page, now, left, title, axis, steps):
+    project = Project(sqlite_team)
+    timeline = project.call("GET", "timeline") | {
+        "today": "2026-12-31", "now": f"2026-12-31T{now}:30Z", "started_at": "2026-12-31T09:21:10Z",
+        "days": [{"date": "2026-12-31", "settled": 10}], "moment_minutes": 1,
+        "moments": [{"at": f"2026-12-31T09:{minute}:00Z", "settled": 5} for minute in (22, 24)],
+        "tasks": {"settled": 10, "open": left, "contested": 0, "discarded": 0}}
+    page = new_page(sqlite_team.base, timezone_id="Asia/Kolkata")
+    page.route("**/timeline?*", lambda route: route.fulfill(json=timeline))
+    log_in(page, "lead", f"/projects/{project.id}")
+    expect(page.locator("#timeline h2")).to_have_text(f"10 tasks were settled {title}.")
+    expect(page.locator(".growth .below:not(.minor)")).to_have_text(axis)
     assert page.locator(".growth .trend").get_attribute("d").count("L") == steps

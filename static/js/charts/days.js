@@ -15,6 +15,16 @@ export function formatDay(day, options = { month: "long" }) {
   return formatDate(day * MS_PER_DAY, { day: "numeric", year, timeZone: "UTC", ...options });
 }
 
+/** The months that start between two days' numbers. They are named with their year if the days are a year apart. */
+export function monthStarts(first, last) {
+  const options = { month: "short", year: last - first > 365 ? "numeric" : undefined, timeZone: "UTC" };
+  const starts = [];
+  for (let day = first; day <= last; day++) {
+    if (new Date(day * MS_PER_DAY).getUTCDate() === 1) starts.push({ day, name: formatDate(day * MS_PER_DAY, options) });
+  }
+  return starts;
+}
+
 /** Calls `get` with the query that makes the server count in the browser's days, or in UTC if it lacks that zone. */
 export async function inLocalDays(get) {
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();

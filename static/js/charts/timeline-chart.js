@@ -3,37 +3,25 @@
 import { element, svgElement } from "../dom.js";
 import { formatCount } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { dayNumber, formatDay } from "./days.js";
+import { dayNumber, monthStarts } from "./days.js";
+import { isByClock } from "./time-steps.js";
 
-/**
- * @typedef {object} Finish
- * @property {string} expected
- * @property {string} earliest
- * @property {string | null} latest
- *
- * @typedef {object} Timeline the response of `GET /projects/:project/timeline`
- * @property {string} today
- * @property {{date: string, settled: number}[]} days
- * @property {{settled: number, open: number, contested: number}} tasks
- * @property {number | null} pace
- * @property {number | null} previous_pace
- * @property {Finish | null} finish
- *
- * @typedef {[number, number]} Point
- */
+/** @typedef {import("./time-steps.js").Finish} Finish */
+/** @typedef {import("./time-steps.js").Steps} Steps */
+/** @typedef {import("./time-steps.js").Timeline} Timeline */
+/** @typedef {[number, number]} Point */
 
 const SIZE = 1000;
-const MAX_STEPS = 60;
 /** The future's max width, relative to the past's. */
 const MAX_FUTURE_RATIO = 1.5;
 /** The min distance between two labels of the time axis. */
 const LABEL_GAP = 0.19 * SIZE;
 
-/** @param {Timeline} timeline with at least one day */
-export function timelineChart(timeline) {
+/** @type {(timeline: Timeline, steps: Steps) => HTMLElement} only steps of days or weeks can have a finish */
+export function timelineChart(timeline, steps) {
   const { tasks, finish } = timeline;
-  const scale = new Scale(timeline);
-  const points = pointsOf(timeline, scale);
+  const scale = new Scale(timeline, steps);
+  const points = pointsOf(steps, tasks.settled, scale);
   const [x, y] = points[points.length - 1];
   const levels = [...new Set([0, Math.round(scale.goal / 2), scale.goal])];
   const drawing = svgElement("svg", { viewBox: `0 0 ${SIZE} ${SIZE}`, preserveAspectRatio: "none" }, [
@@ -45,34 +33,35 @@ export function timelineChart(timeline) {
   const expected = finish ? dayNumber(finish.expected) : Infinity;
   // Close to the top, the count of settled tasks needs the room.
   const showsFinish = expected <= scale.last && y > SIZE / 5;
-  const name = t("progress.chart.line", { since: formatDay(scale.first), settled: tasks.settled, total: scale.goal });
+  const name = t("progress.chart.line", { since: steps.name(steps.first), settled: tasks.settled, total: scale.goal });
   const style = { "--digits": formatCount(scale.goal).length };
   return element("div", { class: "chart growth", role: "img", "aria-label": name, style }, drawing, [
     levels.map((count) => label("level", [0, scale.y(count)], formatCount(count))),
     label("above", [0, 0], t("progress.chart.all")),
-    showsFinish && label(`above ${alignment(scale.x(expected))}`, [scale.x(expected), 0], shortDay(expected)),
+    showsFinish && label(`above ${alignment(scale.x(expected))}`, [scale.x(expected), 0], steps.name(expected)),
     label("dot", [x, y], ""),
     label("now", [x, y], formatCount(tasks.settled)),
-    timeAxis(scale),
+    timeAxis(steps, scale),
   ]);
 }
 
-/** Maps days and numbers of tasks to the drawing. */
+/** Maps steps and numbers of tasks to the drawing. */
 class Scale {
-  /** @param {Timeline} timeline */
-  constructor({ today, days, tasks, finish }) {
-    this.today = dayNumber(today);
-    this.first = Math.min(dayNumber(days[0].date), this.today);
-    const pastDays = this.today - this.first + 1;
-    this.daysPerStep = pastDays <= MAX_STEPS ? 1 : 7;
+  /**
+   * @param {Timeline} timeline
+   * @param {Steps} steps
+   */
+  constructor({ tasks, finish }, { first, last }) {
+    this.first = first;
+    this.now = last;
     this.goal = tasks.settled + tasks.open + tasks.contested;
-    const futureDays = finish ? dayNumber(finish.latest ?? finish.expected) - this.today + 1 : 0;
-    this.last = this.today + Math.min(futureDays, Math.floor(pastDays * MAX_FUTURE_RATIO));
+    const futureDays = finish ? dayNumber(finish.latest ?? finish.expected) - last + 1 : 0;
+    this.last = last + Math.min(futureDays, Math.floor((last - first + 1) * MAX_FUTURE_RATIO));
   }
 
-  /** @param {number} day the position is that of the day's end */
-  x(day) {
-    return (SIZE * (day - this.first + 1)) / (this.last - this.first + 1);
+  /** @param {number} step the position is that of the step's end */
+  x(step) {
+    return (SIZE * (step - this.first + 1)) / (this.last - this.first + 1);
   }
 
   /** @param {number} count */
@@ -81,14 +70,13 @@ class Scale {
   }
 }
 
-/** @type {(timeline: Timeline, scale: Scale) => Point[]} the last step ends today */
-function pointsOf({ days, tasks }, scale) {
-  const settled = new Map(days.map((day) => [dayNumber(day.date), day.settled]));
+/** @type {(steps: Steps, total: number, scale: Scale) => Point[]} weeks are counted back from the last day */
+function pointsOf({ unit, first, last, settled }, total, scale) {
   /** @type {Point[]} */
   const points = [];
-  for (let day = scale.today, total = tasks.settled; day >= scale.first; day--) {
-    if ((scale.today - day) % scale.daysPerStep === 0) points.unshift([scale.x(day), scale.y(Math.max(total, 0))]);
-    total -= settled.get(day) ?? 0;
+  for (let step = last; step >= first; step--) {
+    if (unit !== "week" || (last - step) % 7 === 0) points.unshift([scale.x(step), scale.y(Math.max(total, 0))]);
+    total -= settled.get(step) ?? 0;
   }
   return [[0, SIZE], ...points];
 }
@@ -103,37 +91,50 @@ function forecast(finish, start, scale) {
   const end = (date) => {
     const day = date === null ? Infinity : dayNumber(date);
     if (day <= scale.last) return [scale.x(day), 0];
-    return [SIZE, start[1] * (1 - (scale.last - scale.today) / (day - scale.today))];
+    return [SIZE, start[1] * (1 - (scale.last - scale.now) / (day - scale.now))];
   };
   const [earliest, latest] = [end(finish.earliest), end(finish.latest)];
   return [path("cone", [start, earliest, [latest[0], earliest[1]], latest]), path("guess", [start, end(finish.expected)])];
 }
 
-/** @param {Scale} scale */
-function timeAxis(scale) {
-  const todayX = scale.x(scale.today);
-  const labels = [
-    label("below", [0, SIZE], shortDay(scale.first)),
-    label(`below today ${alignment(todayX)}`, [todayX, SIZE], t(scale.first === scale.today ? "progress.chart.now" : "progress.chart.today")),
+/** @type {(steps: Steps, scale: Scale) => HTMLElement[]} the start, the present, and what fits between and after them */
+function timeAxis(steps, scale) {
+  const nowX = scale.x(steps.last);
+  // A time of day marks the boundary between two steps, so the end of a step has the name of the next.
+  const endOf = (/** @type {number} */ step) => steps.name(isByClock(steps) ? step + 1 : step);
+  const present = steps.isCurrent ? t(isByClock(steps) ? "progress.chart.now" : "progress.chart.today") : endOf(steps.last);
+  const ticks = steps.unit === "week" ? monthTicks(scale) : evenTicks(scale).map((step) => ({ step, text: endOf(step) }));
+  // The first label starts at the edge, and that of an hour may have a weekday.
+  const start = steps.unit === "hour" ? 1.3 * LABEL_GAP : LABEL_GAP;
+  const isClear = (/** @type {number} */ x) => x >= start && Math.abs(x - nowX) >= 0.6 * LABEL_GAP;
+  return [
+    label("below", [0, SIZE], steps.name(steps.first)),
+    label(`below today ${alignment(nowX)}`, [nowX, SIZE], present),
+    ...ticks
+      .filter(({ step }) => isClear(scale.x(step)))
+      .map(({ step, text }) => label(`below minor ${alignment(scale.x(step))}`, [scale.x(step), SIZE], text)),
   ];
-  const interval = scale.daysPerStep * Math.ceil(LABEL_GAP / scale.x(scale.first) / scale.daysPerStep);
-  const earliest = scale.today - interval * Math.floor((scale.today - scale.first) / interval);
-  for (let day = earliest; day <= scale.last; day += interval) {
-    const x = scale.x(day);
-    if (day === scale.today || day === scale.first || x < LABEL_GAP) continue;
-    labels.push(label(`below minor ${alignment(x)}`, [x, SIZE], shortDay(day)));
-  }
-  return labels;
+}
+
+/** @param {Scale} scale */
+function evenTicks(scale) {
+  const interval = Math.ceil(LABEL_GAP / scale.x(scale.first));
+  const steps = [];
+  for (let step = scale.first + ((scale.now - scale.first) % interval); step <= scale.last; step += interval) steps.push(step);
+  return steps;
+}
+
+/** @param {Scale} scale in days */
+function monthTicks(scale) {
+  const interval = Math.ceil((0.6 * LABEL_GAP) / scale.x(scale.first + 29));
+  return monthStarts(scale.first, scale.last)
+    .filter((_, index) => index % interval === 0)
+    .map(({ day, name }) => ({ step: day - 1, text: name }));
 }
 
 /** @param {number} x a label at the right edge must not be centered */
 function alignment(x) {
   return x > 0.95 * SIZE ? "left" : "mid";
-}
-
-/** @param {number} day */
-function shortDay(day) {
-  return formatDay(day, { month: "short" });
 }
 
 /** @type {(name: string, position: Point, text: string) => HTMLElement} */

@@ -2,13 +2,12 @@
 
 import { learningCurve } from "../charts/learning-curve.js";
 import { element, flexRow } from "../dom.js";
+import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
 
 /** A curve that gains less than this from the latest half of its labels has flattened. */
 const MIN_GAIN = 0.02;
-/** The server's `Retraining.defaultThreshold`. A project can only lower it for the first training. */
-const FIRST_TRAINING_LABELS = 100;
 
 /**
  * @param {any} status the response of `GET …/classifier`
@@ -16,8 +15,8 @@ const FIRST_TRAINING_LABELS = 100;
  * @param {import("./learning-view.js").Change | null} change null if the user may only look
  * @param {boolean} isFirst whether the page's headline is the invitation's title
  */
-export function classifierSection({ classifier, questions }, { proposal }, change, isFirst) {
-  if (classifier === null) return change && questions.length > 0 ? invitation(proposal, change, isFirst) : [];
+export function classifierSection({ classifier, questions, min_labels: minLabels }, { proposal }, change, isFirst) {
+  if (classifier === null) return change && questions.length > 0 ? invitation(proposal, minLabels, change, isFirst) : [];
   const { failure } = classifier;
   if (!failure) return trainingProgress(classifier);
   const useWords = change && busyButton("button", t("learning.use-words"), () => change("put", "classifier", { features: "words" }));
@@ -25,19 +24,20 @@ export function classifierSection({ classifier, questions }, { proposal }, chang
 }
 
 /**
- * Shows the labels that the first training waits for, or that a training is running. The server does not say how far
- * a training is.
+ * Shows the labels that the first training waits for, or how far a training is. Only the reading of its texts is measured.
  *
  * @param {any} classifier
  */
-function trainingProgress({ is_training: isTraining, model, labels, missing_labels: missing, features }) {
-  if (!isTraining && (model !== null || missing === 0)) return [];
-  const text = isTraining ? t("learning.running") : t("learning.collecting", { labels, needed: labels + missing });
-  const amount = isTraining ? {} : { value: labels, max: labels + missing };
-  return [
-    element("p", { id: "training-state" }, text, isTraining && features === "embeddings" && [" ", t("learning.slow")]),
+function trainingProgress({ is_training: isTraining, progress, model, labels, missing_labels: missing }) {
+  /** @type {(text: string, amount: object) => HTMLElement[]} */
+  const bar = (text, amount) => [
+    element("p", { id: "training-state" }, text),
     element("progress", { ...amount, "aria-labelledby": "training-state" }),
   ];
+  if (isTraining && progress !== null) return bar(t("learning.reading", { share: formatPercent(progress) }), { value: progress });
+  if (isTraining) return bar(t("learning.running"), {});
+  const needed = labels + missing;
+  return model === null && missing > 0 ? bar(t("learning.collecting", { labels, needed }), { value: labels, max: needed }) : [];
 }
 
 /**
@@ -74,15 +74,16 @@ export function nextTraining({ is_training: isTraining, missing_labels: count })
 
 /**
  * @param {{tasks: number} | null} proposal
+ * @param {number} minLabels those outside the sample that the first training needs
  * @param {import("./learning-view.js").Change} change
  * @param {boolean} isFirst
  */
-function invitation(proposal, change, isFirst) {
+function invitation(proposal, minLabels, change, isFirst) {
   const isEmpty = proposal?.tasks === 0;
   return [
     !isFirst && element("h2", {}, t("learning.title")),
     element("p", {}, t("learning.text")),
-    proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", { ...proposal, labels: FIRST_TRAINING_LABELS })),
+    proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", { ...proposal, labels: minLabels })),
     !isEmpty && flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
   ];
 }

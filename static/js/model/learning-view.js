@@ -60,7 +60,7 @@ export class LearningView {
     const models = [...(classifier?.model ? [{ model: classifier.model, may_know_sample: false }] : []), ...others];
     const change = this.#change;
     const usesModel = sample !== null || isConnected || models.length > 0;
-    this.invitesFirst = !usesModel && classifier === null && change !== null && status.questions.length > 0;
+    this.invitesFirst = sample === null && !isConnected && classifier === null && change !== null && status.questions.length > 0;
     renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, this.invitesFirst], () =>
       classifierSection(status, sampleStatus, change, this.invitesFirst));
     renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
@@ -88,7 +88,7 @@ export class LearningView {
     if (open.length > 0) return outlook ?? [t("budget.standing.nothing"), t("budget.standing.nothing-next")];
     if (accepted) return [t("budget.standing.accepted"), t("budget.standing.rest", { count: counts.open + counts.contested })];
     if (this.invitesFirst) return [t("learning.invitation"), t("learning.invitation-next")];
-    return headline(sample, classifier, models, counts);
+    return headline(sampleStatus, classifier, models, counts);
   }
 
   /** Whether there are tasks to hand to the model. */
@@ -177,16 +177,17 @@ function acceptedNotice(project, lost) {
 }
 
 /**
- * @param {any} sample
+ * @param {any} sampleStatus
  * @param {any} classifier
  * @param {unknown[]} models
  * @param {import("./takeover.js").TaskCounts} counts
  */
-function headline(sample, classifier, models, counts) {
+function headline(sampleStatus, classifier, models, counts) {
+  const { sample } = sampleStatus;
   if (sample === null) return null;
   if (sample.tasks === 0) return [t("sample.empty"), t("sample.needs-tasks")];
   if (sample.is_complete && sample.lost.length > 0 && !sample.is_representative) return [t("sample.incomplete"), t("sample.incomplete-next")];
-  const readiness = readinessHeadline(sample, models.length === 0 ? classifier : null, counts);
+  const readiness = readinessHeadline(sampleStatus, models.length === 0 ? classifier : null, counts);
   if (readiness) return readiness;
   return [t("budget.standing.complete"), models.length > 0 ? t("budget.standing.complete-next") : classifier && nextTraining(classifier)];
 }

@@ -19,7 +19,7 @@ import { gapList } from "./sample-gaps.js";
  * @param {boolean} isNeeded whether the built-in model depends on it
  * @param {Change | null} change null if the user may only look
  */
-export function sampleSection(project, { sample, proposal }, isNeeded, change) {
+export function sampleSection(project, { sample, proposal, others_per_task: othersPerTask }, isNeeded, change) {
   const title = element("h2", { id: "sample-title" }, t("sample.title"));
   if (sample === null) return [title, ...proposed(project, proposal, change)];
   if (!needsAttention(sample)) return [];
@@ -31,7 +31,7 @@ export function sampleSection(project, { sample, proposal }, isNeeded, change) {
   return [
     title,
     purpose(sample),
-    !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, change)],
+    !sample.is_complete && [progressBar(counts), element("ul", { class: "row number" }, legend), steps(project, sample, othersPerTask, change)],
     sample.lost.length > 0 && [element("p", { class: "notice warn" }, t("sample.lost")), gapList(project, sample.lost)],
     isNeeded && (sample.lost.length > 0 || !sample.is_draw_known) && element("p", { class: "muted" }, t("sample.stop-first")),
     exclusions(sample),
@@ -96,15 +96,16 @@ function proposed({ dispatch }, { tasks }, change) {
 /**
  * @param {any} project
  * @param {any} sample
+ * @param {number} othersPerTask
  * @param {Change | null} change
  */
-function steps(project, { open, contested, undecided, comes_first: comesFirst }, change) {
+function steps(project, { open, contested, undecided, comes_first: comesFirst }, othersPerTask, change) {
   const link = (/** @type {string} */ key, /** @type {string} */ state) =>
     element("a", { class: "button small", href: pageURL(project, "tasks", { state, tasks: undecided.join(",") }) }, t(key));
   const toggle = change && busyButton("button small", t(comesFirst ? "sample.mix" : "sample.first"), () =>
     change("put", "sample", { comes_first: !comesFirst }),
   );
-  const order = t(comesFirst ? "sample.served-first" : "sample.served-mixed");
+  const order = comesFirst ? t("sample.served-first") : t("sample.served-mixed", { every: othersPerTask + 1 });
   return element(
     "ul",
     { class: "lines" },

@@ -11,7 +11,7 @@ import { hasChart, timelineSection } from "./timeline-section.js";
 /** Shows the headline, the next steps and the chart. Returns whether files are being cut. */
 export async function showOverview(page) {
   const { api, path, project, may } = page;
-  const [timeline, { versions }, { allocations }, { flags }, speech] = await Promise.all([
+  const [{ now, ...timeline }, { versions }, { allocations }, { flags }, speech] = await Promise.all([
     inLocalDays((query) => api.get(`${path}/timeline${query}`)),
     api.get(`${path}/versions`),
     may("people") ? api.get(`${path}/allocations`) : { allocations: [] },
@@ -25,7 +25,9 @@ export async function showOverview(page) {
     languageWarnings(page, mismatches, () => showOverview(page)));
   showSection("summary", timeline, () => summary(project, timeline));
   showSection("next-step", steps, () => steps.map((step) => renderNextStep(page, step)));
-  showSection("timeline", hasChart(timeline) ? timeline : null, timelineSection);
+  // No step of the chart is shorter than a minute, so the seconds need not redraw it.
+  const minute = new Date(new Date(now).setSeconds(0, 0)).toJSON();
+  showSection("timeline", hasChart(timeline) ? { ...timeline, now: minute } : null, timelineSection);
   byId("parts").hidden = false;
   return steps[0].name === "cutting";
 }

@@ -1,11 +1,13 @@
 import { dayNumber, formatDay } from "../charts/days.js";
+import { isByClock, stepsOf } from "../charts/time-steps.js";
 import { timelineChart } from "../charts/timeline-chart.js";
 import { element } from "../dom.js";
 import { formatCount, formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { table } from "../ui/table.js";
 
-/** @typedef {import("../charts/timeline-chart.js").Timeline} Timeline */
+/** @typedef {import("../charts/time-steps.js").Steps} Steps */
+/** @typedef {import("../charts/time-steps.js").Timeline} Timeline */
 
 const MIN_SETTLED = 2;
 const MIN_DAYS_FOR_PACE = 3;
@@ -13,7 +15,7 @@ const MIN_DAYS_FOR_PACE = 3;
 const STALLED_DAYS = 7;
 /** A finish that is further away is only given as a part of a month. */
 const MAX_DAYS_FOR_DATE = 28;
-const MAX_LISTED_DAYS = 180;
+const MAX_LISTED_STEPS = 180;
 
 /** @param {Timeline} timeline */
 export function hasChart({ days, tasks }) {
@@ -26,27 +28,30 @@ export function hasChart({ days, tasks }) {
  * @param {Timeline} response
  */
 export function timelineSection(response) {
-  const isYoung = daysSince(response.days[0].date, response) < MIN_DAYS_FOR_PACE;
+  const steps = stepsOf(response);
+  const isYoung = isByClock(steps) || daysSince(response.days[0].date, response) < MIN_DAYS_FOR_PACE;
   const timeline = isYoung ? { ...response, pace: null, finish: null } : response;
-  const [title, remark] = sentences(timeline);
+  const [title, remark] = sentences(timeline, steps);
   return [
     element("div", {}, element("h2", { id: "timeline-title" }, title), remark && element("p", { class: "note muted" }, remark)),
-    timelineChart(timeline),
-    dayTable(timeline),
+    timelineChart(timeline, steps),
+    stepTable(timeline, steps),
   ];
 }
 
-/** @type {(timeline: Timeline) => [string, string | null]} */
-function sentences(timeline) {
+/** @type {(timeline: Timeline, steps: Steps) => [string, string | null]} */
+function sentences(timeline, steps) {
   const { today, days, tasks, finish } = timeline;
   const [first, last] = [days[0].date, days[days.length - 1].date];
   const left = tasks.open + tasks.contested;
   if (finish) return [finishSentence(finish.expected, timeline), paceSentence(timeline)];
-  if (left === 0 && first !== today) return [t("progress.finished", { day: longDay(last) }), null];
+  if (left === 0 && (last !== today || !isByClock(steps))) return [t("progress.finished", { day: longDay(last) }), null];
   if (daysSince(last, timeline) >= STALLED_DAYS) {
     return [t("progress.stalled", { day: longDay(last) }), t("progress.left", { count: left })];
   }
-  const title = t(first === today ? "progress.settled-today" : "progress.settled-since", { count: tasks.settled, day: longDay(first) });
+  const title = isByClock(steps)
+    ? t(`progress.settled-in.${steps.unit}`, { settled: tasks.settled, count: steps.last - steps.first + 1 })
+    : t("progress.settled-since", { count: tasks.settled, day: longDay(first) });
   return [title, left === 0 ? null : (paceSentence(timeline) ?? t("progress.too-early"))];
 }
 
@@ -68,11 +73,12 @@ function paceSentence({ pace, previous_pace: previous }) {
   return t(previous === null ? "progress.pace.so-far" : "progress.pace.week", { count: rounded(pace) });
 }
 
-/** @param {Timeline} timeline */
-function dayTable({ days, finish, pace, previous_pace: previous }) {
+/** @type {(timeline: Timeline, steps: Steps) => HTMLElement} */
+function stepTable({ finish, pace, previous_pace: previous }, steps) {
+  const [heading, name] = isByClock(steps) ? [t("progress.time"), steps.name] : [t("progress.day"), formatDay];
   let total = 0;
-  const rows = days.map(({ date, settled }) => [longDay(date), formatCount(settled), formatCount((total += settled))]);
-  const headers = [t("progress.day"), t("state.settled"), t("progress.total")];
+  const rows = [...steps.settled].map(([step, settled]) => [name(step), formatCount(settled), formatCount((total += settled))]);
+  const headers = [heading, t("state.settled"), t("progress.total")];
   const remarks = [
     finish && finishRange(finish),
     pace !== null && previous !== null && t("progress.pace.previous", { pace: rounded(previous) }),
@@ -82,11 +88,11 @@ function dayTable({ days, finish, pace, previous_pace: previous }) {
     { class: "dense" },
     element("summary", { class: "muted" }, t("progress.as-table")),
     remarks.length > 0 && element("p", { class: "note muted" }, remarks.join(" ")),
-    table(t("progress.settled-per-day"), headers, rows.slice(-MAX_LISTED_DAYS).reverse(), [1, 2]),
+    table(t("progress.settled-over-time"), headers, rows.slice(-MAX_LISTED_STEPS).reverse(), [1, 2]),
   );
 }
 
-/** @param {import("../charts/timeline-chart.js").Finish} finish */
+/** @param {import("../charts/time-steps.js").Finish} finish */
 function finishRange({ earliest, latest }) {
   if (latest === null) return t("progress.finish.open-range", { earliest: longDay(earliest) });
   return latest !== earliest && t("progress.finish.range", { earliest: longDay(earliest), latest: longDay(latest) });
