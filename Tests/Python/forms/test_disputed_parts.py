@@ -67,15 +67,6 @@ def test_a_disputed_name_is_labeled_by_keyboard_without_a_form(site, new_page):
 
 
 @pytest.mark.slow
-def test_the_agreed_labels_of_a_set_are_checked(site, new_page):
-    team = bare_team(site, "multilabel", [["firm", "place"], ["firm"]], "2/2")
-    page = review(new_page, team)
-    expect(page.locator(".disputed-part .said")).to_have_text(["place"])
-    check_look(page, "disputed-labels")
-    assert decide(page, team) == ["firm"]
-
-
-@pytest.mark.slow
 def test_the_disputed_relations_are_listed(site, new_page):
     team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}])
     team.vote(*({"names": THREE_LABELS[0], "links": [link(0, 1, own), link(0, 2)]} for own in LINKS["labels"]))

@@ -107,11 +107,11 @@ def test_an_expert_decides_only_what_is_contested_and_can_correct_it(site, new_p
     task = team.vote({"safe": "yes", "better": "b", "clarity": [4, 1], "note": "Odd table"},
                      {"safe": "no", "clarity": [4, 3]})
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
-    expect(slot(page, "note")).to_contain_text("Odd table")
-    expect(slot(page, "clarity", 0)).not_to_have_attribute("open", "")
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    expect(page.locator(".remark")).to_contain_text("Odd table")
+    expect(slot(page, "clarity", 0).locator(":checked")).to_have_value("4")
     page.keyboard.press("1")
-    expect(slot(page, "better").locator(".slot-votes")).to_contain_text("is better")
+    expect(slot(page, "better").locator(".segment:has(.dots)")).to_contain_text("The second")
     check_look(page, "expert")
     with page.expect_response("**/tasks/*/adjudication"):
         page.keyboard.type("23\n")
@@ -130,7 +130,7 @@ def test_an_expert_decides_only_what_is_contested_and_can_correct_it(site, new_p
 
 
 @pytest.mark.slow
-def test_an_expert_accepts_texts_by_digit_and_untouched_spans_stay_settled(site, new_page):
+def test_an_expert_accepts_texts_by_letter_and_untouched_spans_stay_settled(site, new_page):
     texts = ["gist", "title", "reply"]
     team = FormTeam(site, [
         {"name": "names", "kind": "span", "labels": ["person"]}, *({"name": name, "kind": "text"} for name in texts),
@@ -138,13 +138,12 @@ def test_an_expert_accepts_texts_by_digit_and_untouched_spans_stay_settled(site,
     spans = {"names": [{"start": 0, "end": 3, "label": "person"}]}
     team.vote(*(spans | dict.fromkeys(texts, text) for text in ("One", "Two")))
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
-    expect(slot(page, "names").locator(".vote-summary")).to_contain_text("Settled")
-    expect(slot(page, "gist").locator("kbd:visible")).to_have_text(["1", "2"])
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    expect(slot(page, "gist").locator("kbd:visible")).to_have_text(["A", "B"])
     expect(page.locator("#submit kbd")).to_contain_text("Ctrl")
     check_look(page, "texts")
     with page.expect_response("**/tasks/*/adjudication"):
-        page.keyboard.type("2" + "0Top 10\n" + "1\n")
+        page.keyboard.type("b" + "/Top 10\n" + "a\n")
     label = json.loads(team.tasks()[0]["consensus"]["label"])
     assert label == spans | {"gist": "Two", "title": "Top 10", "reply": "One"}
 
@@ -245,14 +244,13 @@ def test_an_expert_reads_comments_with_their_votes_before_choosing(site, new_pag
     better = {"name": "better", "kind": "pairwise", "options": "replies" if is_list else list(row)}
     comment = QUESTIONS[-1] | {"when": {"better": ["a", "b"]}}
     team = FormTeam(site, [better, comment], [row], [{"name": name, "list": is_list} for name in row], "2/2")
-    team.vote({"better": "a", "note": "The <b>first</b>"}, {"better": "b", "note": "Kinder"})
+    for name, side, note in [("ann", "a", "The <b>first</b>"), ("bob", "b", "Kinder")]:
+        [served] = team.take(name)
+        body = {"answer": {"better": side, "note": note}, "swapped": name == "bob"}
+        team.call(name, "POST", f"/assignments/{served['assignment']['id']}/annotation", body)
     page = new_page(site.base, viewport={"width": 1280, "height": 720})
-    log_in(page, "lead", f"/adjudicate/{team.id}")
-    comments = slot(page, "note").locator(".comment-quote")
-    expect(comments.locator(".said")).to_have_text(["The <b>first</b>", "Kinder"])
-    for shown, vote, annotation in zip(comments.all(), "AB", team.tasks()[0]["annotations"], strict=True):
-        first = "A" if annotation["shown_order"][0] in ("tuned", "replies 1") else "B"
-        captions = [f"Their vote: {vote} is better", f"Shown to them first: “{first}”"]
-        expect(shown.locator(".caption")).to_have_text(captions)
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    remarks = slot(page, "better").locator(".segment + .remark-list")
+    expect(remarks).to_have_text(["The <b>first</b>", "KinderSaw the replies in the other order", ""])
     expect(slot(page, "better")).to_be_in_viewport(ratio=1)
     check_look(page, "comments")

@@ -101,9 +101,9 @@ def test_long_replies_are_quoted_where_they_differ_and_reviewed_from_the_top(sit
     assert sorted(quoted) == ["", "…the steps. Then call us.", "…the steps. Then wait."]
     team.vote({"better": "a"}, {"better": "b"})
     page = new_page(site.base, viewport=NARROW)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
-    expect(page.get_by_role("group", name="The task")).to_be_focused()
-    expect(page.get_by_text(row["prompt"])).to_be_in_viewport()
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    expect(page.get_by_role("region", name="The task")).to_be_focused()
+    expect(page.locator(".reading").get_by_text(row["prompt"])).to_be_in_viewport()
     press(page, "Space ArrowDown")
     expect(slot(page, "better").locator(":checked")).to_have_count(0)
 

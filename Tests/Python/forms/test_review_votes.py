@@ -46,16 +46,14 @@ def test_comments_stand_beside_the_reply_that_their_authors_chose(site, new_page
     row = {"prompt": "Which reading is kept?", "heron": "A long reply. " * 400, "otter": "Another one. " * 400}
     better = {"name": "better", "kind": "pairwise", "options": ["heron", "otter"]}
     team = FormTeam(site, [better, WHY], [row], policy="3/5")
-    task = team.vote(
+    team.vote(
         {"better": "a", "why": "It <b>runs</b>."}, {"better": "b", "why": LONG_COMMENT.strip()}, {"better": "a", "why": "Shorter."},
         {"better": "tie", "why": "Both lose rows."}, {"better": "b"})
     page = review(new_page, team)
-    options, remarks = page.locator(".segment"), page.locator(".segment + .remarks")
+    options, remarks = page.locator(".segment"), page.locator(".segment + .remark-list")
     expect(options).to_contain_text(["The first", "The second", "Neither"])
     assert votes_on(options) == [2, 2, 1]
     expect(remarks.first.locator(".said")).to_have_text(["It <b>runs</b>.", "Shorter."])
-    swapped = [each for each in task["annotations"] if each["shown_order"][0] == "otter" and "why" in each["answer"]]
-    expect(page.get_by_text("Saw the replies in the other order")).to_have_count(len(swapped))
     check_look(page, "votes-replies")
 
     long = remarks.nth(1).get_by_role("button")
@@ -157,14 +155,14 @@ def test_sets_of_options_and_of_paths_are_decided_in_a_form(site, new_page):
     press(page, "b b")
     expect(slot(page, "good").get_by_role("checkbox", name="None fits")).to_be_checked()
     press(page, "Control+z a")
-    for dispute in slot(page, "about").locator(".label-dispute").all():
-        dispute.get_by_role("button", name="Fits").first.click()
+    expect(slot(page, "about").locator(".disputed-name")).to_have_text(["Farm/Cows"])
+    slot(page, "about").get_by_role("button", name="Fits").click()
     assert decide(page, team) == {"good": [2], "about": ["Farm/Cows", "Pets/Cats"]}
 
 
 def test_letters_take_rankings_and_texts_and_a_slash_starts_writing(site, new_page):
     team = FormTeam(site, [
-        {"name": "order", "kind": "ranking", "options": "replies"},
+        {"name": "order", "kind": "ranking", "options": "replies", "ties": False},
         {"name": "gist", "kind": "text"}, {"name": "title", "kind": "text"},
     ], [{"replies": ["One", "Two", "Three"]}], policy="2/2")
     team.vote(
@@ -216,8 +214,8 @@ def test_an_answer_that_is_set_aside_is_marked_as_such(site, new_page):
     team = FormTeam(site, [choice("topic", labels=["a", "b", "c"])], policy="2/2")
     team.vote({"topic": "c"})
     ann = next(each for each in team.call("lead", "GET", f"{team.path}/members")["members"] if each["name"] == "ann")
-    team.call("lead", "POST", f"{team.path}/members/{ann['user']}/pause")
+    team.call("lead", "POST", f"{team.path}/members/{ann['id']}/pause")
     team.vote({"topic": "a"}, {"topic": "b"})
     page = review(new_page, team)
-    expect(page.locator(".label-choice:has(.set-aside)")).to_contain_text("cSet aside")
+    expect(page.locator(".label-choice", has_text="Set aside").get_by_role("radio")).to_have_value("c")
     check_look(page, "votes-set-aside")

@@ -203,18 +203,19 @@ def test_the_expert_compares_lanes_and_starts_from_one(site, new_page):
         for first, second, start, word in [("A", "B", 2500, "one"), ("B", "A", 4000, "won"), ("X", "Y", 5500, "on")]]
     team.vote(*given)
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
+    log_in(page, "lead", f"{team.path}/review?show=contested")
     expect(ready(page).get_by_role("img", name="differences: 1")).to_have_count(3)
-    press(page, "Alt+Shift+c")
+    press(page, "Alt+n")
     expect(page.locator(".segment-status")).to_contain_text("Difference: S1")
-    page.get_by_role("button", name="Start from: Answer 2").click()
+    press(page, "Escape Escape c")
     expect(page.get_by_role("img", name="Answer 2, differences: 0")).to_be_visible()
-    expect(page.locator("#decided")).to_contain_text("B 0:04.0–0:05.0: hm | A 0:07.0–0:08.0: won")
+    page.get_by_label("Show who").check()
+    expect(page.get_by_role("button", name="Start from: bob")).to_be_visible()
     page.get_by_role("button", name="Start from: Quorum").click()
     press(page, "Enter")
-    expect(slot(page, "words", 1).locator(".answer .said")).to_have_text(["one", "won", "on"])
+    expect(slot(page, "words", 1).locator(".proposal .said")).to_have_text(["one", "won", "on"])
     check_look(page, "segments-expert")
-    press(page, "1")
+    press(page, "a")
     assert decide(page, team) == said((1000, 2000, "S1", "zero"), (7000, 8000, "S2", "one"))
 
 
@@ -227,9 +228,9 @@ def test_the_expert_is_led_through_the_contested_transcripts(site, new_page):
 
     team.vote(heard("A", "one", "two"), heard("B", "won", "too"), heard("C", "on", "to"))
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
-    expect(slot(ready(page), "words", 1).locator(".slot-votes")).to_be_in_viewport()
-    press(page, "2 3")
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    expect(slot(ready(page), "words", 1).locator(".proposal-list")).to_be_in_viewport()
+    press(page, "b c")
     assert decide(page, team) == heard("S1", "won", "to")
     assert team.tasks()[0]["questions"]["turns"]["method"] == "segment-quorum"
 
@@ -258,8 +259,8 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
         page.locator("#own-answers button, .segment-board").first.wait_for(state="attached")
         press(page, first_keys)
         ready(page).get_by_role("application").focus()
-        edits = "ArrowDown ArrowDown Alt+Shift+a Alt+Shift+f Alt+Shift+j Alt+k Alt+t 2 Delete Control+z Enter 0 h i"
-        for keys in [edits, "Escape Alt+Shift+c Alt+Shift+v Alt+Shift+v", "- " * 7] * 2:
+        edits = "ArrowDown ArrowDown Alt+Shift+a Alt+Shift+f Alt+Shift+j Alt+k Alt+t 2 Delete Control+z Enter / h i"
+        for keys in [edits, "Escape Escape Alt+n b c", "- " * 7] * 2:
             press(page, keys)
         expect(ready(page).locator(".segment-tape canvas")).to_have_attribute("data-view", "0.00-3600.00")
         page.locator("[data-track]").first.drag_to(page.locator("[data-track]").last)
@@ -272,5 +273,5 @@ def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, c
     team.vote(heard(0))
     desk = longest_task("ann", f"/annotate/{team.id}", "Alt+ArrowUp")
     team.vote(heard(50), heard(100))
-    expert = longest_task("lead", f"/adjudicate/{team.id}", "1 2" if similarity < 1 else "Alt+Shift+v")
+    expert = longest_task("lead", f"{team.path}/review?show=contested", "a b" if similarity < 1 else "a")
     print(f"The longest task took {desk:.0f} ms at the desk, and {expert:.0f} ms for the expert.")

@@ -221,11 +221,11 @@ def test_an_expert_is_told_of_a_cycle_and_sees_each_answer_once(site, new_page):
     team = FormTeam(site, [{"name": "order", "kind": "ranking", "options": "replies"}], [{"replies": list("xyz")}])
     team.vote({"order": [0, 1, 2]}, {"order": [1, 2, 0]}, {"order": [2, 0, 1]})
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
+    log_in(page, "lead", f"{team.path}/review?show=contested")
     expect(slot(page, "order")).to_contain_text("form a cycle")
-    expect(page.locator(".answer-groups .answer:visible")).to_have_count(3)
-    page.locator("#answers").get_by_role("checkbox").check()
-    expect(page.locator(".authors:visible")).to_have_count(3)
+    expect(page.locator(".proposal")).to_have_count(3)
+    page.get_by_label("Show who").check()
+    expect(page.locator(".proposal .voters")).to_have_text(["ann", "bob", "cy"])
 
 
 @pytest.mark.slow
@@ -239,7 +239,7 @@ def test_an_expert_sees_undecided_pairs_and_votes_between_the_decided_spans(site
     team.vote({"order": [2, 0, 1], "names": names, "links": [link(0, 2)]},
               {"order": [2, 1, 0], "names": names[1:], "links": [link(0, 1)]})
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{team.id}")
+    log_in(page, "lead", f"{team.path}/review?show=contested")
     expect(page.locator(".undecided-pairs tbody tr > *")).to_have_text(["A – B", "1", "1", "0"])
     press(page, "0")
     slot(page, "names").locator(".slot-votes").get_by_role("button", name="Ada").click()

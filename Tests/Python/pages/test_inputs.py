@@ -137,7 +137,7 @@ def test_comparisons_swap_their_sides_and_store_the_original_one(site, new_page)
     assert set(on_the_left) == {"first", "second"}
     stored = [(each["answer"], each["swapped"]) for each in annotations(site, project, len(rows))]
     assert stored == [("a", False) if side == "first" else ("b", True) for side in on_the_left]
-    expect(page.locator("#own-answers")).not_to_contain_text("B is better")
+    expect(page.locator("#own-answers")).not_to_contain_text("The second is better")
 
 
 @pytest.fixture(scope="module")

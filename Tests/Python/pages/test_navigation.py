@@ -105,7 +105,7 @@ def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page)
     dialog = page.get_by_role("dialog")
     for index, key in [(0, "2"), (2, "Alt+PageDown"), (3, "2")]:
         expect(dialog).to_contain_text(re.compile(rf"task {index + 1}\."))
-        expect(dialog.locator(".answer-groups")).to_have_text("1 ×cat")
+        expect(dialog.locator(".label-choice:has(.dots)").get_by_role("radio")).to_have_value("cat")
         page.keyboard.press(key)
     expect(dialog).to_have_count(0)
     assert [task["consensus"]["label"] for task in team.tasks()] == ["dog", "dog", "cat", "dog"]

@@ -1,6 +1,7 @@
 import { element } from "../dom.js";
+import { MOVE_ON_KEY } from "../keys/actions.js";
 import { isComposing, keyOf } from "../keys/key-names.js";
-import { keysOf } from "../keys/keymap.js";
+import { isKeyFor } from "../keys/keymap.js";
 import { addToShortcuts, bindKey } from "../keys/keys.js";
 import { fixedKeyList } from "../keys/shortcuts-dialog.js";
 import { isComment, partTitle } from "./forms.js";
@@ -122,13 +123,16 @@ export class FormCursor {
   }
 
   /**
-   * Goes to the neighbouring dispute of this question, or else to the neighbouring question.
+   * Goes to the neighbouring dispute of this question, or else to the neighbouring question. After the last question
+   * about a segment come the differences between the segments.
    *
    * @param {1 | -1} step
    */
   #browse(step) {
     if (this.#current?.widget?.stepDispute?.(step)) return;
-    this.#step(step, (slot) => !(slot.isOptionalText && isComment(slot.part.question)));
+    if (this.#step(step, (slot) => !(slot.isOptionalText && isComment(slot.part.question)))) return;
+    if (!this.#current?.element.matches(".about-segment")) return;
+    this.slots.find(({ part }) => part.question.name === this.#current?.part.question.each)?.widget.stepDispute(step);
   }
 
   #advance() {
@@ -156,8 +160,7 @@ export class FormCursor {
   #pressKey(event) {
     const target = /** @type {HTMLElement} */ (event.target);
     if (event.defaultPrevented || isComposing(event)) return;
-    const key = keyOf(event);
-    if (key === "Enter" && keysOf("submit").includes(key) && !target.matches("button, a, summary")) {
+    if (keyOf(event) === MOVE_ON_KEY && isKeyFor("submit", event) && !target.matches("button, a, summary")) {
       // After the last required question, the key is left to the page, which submits.
       if (event.repeat || this.#advance()) event.preventDefault();
     }

@@ -43,6 +43,7 @@ export class AnswerInput {
   #task = null;
   #history = new EditHistory("");
   #onChange;
+  #isLabel;
   #showsVotes;
   #columnNames;
 
@@ -61,6 +62,7 @@ export class AnswerInput {
   constructor(project, { container, docks, onChange = () => {}, onSubmit = null, ...options }) {
     const Widget = options.showsVotes ? withVotes(project, shapeOf(project)) : shapeOf(project);
     this.#dock = docks ? new Dock() : null;
+    this.#isLabel = Boolean(options.isLabel);
     this.#showsVotes = Boolean(options.showsVotes);
     this.#columnNames = new ColumnNames(options.api, project, this.#root);
     this.#onChange = () => onChange(this.draft);
@@ -129,11 +131,11 @@ export class AnswerInput {
     if (this.#dock) this.#setDocked(!task.audio);
     if (task.id !== this.#task?.id) noteNewTask();
     // A reviewer sees compared texts in the order of their columns, and named by position like everybody.
-    this.#task = { ...(this.#showsVotes && { swapped: false }), ...task, chunk };
+    this.#task = { ...(this.#isLabel && { swapped: false }), ...task, chunk };
     this.#widget.show(this.#task, start);
     this.#history = new EditHistory(this.#undoState);
     this.dock?.arrange();
-    if (this.#showsVotes) this.#columnNames.draw();
+    if (this.#isLabel) this.#columnNames.draw();
     this.#taskFocus.hidden = taskPane(this.#root) !== null;
     const length = text.length + (this.#widget.text?.textContent.length ?? 0);
     this.#root.dataset.length = Object.entries(SIZES).find(([, max]) => length <= max)?.[0] ?? "long";

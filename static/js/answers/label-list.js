@@ -1,6 +1,8 @@
 import { element } from "../dom.js";
 import { t, tNodes } from "../i18n/messages.js";
+import { MOVE_ON_KEY, ROW_STEPS } from "../keys/actions.js";
 import { isComposing } from "../keys/key-names.js";
+import { isKeyFor } from "../keys/keymap.js";
 import { groupLabels, MAX_CODED_LABELS } from "./label-codes.js";
 import { digitBadge } from "./option.js";
 import { searchKey } from "./words.js";
@@ -89,10 +91,10 @@ export class LabelList {
   /** Handles the keys of the search. A letter starts it, wherever in the list the focus is. */
   pressKey(event) {
     if (!this.isLong || isComposing(event) || event.ctrlKey || event.altKey || event.metaKey) return;
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const step = ROW_STEPS[event.key];
     const count = this.#matches.length;
-    if (event.key === "Escape" && this.awaitsDigit) this.reset();
-    else if (event.key === "Enter" && this.#search.value.trim() !== "") {
+    if (isKeyFor("leave", event) && this.awaitsDigit) this.reset();
+    else if (event.key === MOVE_ON_KEY && this.#search.value.trim() !== "") {
       if (count > 0) this.#choose(this.#matches[this.#current]);
     } else if (step && count > 0) {
       this.#current = (this.#current + step + count) % count;

@@ -1,5 +1,6 @@
 import { element, tightStack, uniqueID } from "../dom.js";
 import { optionAt, withExcerpts } from "../fields/options.js";
+import { fieldTitle } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { PAIR_LABELS, swapSides } from "./kinds.js";
@@ -19,9 +20,10 @@ export class PairAnswer {
 
   static describe(project, answer, { options }, { swapped }) {
     const position = ["a", "b"].indexOf(answer);
-    if (options && position >= 0) return t("answers.form.better", { name: optionAt(options, position).title });
-    const shown = swapped ? swapSides(answer) : answer;
-    return shown in SIDE_NAMES ? t("answers.form.better", { name: SIDE_NAMES[shown] }) : (PAIR_LABELS[shown] ?? answer);
+    if (position < 0) return PAIR_LABELS[answer] ?? answer;
+    // Where the texts are not shown in some order, their positions say nothing.
+    const plain = swapped === undefined ? fieldTitle(project.form, answer) : SIDE_NAMES[swapped ? swapSides(answer) : answer];
+    return t("answers.form.better", { name: options ? optionAt(options, position).title : plain });
   }
 
   parts;
@@ -67,7 +69,7 @@ export class PairAnswer {
     for (const choice of this.#choices) {
       const answer = this.#swapped(choice.control.value);
       const shown = optionAt(sides, ["a", "b"].indexOf(answer));
-      const sentence = PairAnswer.describe(this.#project, answer, { options }, { swapped });
+      const sentence = PairAnswer.describe(this.#project, answer, { options }, { swapped: Boolean(swapped) });
       const name = answer === "tie" ? t("answers.neither") : options ? shown.title : SIDE_NAMES[choice.control.value];
       choice.control.ariaLabel = sentence;
       choice.querySelector("bdi").textContent = name;

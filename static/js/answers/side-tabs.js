@@ -8,12 +8,18 @@ export function addSideTabs(sides) {
   tabsOf(sides)?.remove();
   // Pictures and recordings are small enough to compare, and a question must not be hidden.
   if (sides.childElementCount < 2 || sides.querySelector("img, audio, .form-slot")) return;
-  const tabs = [...sides.children].map((side) => {
-    const title = side.firstElementChild?.textContent;
-    return toolButton(null, null, () => showSide(side), { "aria-label": title, dir: "auto" });
-  });
+  const tabs = [...sides.children].map((side) => toolButton(null, null, () => showSide(side), { dir: "auto" }));
   sides.before(element("div", { class: "subnav side-tabs" }, tabs));
+  nameSideTabs(sides);
   showSide(sides.children[0]);
+}
+
+/** @param {Element} sides whose tabs, if they have any, get the titles that the texts have now */
+export function nameSideTabs(sides) {
+  [...tabsOf(sides)?.children ?? []].forEach((tab, index) => {
+    const title = sides.children[index].firstElementChild;
+    tab.ariaLabel = [...title?.childNodes ?? []].map(({ textContent }) => textContent).join(" · ");
+  });
 }
 
 /** @param {Element} side */

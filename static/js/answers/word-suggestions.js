@@ -1,6 +1,8 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { ROW_STEPS } from "../keys/actions.js";
 import { isComposing } from "../keys/key-names.js";
+import { isKeyFor } from "../keys/keymap.js";
 import { preference } from "../keys/preferences.js";
 import { replaceText } from "./text-editing.js";
 import { searchKey } from "./words.js";
@@ -80,13 +82,13 @@ export class WordSuggestions {
 
   #press(event) {
     if (this.#open === null || isComposing(event) || event.ctrlKey || event.altKey || event.metaKey) return;
-    const step = event.shiftKey ? undefined : { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const step = event.shiftKey ? undefined : ROW_STEPS[event.key];
     const { index, words } = this.#open;
     if (step && this.#isCaretAtWord) {
       // The cycle includes -1, which is what was typed.
       this.#write(((index + 1 + step + words.length + 1) % (words.length + 1)) - 1);
       event.preventDefault();
-    } else if (event.key === "Escape") {
+    } else if (isKeyFor("leave", event)) {
       if (index >= 0 && this.#isCaretAtWord) this.#write(-1);
       this.close();
       event.preventDefault();

@@ -1,5 +1,6 @@
 import { actionButton, element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { MOVE_ON_KEY } from "../keys/actions.js";
 import { focusChoice } from "./choice-focus.js";
 import { option, question } from "./option.js";
 import { replaceText } from "./text-editing.js";
@@ -103,5 +104,5 @@ export class WrittenAnswer {
  * @param {KeyboardEvent} event
  */
 function keepEnterOnPhones(event) {
-  if (event.key === "Enter" && !event.ctrlKey && matchMedia("(pointer: coarse)").matches) event.stopPropagation();
+  if (event.key === MOVE_ON_KEY && !event.ctrlKey && matchMedia("(pointer: coarse)").matches) event.stopPropagation();
 }

@@ -88,6 +88,16 @@ export const SCROLLING_KEYS = {
 /** Each takes the proposal at its position in the current dispute. */
 export const PROPOSAL_KEYS = [..."ABCDEFGHI"];
 
+/** @type {Record<string, number>} in a focused list, such as a ranking or a search's results, they go to the next row */
+export const ROW_STEPS = { ArrowUp: -1, ArrowDown: 1 };
+/** @type {Record<string, number>} they move an option of a ranking */
+export const ROW_MOVES = { "Shift+ArrowUp": -1, "Shift+ArrowDown": 1 };
+export const TIE_KEY = "=";
+/** Ends what a field is for: it takes the row that a search points at, or leads to the next question. */
+export const MOVE_ON_KEY = "Enter";
+/** In the empty search of a tree, it goes up one level. */
+export const PARENT_KEY = "Backspace";
+
 const sideways = (modifiers) => [`${modifiers}ArrowLeft`, `${modifiers}ArrowRight`];
 
 /** The keys that cannot be changed, by the input that has them. A row has keys and the message that explains them. */
@@ -97,7 +107,7 @@ export const FIXED_KEYS = {
     [["0"], "keys.fixed.none"],
     [["Space", "ArrowUp", "ArrowDown"], "keys.fixed.scroll"],
   ],
-  form: [[["Enter"], "keys.fixed.move-on"]],
+  form: [[[MOVE_ON_KEY], "keys.fixed.move-on"]],
   review: [[["A–I"], "keys.fixed.proposal"]],
   spans: [
     [sideways(""), "answers.spans.keys.move"],
@@ -116,12 +126,12 @@ export const FIXED_KEYS = {
   ],
   ranking: [
     [["1", "2", "3"], "answers.ranking.keys.digits"],
-    [["ArrowUp", "ArrowDown"], "answers.ranking.keys.visit"],
-    [["Shift+ArrowUp", "Shift+ArrowDown"], "answers.ranking.keys.move"],
-    [["="], "answers.ranking.keys.tie"],
+    [Object.keys(ROW_STEPS), "answers.ranking.keys.visit"],
+    [Object.keys(ROW_MOVES), "answers.ranking.keys.move"],
+    [[TIE_KEY], "answers.ranking.keys.tie"],
   ],
   transcript: [
     [["Shift+Enter"], "answers.keys.new-line"],
-    [["ArrowDown", "ArrowUp"], "answers.keys.suggestion"],
+    [Object.keys(ROW_STEPS).reverse(), "answers.keys.suggestion"],
   ],
 };

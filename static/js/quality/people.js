@@ -2,6 +2,7 @@ import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDate, formatDuration, formatPercent } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
+import { winnerName } from "../tasks/data-names.js";
 import { questionTitle, splitLabel } from "../tasks/questions.js";
 import { said } from "../ui/said.js";
 import { sectionHeading } from "../ui/section.js";
@@ -49,7 +50,7 @@ export function disagreements(project, { disagreements: pairs, examined_tasks: c
   const addRule = element("a", { href: pageURL(project, "settings") }, t("progress.pairs.add-rule"));
   const isForm = project.answer_shape === "form";
   const items = pairs.map((pair) => {
-    const [first, second] = [pair.first, pair.second].map((name) => said(isForm ? splitLabel(name).label : name));
+    const [first, second] = [pair.first, pair.second].map((name) => said(labelName(project, name)));
     const question = isForm && [element("bdi", {}, questionTitle(project, splitLabel(pair.first).question)), ": "];
     const text = element("span", {}, question, tNodes("progress.pairs.pair", { first, second }));
     return element("li", {}, text, element("b", { class: "number" }, formatCount(pair.tasks)));
@@ -59,4 +60,11 @@ export function disagreements(project, { disagreements: pairs, examined_tasks: c
     element("ul", { class: "lines pairs" }, items),
     element("p", { class: "hint" }, t("progress.pairs.sample", { count })),
   ];
+}
+
+/** @type {(project: any, name: string) => string} an answer to a comparison is named after the column that it prefers */
+function labelName({ form, answer_shape: shape }, name) {
+  const { question, label } = shape === "form" ? splitLabel(name) : { question: form.questions[0].name, label: name };
+  const asked = form.questions.find((/** @type {any} */ each) => each.name === question);
+  return asked?.kind === "pairwise" ? winnerName(form, asked, label) : label;
 }

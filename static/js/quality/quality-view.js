@@ -2,6 +2,7 @@ import { inLocalDays } from "../charts/days.js";
 import { byId, renderIfChanged } from "../dom.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { formWithDataNames } from "../tasks/data-names.js";
 import { Notice } from "../ui/notice.js";
 import { showSection } from "../ui/section.js";
 import { showToast } from "../ui/toast.js";
@@ -14,6 +15,7 @@ import { reliabilityTable } from "./reliability-table.js";
 /** The quality page. A large project opens with a sample, and is measured whole on request. */
 export class QualityView {
   #page;
+  #namedForm;
   #models;
   #sampleNotice = new Notice(byId("sample"));
   /** Whether a large project was measured whole. That is too slow to repeat after every answer. */
@@ -39,11 +41,12 @@ export class QualityView {
     const { api, path, project, may } = this.#page;
     const [{ annotators, models }, questions] = [quality, questionsOf(project, quality)];
     const activity = await inLocalDays((query) => api.get(`${path}/activity${query}`));
+    const named = { ...project, form: await (this.#namedForm ??= formWithDataNames(this.#page)) };
     const onPause = may("people") ? (annotator) => this.#togglePause(annotator) : null;
     this.#quality = quality;
     renderIfChanged(byId("agreement"), [questions, activity], () => agreementSummary(project, questions, activity.people));
     renderIfChanged(byId("people"), [annotators, activity], () => peopleLines(project, annotators, activity.people));
-    showSection("disagreements", activity.disagreements.length > 0 ? activity : null, () => disagreements(project, activity));
+    showSection("disagreements", activity.disagreements.length > 0 ? activity : null, () => disagreements(named, activity));
     renderIfChanged(byId("by-question"), quality, () => [questionTable(questions), ...accuracyByQuestion(project, quality)]);
     byId("whole-forms").hidden = !quality.questions;
     byId("reliability-section").hidden = byId("figures").hidden = annotators.length === 0;

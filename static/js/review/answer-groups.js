@@ -3,10 +3,10 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
 import { markAgainst, markDisagreements } from "./differences.js";
-import { voteCount } from "./vote-count.js";
+import { voteDots } from "./vote-count.js";
 
 /**
- * Lists a task's answers. Equal answers are one row with their count, and the words that differ are marked.
+ * Lists a task's answers. Equal answers are one row with a dot for each, and the words that differ are marked.
  *
  * @param {object} project
  * @param {object} task an item of `GET /projects/:project/tasks`
@@ -15,25 +15,21 @@ import { voteCount } from "./vote-count.js";
  * @param {boolean} [options.showNames]
  * @param {(annotation: object) => Node | Node[] | null} [options.actions] shown beside each name
  * @param {string} [options.reference] the answer to compare with; the default is the task's label
- * @param {(answer: string) => void} [options.onChoose] makes each row a button
- * @param {(index: number) => Node | null} [options.hint] the key that chooses a row
  */
 export function answerGroups(project, task, options = {}) {
-  const { showNames = false, actions, reference = task.consensus?.label ?? "", onChoose, hint } = options;
+  const { showNames = false, actions, reference = task.consensus?.label ?? "" } = options;
   const groups = groupAnswers(task.annotations);
   const contents = markedAnswers(project, task, groups, reference, options.describe ?? answerText);
-  const rows = groups.map(({ answer, annotations, isSetAside }, index) => {
+  const rows = groups.map(({ annotations, isSetAside }, index) => {
     const parts = [
-      voteCount(annotations.length),
+      voteDots(annotations.length),
       said(contents[index], { language: task.language }),
-      isSetAside ? element("span", { class: "note muted" }, t("review.set-aside")) : hint?.(index),
+      isSetAside && element("span", { class: "note muted" }, t("review.set-aside")),
     ];
-    const click = () => onChoose(answer);
-    const choose = { type: "button", "aria-pressed": String(answer === reference), on: { click } };
     return element(
       "li",
       {},
-      onChoose ? element("button", { class: "answer", ...choose }, parts) : element("div", { class: "answer" }, parts),
+      element("div", { class: "answer" }, parts),
       showNames && element("ul", { class: "authors note" }, annotations.map((each) => author(each, actions))),
     );
   });

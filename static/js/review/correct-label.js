@@ -53,6 +53,7 @@ export function askForLabel(page, task, { title, hint, action, asksWhy = false }
     isSaving = false;
   };
   const screen = new DecisionScreen(page, container, {
+    input: { showsVotes: Boolean(task?.annotations) },
     commands: [
       { id: "submit", action: "submit", look: "primary", label: action, run: submit },
       { id: "cancel", look: "quiet", label: t("common.cancel"), run: () => cancel() },

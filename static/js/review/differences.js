@@ -22,6 +22,12 @@ export function markAgainst(text, reference, { isExact = false } = {}) {
   return slots ? render(slots, 1, isExact) : [text];
 }
 
+/** Whether more than half of the words are marked in a result of the functions above. */
+export function isMostlyMarked(children) {
+  const words = children.filter((child) => child !== " ");
+  return 2 * words.filter((word) => typeof word !== "string").length > words.length;
+}
+
 function differs(slot, isExact) {
   return new Set(slot.map((word) => (isExact ? word?.text : word?.key))).size > 1;
 }

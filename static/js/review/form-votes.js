@@ -4,20 +4,13 @@ import {
 } from "../answers/forms.js";
 import { answerText, shapeOf } from "../answers/question-shapes.js";
 import { explainedQuestion, orderNote, SHORT_KINDS } from "../answers/votes/form-remarks.js";
-import { actionButton, element } from "../dom.js";
 import { fieldValues, formAsShown } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { said } from "../ui/said.js";
-import { taskState } from "../ui/status.js";
-import { answerGroups } from "./answer-groups.js";
 
 /**
  * @typedef {import("../answers/forms.js").Part} Part
  * @typedef {import("../answers/forms.js").Values} Values
  */
-
-/** A question can be about thousands of segments. */
-const ROWS_AT_ONCE = 50;
 
 /** The answers to a task with a form, question by question. */
 export class FormVotes {
@@ -88,24 +81,6 @@ export class FormVotes {
   }
 
   /**
-   * What those who were asked said.
-   *
-   * @param {Part} part
-   * @param {object} options those of `answerGroups`
-   * @returns {HTMLElement[]}
-   */
-  votes(part, options) {
-    const { question } = part;
-    const annotations = this.annotations(part).map((annotation) => ({ ...annotation, suggestion: null }));
-    const blanks = this.blanks(part);
-    const task = { annotations, chunk: part };
-    return [
-      annotations.length > 0 && answerGroups(questionAsProject(this.#project, question), task, options),
-      blanks > 0 && element("p", { class: "note muted" }, t("review.form.blanks", { number: blanks })),
-    ].filter(Boolean);
-  }
-
-  /**
    * How many were asked a part, and left it blank.
    *
    * @param {Part} part
@@ -168,61 +143,6 @@ export class FormVotes {
       const texts = comments.map((comment) => valueAt(annotation.values, comment, annotation.position));
       return { ...annotation, remarks: texts.filter(Boolean).map((text) => this.#remark(annotation, text)) };
     });
-  }
-
-  /**
-   * One line with a part's title, its value and how its vote stands.
-   *
-   * @param {Part} part
-   * @param {string} value
-   */
-  summary(part, value) {
-    const { state, label } = this.standing(part) ?? {};
-    const project = questionAsProject(this.#project, part.question);
-    const isChanged = state === "settled" && value !== (label ?? "");
-    const blank = state === "settled" && element("span", { class: "muted" }, t("answers.form.blank"));
-    return element(
-      "span",
-      { class: "vote-summary" },
-      element("bdi", {}, partTitle(part)),
-      value === "" ? blank : said(answerText(project, value, part)),
-      element("span", { class: "note" }, isChanged ? t("review.form.changed") : state && taskState(state)),
-    );
-  }
-
-  /**
-   * Each of these questions that has a value or a vote. Settled ones are folded.
-   *
-   * @param {any[]} questions
-   */
-  overview(questions = this.#form.questions) {
-    const fields = fieldValues(this.#form, this.#task);
-    const rows = questions.map((question) => this.#rows(partsOf(this.#form, question, fields, this.#settled)));
-    return element("div", { class: "form-votes" }, rows);
-  }
-
-  /** @type {(parts: Part[]) => HTMLElement[]} */
-  #rows(parts) {
-    const rows = [];
-    for (const [index, part] of parts.entries()) {
-      if (rows.length === ROWS_AT_ONCE) return [...rows, this.#moreButton(parts.slice(index))];
-      const [value, standing] = [valueAt(this.#settled, part.question, part.position), this.standing(part)];
-      const votes = this.votes(part, { reference: value, showNames: true });
-      if (!value && !standing && !(isComment(part.question) && votes.length > 0)) continue;
-      const summary = element("summary", {}, this.summary(part, value));
-      rows.push(element("details", { open: standing?.state !== "settled" }, summary, votes));
-    }
-    return rows;
-  }
-
-  /** @param {Part[]} parts */
-  #moreButton(parts) {
-    const button = actionButton("button quiet", t("common.more"), () => {
-      const rows = this.#rows(parts);
-      button.replaceWith(...rows);
-      rows[0]?.querySelector("summary")?.focus();
-    });
-    return button;
   }
 
   /** @param {Part} part */

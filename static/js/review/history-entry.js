@@ -40,9 +40,12 @@ export function undoButton(onClick) {
   return actionButton("button small", t("common.undo"), onClick);
 }
 
-/** What an expert did, as a sentence. `replaces` is the earlier label if the decision is a correction. */
-export function describeDecision(project, decision, { chunk, replaces } = {}) {
-  const quote = (label) => said(answerText(project, label, chunk));
+/**
+ * What an expert did, as a sentence. `replaces` is the earlier label if the decision is a correction. With `swapped`,
+ * compared texts are named by their position.
+ */
+export function describeDecision(project, decision, { chunk, replaces, swapped } = {}) {
+  const quote = (label) => said(answerText(project, label, chunk, { swapped }));
   const name = element("bdi", {}, decision.expert);
   if (decision.action === "discard") return tNodes("review.history.discarded", { name });
   if (decision.action === "more_votes" && decision.votes === 0) return tNodes("review.history.reopened", { name });

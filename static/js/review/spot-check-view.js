@@ -1,9 +1,7 @@
-import { answerText } from "../answers/shapes.js";
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { playable } from "../task-screen/playable.js";
 import { confirmedDiscard } from "../ui/unsaved.js";
-import { answerGroups } from "./answer-groups.js";
 import { DecisionScreen } from "./decision-screen.js";
 import { KeptDrafts } from "./kept-drafts.js";
 import { sendBackCommand } from "./send-back.js";
@@ -11,12 +9,11 @@ import { sourceLine } from "./task-background.js";
 
 /** @typedef {import("./inbox/source.js").Item} Item */
 
-/** A sampled label. Submitting it unchanged confirms it. The answers behind it wait for "Show who", so as not to sway. */
+/** A sampled label. Submitting it unchanged confirms it. */
 export class SpotCheckView {
   #page;
   #inbox;
   #screen;
-  #evidence = element("section", { id: "evidence", "aria-label": t("spot-checks.evidence") });
   /** @type {Item} the one that is open, or was last */
   #item = { kind: "spot_check", id: 0 };
   /** @type {number[]} the tasks that are left to somebody else, or to another visit */
@@ -36,8 +33,8 @@ export class SpotCheckView {
     this.#inbox = inbox;
     const later = t("review.later");
     this.#screen = new DecisionScreen(page, container, {
+      input: { showsVotes: true },
       onEdit: () => this.#onEdit(),
-      onShowWho: () => this.#showEvidence(),
       commands: [
         { id: "submit", action: "submit", look: "primary", label: t("spot-checks.confirm"), run: () => this.#submit() },
         { id: "skip", action: "skip", look: "quiet", label: later, keyName: later, run: () => this.#skip() },
@@ -68,11 +65,10 @@ export class SpotCheckView {
       value: task.consensus.label,
       heading: { ...sentences, task, facts: t("spot-checks.sampled"), offersWho: task.annotations.length > 0 },
       above: [check.is_own_work && element("p", { class: "notice", id: "own-work" }, t("spot-checks.own-work"))],
-      below: [this.#evidence, sourceLine(task)],
+      below: [sourceLine(task)],
     });
     this.#screen.restore(this.#drafts.get(task.id));
     this.#showVerdict();
-    this.#showEvidence();
     const others = checks.filter((each) => each !== check).map((each) => playable(api, each.task));
     this.#screen.player.prefetch(others.filter(({ audio }) => audio));
     return this.#item;
@@ -93,13 +89,6 @@ export class SpotCheckView {
     actions.setWaiting("submit", isChanged && input.value === "");
     // Reasons are only kept with a correction.
     this.#screen.asksWhy = isChanged;
-  }
-
-  #showEvidence() {
-    const { heading, task } = this.#screen;
-    this.#evidence.hidden = !heading.showsWho;
-    const answers = heading.showsWho ? [answerGroups(this.#page.project, task, { describe: answerText, showNames: true })] : [];
-    this.#evidence.replaceChildren(...answers);
   }
 
   async #submit() {

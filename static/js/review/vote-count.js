@@ -15,7 +15,7 @@ export function voteDots(count, names = null) {
   const dots = count > MAX_DOTS ? [element("i"), formatCount(count)] : Array.from({ length: count }, () => element("i"));
   return element(
     "span",
-    { class: "votes", dataset: { votes: count } },
+    { class: "vote-dots", dataset: { votes: count } },
     names?.length ? element("bdi", { class: "voters" }, names.join(", ")) : null,
     element("span", { class: "dots", role: "img", "aria-label": t("tasks.answer-count", { count }) }, dots),
   );

@@ -1,6 +1,8 @@
 import { question } from "../answers/option.js";
 import { element, uniqueID } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { MOVE_ON_KEY } from "../keys/actions.js";
+import { isKeyFor } from "../keys/keymap.js";
 import { AnswerLanes } from "./answer-lanes.js";
 import { editingCommands, movingCommands } from "./commands.js";
 import { counterparts } from "./comparison.js";
@@ -195,8 +197,8 @@ export class SegmentAnswer {
     const isInField = /** @type {HTMLElement} */ (event.target).matches("[type=number], select");
     // The letter then lands in the text.
     if (event.target === this.#board && this.isTyping(event) && this.timeline.selected) return this.focusWords();
-    if (isInField && ["Enter", "Escape"].includes(event.key)) this.focus();
-    else if (event.key === "Escape" && (this.timeline.selected || this.axis.anchor !== null)) {
+    if (isInField && (event.key === MOVE_ON_KEY || isKeyFor("leave", event))) this.focus();
+    else if (isKeyFor("leave", event) && (this.timeline.selected || this.axis.anchor !== null)) {
       this.axis.anchor = null;
       this.timeline.select();
     } else return;

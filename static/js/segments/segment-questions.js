@@ -4,6 +4,7 @@ import { shapeOf } from "../answers/question-shapes.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { isComposing } from "../keys/key-names.js";
+import { isKeyFor } from "../keys/keymap.js";
 import { bindKey } from "../keys/keys.js";
 import { regionName } from "./segments.js";
 import { answersAt, versionsOf } from "./versions.js";
@@ -202,7 +203,7 @@ export class SegmentQuestions {
     const slot = new FormSlot(this.#project, part, { ...this.#options, onChange });
     slot.element.classList.add("about-segment");
     slot.element.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== "Escape" || event.defaultPrevented || isComposing(event)) return;
+      if (!isKeyFor("leave", event) || event.defaultPrevented || isComposing(event)) return;
       event.preventDefault();
       this.#cursor.goTo(this.#parent);
     });

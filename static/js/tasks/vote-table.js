@@ -9,6 +9,7 @@ import { FormVotes } from "../review/form-votes.js";
 import { said } from "../ui/said.js";
 import { questionHeading, valueText } from "./columns.js";
 import { columnName } from "./data-names.js";
+import { formOverview } from "./form-overview.js";
 
 const MAX_COLUMNS = 3;
 
@@ -22,7 +23,7 @@ export function formAnswers(project, task) {
   const others = questions.filter((question) => !short.includes(question) && !comments.includes(question));
   return [
     short.length > 0 && voteTable(project, task, votes, short),
-    others.length > 0 && votes.overview(others),
+    others.length > 0 && formOverview(project, task, votes, others),
     comments.map((question) => commentQuotes(project, votes, question, comments.length > 1)),
   ];
 }

@@ -1,6 +1,7 @@
 import { actionButton, element } from "../../dom.js";
 import { formatCount } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
+import { ROW_MOVES, ROW_STEPS, TIE_KEY } from "../../keys/actions.js";
 import { keyOf } from "../../keys/key-names.js";
 import { addToShortcuts } from "../../keys/keys.js";
 import { fixedKeyList } from "../../keys/shortcuts-dialog.js";
@@ -132,11 +133,10 @@ export class RankingAnswer {
 
   /** @type {(event: KeyboardEvent, index: number) => void} */
   #pressKey(event, index) {
-    const [key, order] = [keyOf(event), this.#tiers.flat()];
-    const step = event.key === "ArrowUp" ? -1 : 1;
-    if (key === "ArrowUp" || key === "ArrowDown") this.#visit(order[order.indexOf(index) + step] ?? index);
-    else if (key === "Shift+ArrowUp" || key === "Shift+ArrowDown") this.#move(index, step);
-    else if (key === "=" && this.#allowsTies) this.#toggleTie(index);
+    const [key, order] = [keyOf(event) ?? "", this.#tiers.flat()];
+    if (key in ROW_STEPS) this.#visit(order[order.indexOf(index) + ROW_STEPS[key]] ?? index);
+    else if (key in ROW_MOVES) this.#move(index, ROW_MOVES[key]);
+    else if (key === TIE_KEY && this.#allowsTies) this.#toggleTie(index);
     else return;
     event.preventDefault();
     this.#rows[this.#current].scrollIntoView({ block: "nearest" });

@@ -1,6 +1,8 @@
 import { element, uniqueID } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
+import { MOVE_ON_KEY, PARENT_KEY, ROW_STEPS } from "../../keys/actions.js";
 import { isComposing, keyOf } from "../../keys/key-names.js";
+import { isKeyFor } from "../../keys/keymap.js";
 import { chip } from "../chosen-labels.js";
 import { byCodePoint, LabelSetAnswer } from "../label-set-answer.js";
 import { digitBadge, labelText, question } from "../option.js";
@@ -111,11 +113,11 @@ export class TreeAnswer {
   #pressKey(event) {
     if (event.target !== this.#search || isComposing(event)) return;
     const [key, count, isSearching] = [keyOf(event), this.#rows.length, this.#search.value !== ""];
-    if (key === "ArrowDown" && count > 0) this.#point((this.#current + 1) % count);
-    else if (key === "ArrowUp" && count > 0) this.#point((this.#current > 0 ? this.#current : count) - 1);
-    else if (key === "Enter" && (isSearching || this.#current >= 0)) this.#take(this.#rows[this.#current]);
-    else if (key === "Escape" && (isSearching || this.#current >= 0)) this.#open(this.#branch);
-    else if ((key === "Escape" || key === "Backspace") && !isSearching && this.#branch.parent) this.#open(this.#branch.parent);
+    const [step, leaves] = [ROW_STEPS[key ?? ""], isKeyFor("leave", event)];
+    if (step && count > 0) this.#point((Math.max(this.#current, step < 0 ? 0 : -1) + step + count) % count);
+    else if (key === MOVE_ON_KEY && (isSearching || this.#current >= 0)) this.#take(this.#rows[this.#current]);
+    else if (leaves && (isSearching || this.#current >= 0)) this.#open(this.#branch);
+    else if ((leaves || key === PARENT_KEY) && !isSearching && this.#branch.parent) this.#open(this.#branch.parent);
     else return;
     event.preventDefault();
   }

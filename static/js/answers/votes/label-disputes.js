@@ -58,7 +58,12 @@ export function withLabelDisputes(Base) {
     /** @type {(task: any, value: string) => void} */
     show(task, value) {
       this.#task = task;
-      this.#disputed = task.details?.undecided.map((/** @type {any} */ { part }) => part) ?? [];
+      /** @type {{part: Choice, votes: number}[]} */
+      const undecided = task.details?.undecided ?? [];
+      // A branch of a tree is no dispute of its own if all its votes are for one label below it.
+      this.#disputed = undecided.filter(({ part, votes }) =>
+        !undecided.some((other) => other.part !== part && other.votes === votes && this.covers(part, other.part)),
+      ).map(({ part }) => part);
       this.#load(value, []);
     }
 
@@ -105,7 +110,8 @@ export function withLabelDisputes(Base) {
       this.#current = position;
       this.setChoice(choice, fits);
       // A branch that only opens cannot be checked, and waits for one of its leaves.
-      if (!fits || this.#isChecked(choice)) this.#decided.add(choice);
+      if (fits && this.#isChecked(choice)) this.#decided.add(choice);
+      for (const other of this.#disputed) if (!fits && this.covers(choice, other)) this.#decided.add(other);
       const isDone = this.#decided.size === this.#disputed.length;
       if (isDone && this.value === "") this.setChoice("", true);
       this.#options.onChange();

@@ -133,10 +133,13 @@ export function withOptionVotes(Base) {
       rows[0]?.parentElement.classList.toggle("ballot", hasRemarkRows);
       redraw(this.#shortlist, listed.flatMap(([choice, own]) => this.#shortlistRow(choice, own, remarkCount > 0)));
       this.#shortlist.classList.toggle("ballot", remarkCount > 0);
+      this.#shortlist.classList.toggle("repeats", isInSight);
       this.#remarksSwitch.textContent = t("review.comments", { count: remarkCount });
       this.#remarksSwitch.hidden = remarkCount === 0;
       controls.parentElement?.classList.toggle("with-remarks", remarkCount > 0);
-      if (!controls.contains(this.#shortlist)) controls.prepend(this.#remarksSwitch, this.#shortlist);
+      if (controls.contains(this.#shortlist)) return;
+      controls.prepend(this.#remarksSwitch, this.#shortlist);
+      if (isInSight) controls.append(this.#shortlist);
     }
 
     /** @type {(row: HTMLElement, votes: [Choice, Vote[]][]) => void} */

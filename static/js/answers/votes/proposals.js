@@ -1,7 +1,7 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
 import { groupAnswers } from "../../review/answer-groups.js";
-import { markAgainst, markDisagreements } from "../../review/differences.js";
+import { isMostlyMarked, markAgainst, markDisagreements } from "../../review/differences.js";
 import { said } from "../../ui/said.js";
 import { shapeOf } from "../question-shapes.js";
 import { markedRankings } from "../rankings/ranking-text.js";
@@ -34,8 +34,9 @@ export function withProposals(Base) {
       };
       super(project, { ...options, onChange });
       [this.#project, this.#options] = [project, { ...options, onChange }];
-      const controls = controlsOf(this);
-      controls.insertBefore(this.proposalList, controls.querySelector(":scope > .transcript-field") ?? controls.firstChild);
+      // The field of a transcript stays right below the player.
+      if (shapeOf(project).isTranscript) controlsOf(this).append(this.proposalList);
+      else controlsOf(this).prepend(this.proposalList);
     }
 
     /** @param {boolean} showsWho */
@@ -96,11 +97,10 @@ export function withProposals(Base) {
     #marked(answers) {
       const { value } = this;
       if (!shapeOf(this.#project).isTyped) return markedRankings(answers.map((each) => JSON.parse(each)), this.#task.options);
-      // Verified texts are not meant to share their words.
-      const texts = this.#project.match === "verify"
-        ? answers
-        : value === "" ? markDisagreements(answers) : answers.map((answer) => markAgainst(answer, value));
-      return texts.map((text) => said(text, { language: this.#task.language }));
+      const marked = value === "" ? markDisagreements(answers) : answers.map((answer) => markAgainst(answer, value));
+      // Texts that people verify need not share their words, and marks on most of them would say nothing.
+      const isPlain = this.#project.match === "verify" && marked.some(isMostlyMarked);
+      return (isPlain ? answers : marked).map((text) => said(text, { language: this.#task.language }));
     }
   };
 }

@@ -10,7 +10,7 @@ import { said } from "../../ui/said.js";
  * @param {boolean} showsWho
  */
 export function remarkList(remarks, showsWho) {
-  return element("div", { class: "remarks" }, remarks.map(({ text, annotator, facts }) => {
+  return element("div", { class: "remark-list" }, remarks.map(({ text, annotator, facts }) => {
     const caption = [showsWho && annotator, ...facts].filter(Boolean).join(" · ");
     const content = [said(text), caption && element("bdi", { class: "caption" }, caption)];
     const toggle = () => (button.ariaExpanded = String(button.ariaExpanded !== "true"));

@@ -2,7 +2,7 @@ import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
 import { voteDots } from "../../review/vote-count.js";
 import { languageTag } from "../../ui/said.js";
-import { proposalButton, proposalKey, redraw } from "./tally.js";
+import { controlsOf, proposalButton, proposalKey, redraw } from "./tally.js";
 
 /** @typedef {{settled: boolean, candidates: {text: string, votes: number}[]}} Word */
 
@@ -44,7 +44,7 @@ export function withWordDisputes(Base) {
       super(project, { ...options, onChange });
       this.#onChange = options.onChange;
       this.#missingMessage = this.missingMessage;
-      this.proposalList.before(this.#sentence);
+      controlsOf(this).querySelector(".transcript-field")?.before(this.#sentence);
     }
 
     get disputes() {
