@@ -35,7 +35,7 @@ def test_an_invitation_brings_somebody_in_once(site, project, new_page):
     navigation = guest.get_by_role("navigation", name="Project")
     expect(guest.get_by_role("link", name="Label", exact=True)).to_be_visible()
     expect(navigation.get_by_role("link", name="Review")).to_be_visible()
-    expect(navigation.get_by_role("link", name="Settings")).to_be_visible()
+    expect(navigation.get_by_role("link", name="Settings")).to_have_count(0)
     expect(guest.get_by_role("link", name="People")).to_have_count(0)
 
     again = new_page(site.base)

@@ -46,7 +46,7 @@ def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
     expect_step(page, project, "2 open tasks wait for answers", "/annotate/{}")
     project.work("ann")
     project.work("ben", lambda text: "bad" if text == "t 0" else "good")
-    expect_step(page, project, "1 contested task waits for a reviewer", "/adjudicate/{}")
+    expect_step(page, project, "1 contested task waits for a reviewer", "/projects/{}/review?show=contested")
 
     settled = Project(sqlite_team)
     settled.add("t", 2)
