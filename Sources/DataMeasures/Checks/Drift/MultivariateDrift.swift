@@ -90,13 +90,14 @@ struct MultivariateDrift: Check {
         ).with(statistic: "AUC \(Wording.decimal(auc.value)), \(interval)")
     }
 
-    /// Names the features. Those that measure the text count as one.
+    /// Names the features. Those that measure the text count as one, which comes last.
     private static func phrases(for features: [String], text: String?) -> Message {
-        let phrases = features.map { (feature: String) -> Message in
-            guard let text, textFeatures(text).contains(feature) else { return Message("'\(feature)'") }
-            return Message("the length of the texts or words in '\(text)'")
+        let ofText: [String] = text.map { textFeatures($0) } ?? []
+        var phrases: [Message] = features.filter { !ofText.contains($0) }.map { Message("'\($0)'") }
+        if let text, phrases.count < features.count {
+            phrases.append(Message("the length of the texts or words in '\(text)'"))
         }
-        return Message(series: phrases.distinct)
+        return Message(series: phrases)
     }
 
     private static func textFeatures(_ column: String) -> [String] {
