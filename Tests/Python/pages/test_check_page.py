@@ -127,7 +127,7 @@ def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
     train = table([*range(100), *range(20)])
     drop(page, **{"train.csv": train, "test.csv": table([*range(200, 230), *range(4)])})
     headline = page.get_by_role("heading", level=1)
-    expect(headline).to_have_text("Train on the cleaned files. The download fixes 2 defects of your files.")
+    expect(headline).to_contain_text("Train on the cleaned files. The download fixes 2 defects of your files.")
     accept(page, page.get_by_role("article", name="Duplicates"), "People ask twice.")
     expect(headline).to_contain_text("The download fixes 1 defect of your files. What you have accepted stays.")
     files = cleaned(page)

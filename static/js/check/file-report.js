@@ -38,6 +38,7 @@ export function fileReportBody(context, checked) {
         main: people?.main,
         status: [planLine(plan, problem, !hasRemedy && !people && check.project === null), people?.status],
         choices,
+        isActedOn: Boolean(people?.main) || plan.effectsOn(problem).length > 0,
         more: lists.map((id) => link(`rows/${id}.csv`, t("check.flagged-rows", { name: describeCheck(id, "name") }))),
       };
     },

@@ -43,7 +43,7 @@ export function planLine(plan, problem, isStuck) {
   const line = (state, ...sentences) => element(
     "p",
     { class: "plan-line" },
-    verdict(state === "fixed" ? "pass" : "skipped", t(`check.plan.${state}`)),
+    verdict(state === "fixed" || state === "changed" ? "pass" : "skipped", t(`check.plan.${state}`)),
     sentences.filter(Boolean).map((sentence) => [" ", sentence]),
   );
   if (!plan.cleaned) return undefined;

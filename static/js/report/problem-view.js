@@ -30,7 +30,7 @@ export function problemView(problem, report, findings, subject) {
   const isCovered = problem.defect?.lines?.some(({ checks }) => checks.includes(check.id));
   const rows = copiedRows(problem, findings) ?? (isCovered ? undefined : findings.checks[check.id]);
   /** @type {import("./report-view.js").Actions} */
-  const { main, status, choices, more } = isCovered && !rows ? {} : subject.actions(problem, check, rows);
+  const { main, status, choices, more, isActedOn } = isCovered && !rows ? {} : subject.actions(problem, check, rows);
   const { heading, paragraphs, statement } = (isDefect(problem) ? wordingOf : wordingOfObservation)(problem, report);
   const meaning = describeCheck(check.id, "meaning");
   const lead = paragraphs.length > 0 ? paragraphs : element("p", { class: "muted" }, meaning);
@@ -60,9 +60,10 @@ export function problemView(problem, report, findings, subject) {
     // The flagged rows are listed with the details.
     const quotes = quoted === problem.quotes && quotedRows(quoted, subject);
     // An observation may be intended, so its line does not urge a repair.
-    const fold = folded(heading, lead, quotes, choices, details, problem.observation && actions);
-    article.append(element("div", {}, fold, status));
-    if (!problem.observation) article.append(actions);
+    const foldsActions = problem.observation && !isActedOn;
+    const fold = folded(heading, lead, quotes, !isActedOn && choices, details, foldsActions && actions);
+    article.append(element("div", {}, fold, status, isActedOn && choices));
+    if (!foldsActions) article.append(actions);
     return article;
   }
   const quotes = quotedRows(quoted, subject);

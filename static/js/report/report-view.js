@@ -18,8 +18,8 @@ import { headed, withoutQuestions } from "./reading.js";
  * @typedef {import("./checks.js").Check} Check
  * @typedef {import("./checks.js").Problem} Problem
  * @typedef {import("./checks.js").Rows} Rows
- * @typedef {{main?: unknown, status?: unknown, choices?: unknown, more?: unknown}} Actions children of `element`; `more` is
- *   folded away with the evidence, and so are the `choices` of an observation
+ * @typedef {{main?: unknown, status?: unknown, choices?: unknown, more?: unknown, isActedOn?: boolean}} Actions children of
+ *   `element`. `more` is folded away with the evidence, and so are the controls of an observation, unless it `isActedOn`.
  * @typedef {import("./examples.js").Origin & import("./acceptance.js").Decisions & {
  *   actions: (problem: Problem, check: Check, rows?: Rows) => Actions, titleOf?: (question: string) => string,
  *   remark?: string}} Subject
