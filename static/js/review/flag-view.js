@@ -38,18 +38,19 @@ export class FlagView {
     this.#inbox = inbox;
     const once = (/** @type {(flag: any) => Promise<unknown>} */ work) => () => this.#exclusively(work);
     const discard = once((flag) => this.#discard(flag));
+    const moveCut = once((flag) => this.#moveCut(flag));
     const resolve = once((flag) => this.#setResolved(flag, flag.resolved_at === null));
     // A stray Enter must not hand private details back to the annotators.
     const submit = () => (withholds(this.#flag) ? discard() : resolve());
     const later = t("review.later");
-    const labelIt = actionButton("button quiet small push", t("flags.label-myself"), () => this.#label(this.#flag));
+    const labelIt = actionButton("button quiet small", t("flags.label-myself"), () => this.#label(this.#flag));
     this.#screen = new TaskScreen(page, container, {
       note: t("flags.reply"),
-      controls: element("div", { class: "row" }, this.#shareLabel, labelIt),
+      controls: element("div", { class: "row flag-controls" }, this.#shareLabel, labelIt),
       commands: [
         { id: "submit", action: "submit", look: "primary", label: "", run: submit },
-        { id: "release", look: "outlined", label: t("flags.release"), run: resolve },
-        { id: "move-cut", look: "outlined", label: t("flags.move-cut"), run: once((flag) => this.#moveCut(flag)) },
+        { id: "release", look: "outlined", label: t("flags.release"), run: resolve, when: () => withholds(this.#flag) },
+        { id: "move-cut", look: "outlined", label: t("flags.move-cut"), run: moveCut, when: () => isCutWrongly(this.#flag) },
         { id: "skip", action: "skip", look: "quiet", label: later, keyName: later, run: () => inbox.later(flagItem(this.#flag)) },
         { id: "reply", look: "menu", label: t("flags.only-reply"), run: once((flag) => this.#replyOnly(flag)) },
         { id: "discard", action: "discard", look: "menu", label: t("flags.discard"), run: discard },
@@ -83,7 +84,7 @@ export class FlagView {
     const { actions } = this.#screen;
     actions.noteLabel = t("flags.reply-to", { name: author });
     actions.button("release").hidden = !withholds(flag);
-    actions.button("move-cut").hidden = flag.resolved_at !== null || reason !== "cut" || !task.audio;
+    actions.button("move-cut").hidden = !isCutWrongly(flag);
     const draft = this.#drafts.get(id);
     [actions.note.value, this.#share.checked] = [draft?.text ?? "", draft?.shared ?? false];
     this.#onInput();
@@ -209,4 +210,9 @@ export class FlagView {
 /** @param {any} flag returns whether it keeps its task from everybody */
 function withholds({ reason, resolved_at: resolvedAt }) {
   return reason === "private" && resolvedAt === null;
+}
+
+/** @param {any} flag */
+function isCutWrongly({ reason, resolved_at: resolvedAt, task }) {
+  return reason === "cut" && resolvedAt === null && task.audio !== null;
 }

@@ -87,10 +87,11 @@ export class SimilarView {
     const leavesSomeOut = () => this.#members.leftOut.size > 0 && this.#tickedCount > 0;
     const once = (/** @type {() => Promise<unknown>} */ work) => () => this.#exclusively(work);
     const edit = (/** @type {string} */ action) => once(() => this.#edit({ action, tasks: [...this.#members.leftOut] }));
+    const dissolve = once(() => this.#finish([{ action: "dissolve" }]));
     const later = t("review.later");
     return [
       { id: "submit", action: "submit", look: "primary", label: "", when: isEditable, run: once(() => this.#settle()) },
-      { id: "dissolve", look: "outlined", label: t("groups.dissolve"), run: once(() => this.#finish([{ action: "dissolve" }])) },
+      { id: "dissolve", look: "outlined", label: t("groups.dissolve"), when: isEditable, run: dissolve },
       { id: "skip", action: "skip", look: "quiet", label: later, keyName: later, run: () => this.#inbox.later(this.#item) },
       { id: "tick-all", look: "menu", label: t("groups.tick-all"), when: isEditable, run: () => this.#members.tickAll(true) },
       { id: "untick-all", look: "menu", label: t("groups.untick-all"), when: isEditable, run: once(() => this.#untickAll()) },

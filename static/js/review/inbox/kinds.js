@@ -16,7 +16,7 @@ import { t } from "../../i18n/messages.js";
  */
 
 /** @type {(text: string, item: Item) => string} */
-const numbered = (text, { number }) => t("inbox.numbered", { text, number: String(number) });
+const numbered = (text, { number }) => (number ? t("inbox.numbered", { text, number: String(number) }) : text);
 
 /** @type {Record<string, Kind>} */
 export const KINDS = {

@@ -29,7 +29,7 @@ export class RestingPane {
   show(list) {
     const { title, text, step } = list.items.length > 0 ? this.#waiting(list) : this.#empty(list);
     renderIfChanged(this.element, [title, text, step.textContent], () => [
-      element("h2", {}, title),
+      element("h1", {}, title),
       text && element("p", { class: "muted" }, text),
       step,
     ]);

@@ -1,7 +1,8 @@
 // Where the inbox's items come from. No request here returns an answer, or counts one as seen.
 
+import { gistOf } from "../../fields/values.js";
 import { t } from "../../i18n/messages.js";
-import { textExcerpt } from "../../tasks/columns.js";
+import { excerpt } from "../../ui/said.js";
 
 const PAGE_SIZE = 100;
 
@@ -46,15 +47,18 @@ export async function fetchItems({ api, path }, { kind, isFinished, question, an
     get("inbox", { kind, limit: 1 }),
     get("flags", { state: "resolved", before: after }),
   ]);
-  return { items: flags.map(flagItem), counts, next };
+  /** @type {Item[]} */
+  const items = flags.map(flagItem);
+  const { numbers } = items.length > 0 && (await api.get(`${path}/task-numbers?tasks=${items.map(({ task }) => task)}`));
+  return { items: items.map((item) => ({ ...item, number: numbers[String(item.task)] })), counts, next };
 }
 
 /** @type {(flag: any) => Item} */
 export function flagItem({ id, reason, task }) {
-  return { kind: "flag", id, reason, task: task.id, number: task.number, chunk: task.chunk };
+  return { kind: "flag", id, reason, task: task.id, chunk: task.chunk };
 }
 
 /** @type {(project: any, item: Item) => string} the start of its task's text, or its recording's name */
-export function itemTitle(project, { chunk, filename }) {
-  return textExcerpt(project, chunk) || filename || chunk.filename || t("inbox.untitled");
+export function itemTitle({ form }, { chunk, filename }) {
+  return excerpt(gistOf(form, chunk) || (chunk.a ?? "")) || filename || t("inbox.untitled");
 }
