@@ -22,7 +22,7 @@ from labeling import PORT, Server
 
 BASE = f"http://127.0.0.1:{PORT}"
 ACCOUNT = {"name": "lead", "password": "correct horse battery staple"}
-PROJECT_PAGES = ["", "/tasks", "/review", "/quality", "/sources", "/versions", "/people",
+PROJECT_PAGES = ["", "/tasks", "/review", "/quality", "/sources", "/export", "/people",
                  "/settings"]
 PAGES = ["/", *(f"/projects/1{page}" for page in PROJECT_PAGES),
          *(f"/{page}/1" for page in ["annotate", "adjudicate", "webhooks"])]

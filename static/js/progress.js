@@ -17,7 +17,7 @@ const FORMER_SECTIONS = new Map([
   ["#sources", "sources"],
   ["#results", "tasks"],
   ["#quality", "quality"],
-  ["#versions", "versions"],
+  ["#versions", "export"],
   ["#people", "people"],
   ["#settings", "settings"],
 ]);

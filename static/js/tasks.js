@@ -63,6 +63,6 @@ async function freeze(page, address, counts) {
   const frozen = await askToFreeze(page, { title: t("tasks.freeze.title"), explanation, filter });
   if (!frozen) return;
   const { outcome, version: { notes } } = frozen;
-  const open = { label: t("tasks.freeze.show"), onClick: () => location.assign(pageURL(page.project, "versions")) };
+  const open = { label: t("tasks.freeze.show"), onClick: () => location.assign(pageURL(page.project, "export")) };
   page.notice.show(notes ? "warn" : "good", [outcome, ...(notes ?? [])].join(" "), [open]);
 }

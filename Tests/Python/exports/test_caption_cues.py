@@ -6,6 +6,7 @@ import zipfile
 import pytest
 
 from support.browser import log_in
+from support.export_page import choose_format, export
 from support.models import ModelServer, transcribe_tones
 from support.paused_speech import SENTENCES, paused_speech
 from support.predict import Predict
@@ -169,20 +170,17 @@ def test_predict_writes_no_captions_with_gaps_and_says_what_it_estimates(tmp_pat
 @pytest.mark.slow
 def test_the_page_downloads_captions(site, talk, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{talk.project['id']}/download")
+    log_in(page, "lead", f"/projects/{talk.project['id']}/export")
     page.get_by_label("Captions for a video").check()
-    with page.expect_download() as download:
-        page.locator("[data-t='download.start']").click()
-    with zipfile.ZipFile(download.value.path()) as archive:
+    with zipfile.ZipFile(export(page).path()) as archive:
         [name] = (name for name in archive.namelist() if name.endswith("captions/talk.srt"))
         assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()
 
-    page.goto(f"/projects/{talk.project['id']}/versions")
-    page.get_by_label("Export format").select_option("webvtt")
+    choose_format(page, "webvtt")
     page.get_by_text("Export options").click()
     page.get_by_label("Max. lines per cue").fill("1")
     for is_cut, expected in [(True, [["captions"], 1]), (False, [None, None])]:
         page.get_by_label("Cut into short cues").set_checked(is_cut)
-        with page.expect_response(lambda response: response.request.method == "POST") as sent:
-            page.get_by_role("button", name="Export WebVTT").click()
+        with page.expect_response("**/versions/*/exports") as sent:
+            export(page)
         assert sent.value.ok and list(map(sent.value.request.post_data_json.get, ["styles", "max_lines"])) == expected

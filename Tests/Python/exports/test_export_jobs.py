@@ -13,6 +13,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
+from support.export_page import choose_for_version, choose_format, export_row, open_version
 from support.exports import files_of, manifest_of
 from support.gate import REASON, Project, items
 from support.older_data import older_data
@@ -147,31 +148,29 @@ def test_the_jobs_of_an_older_release_are_migrated(database, tmp_path):
 def test_exporting_anyway_on_the_page(site, leaky, new_page):
     page = new_page(site.base)
     page.set_viewport_size({"width": 360, "height": 740})
-    log_in(page, "lead", f"/projects/{leaky.id}/versions")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 has not been checked yet.")
-    version = page.get_by_role("article", name="Version v1")
-    expect(version.locator(".version-verdict")).to_have_text("Not checked")
-    expect(version.get_by_label("Export format")).not_to_contain_text("Kaldi")
-    version.get_by_label("Export format").select_option("csv")
-    version.get_by_text("Export options").press("Enter")
-    version.get_by_role("checkbox", name="weight").press("Space")
-    version.get_by_role("button", name="Export CSV").press("Enter")
+    log_in(page, "lead", f"/projects/{leaky.id}/export")
+    row = export_row(page, "v1")
+    expect(row).to_contain_text("Not checked")
+    choose_for_version(page, "v1", "Export v1 again")
+    expect(page.get_by_label("Export format")).not_to_contain_text("Kaldi")
+    choose_format(page, "csv")
+    page.get_by_text("Export options").press("Enter")
+    page.get_by_role("checkbox", name="weight").press("Space")
+    page.get_by_role("button", name="Check and export").press("Enter")
 
-    entry = version.get_by_role("listitem", name="CSV export")
-    expect(entry).to_contain_text("Copies across splits")
-    expect(version.locator(".version-verdict")).to_have_text("Failed")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
-    expect(entry).to_be_focused()
+    headline = page.get_by_role("heading", level=1)
+    expect(headline).to_contain_text("Do not train on v1 yet.")
+    expect(headline).to_be_focused()
+    expect(row).to_contain_text("Stopped")
+    page.locator("summary", has_text="Export anyway").press("Enter")
+    expect(page.locator("#override")).to_contain_text("Copies across splits")
     page.keyboard.press("Tab")
-    expect(entry.get_by_role("link", name="fix this in the report")).to_be_focused()
-    page.keyboard.press("Tab")
-    page.keyboard.type(REASON + "\n")
-    expect(entry).to_contain_text(f"Exported anyway: {REASON}")
-    expect(version.locator(".verdict.pass")).to_have_count(0)
-    assert page.evaluate("document.documentElement.scrollWidth") <= 360
-
     with page.expect_download() as download:
-        entry.get_by_role("link", name=re.compile(r"Download all as ZIP \([\d.]+ kB\)")).press("Enter")
+        page.keyboard.type(REASON + "\n")
+    expect(headline).to_contain_text("the report found a serious problem")
+    assert page.evaluate("document.documentElement.scrollWidth") <= 360
+    expect(open_version(page, "v1")).to_contain_text(f"Exported anyway: {REASON}")
+    expect(page.locator(".verdict.pass")).to_have_count(0)
     with zipfile.ZipFile(download.value.path()) as archive:
         table = next(name for name in archive.namelist() if name.endswith(".csv"))
         assert b"weight" in archive.read(table).splitlines()[0]

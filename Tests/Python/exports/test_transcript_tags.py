@@ -74,9 +74,9 @@ def test_the_export_counts_the_tags_that_it_removed_and_names_those_that_it_doub
 
 def test_the_download_page_counts_the_tags(project, site, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", project.root.removeprefix("/api/v1") + "/download")
+    log_in(page, "lead", project.root.removeprefix("/api/v1") + "/export")
     with page.expect_download():
-        page.get_by_role("button", name="Export").click()
+        page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("Tags removed from the transcripts: 15.")
 
 

@@ -64,12 +64,12 @@ def test_the_pages_offer_the_remedies(site, new_page, tmp_path):
 
     project = Transcribed(site).add_clips([{"text": text, "speaker": "ann"} for text in ("yes", tokens(445))])
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project.id}/download")
+    log_in(page, "lead", f"/projects/{project.id}/export")
     expect(page.locator("#no-language")).to_contain_text("2 recordings have no language")
     page.get_by_role("button", name="Set the language").click()
     set_language("hi")
     expect(page.locator("#no-language")).to_be_hidden()
-    page.get_by_role("button", name="Export", exact=True).click()
+    page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("exceeds Whisper's 448 tokens")
     with page.expect_download() as download:
         page.get_by_role("button", name="Export without the clips that are too long").click()

@@ -177,7 +177,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     added.get_by_label("Kind of answer").select_option(label="Rating")
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
-    page.goto(f"{team.path}/download")
+    page.goto(f"{team.path}/export")
     expect(page.locator("#blanks")).to_contain_text("It is blank in the tasks that were answered before.")
     page.get_by_role("link", name="Ask it there too").click()
     earlier = page.get_by_label("Tasks that people have answered")
@@ -186,7 +186,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     page.locator("#settings-save").click()
     expect(page.locator("#settings-unsaved")).to_be_hidden()
     assert faults_of(page) == []
-    page.goto(f"{team.path}/download")
+    page.goto(f"{team.path}/export")
     expect(page.get_by_role("heading", level=1)).to_contain_text("1 task still has an open question")
     expect(page.locator("#blanks")).to_contain_text("keep their earlier answers")
     with page.expect_download() as download:

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
+from support.export_page import choose_format
 from support.exports import LabeledProject, lineage_of, manifest_of
 from support.forms import FormTeam, choice
 from support.frozen_forms import Frozen, alarms
@@ -203,16 +204,15 @@ def test_freezing_ties_rewordings_in_any_field(site):
 @pytest.mark.slow
 def test_the_pages_offer_what_fits(site, replies, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"{replies.path}/download")
+    log_in(page, "lead", f"{replies.path}/export")
     expect(page.get_by_label("The whole dataset")).to_be_checked()
     page.get_by_label("Preference tuning: better").check()
     with page.expect_download():
-        page.get_by_role("button", name="Export").click()
+        page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("4 (question not asked)")
-    page.goto(f"{site.base}{replies.path}/versions")
-    page.locator("[name=format]").select_option("sklearn")
+    choose_format(page, "sklearn")
     expect(page.locator("[name=question] option:enabled")).to_have_text(["safe", "better"])
-    page.goto(f"{site.base}{replies.path}/report?version=v1")
+    page.goto(f"{site.base}{replies.path}/export?show=report&version=v1")
     expect(page.get_by_text("Question: clarity").first).to_be_attached()
 
 

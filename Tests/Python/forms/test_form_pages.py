@@ -165,9 +165,9 @@ def test_a_finished_chat_in_tasks_settings_and_the_download(site, new_page):
     expect(row).not_to_contain_text("system")
 
     team.vote({"reply": "Two"})
-    page.goto(f"{team.path}/download")
+    page.goto(f"{team.path}/export")
     page.get_by_role("radio", name="A chat model").first.check()
-    page.locator("#download-form .primary").click()
+    page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("follows as a user message")
 
 

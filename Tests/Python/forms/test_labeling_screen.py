@@ -56,10 +56,10 @@ def test_a_lead_sees_replies_by_their_titles_and_few_purposes(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{team.path}/tasks")
     expect(page.get_by_role("columnheader", name="How good? (old)")).to_be_visible()
-    page.goto(f"{team.path}/download")
+    page.goto(f"{team.path}/export")
     purposes = ["A spreadsheet", "The whole dataset", "Preference tuning", "Preference tuning"]
-    expect(page.locator("#purposes strong")).to_contain_text(purposes)
-    expect(page.locator("#purposes strong")).to_have_count(len(purposes))
+    expect(page.locator("#purposes b")).to_contain_text(purposes)
+    expect(page.locator("#purposes b")).to_have_count(len(purposes))
 
 
 def test_replies_keep_their_names_while_a_question_uses_them(site, new_page):

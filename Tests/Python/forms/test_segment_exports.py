@@ -128,9 +128,9 @@ def test_disagreement_and_a_copied_recording_are_found(site, tmp_path):
 
 def test_the_download_page_offers_speakers_and_words(site, talks, new_page):
     page = new_page(site.base)
-    log_in(page, "lead", f"{talks.path}/download")
+    log_in(page, "lead", f"{talks.path}/export")
     expect(page.get_by_label("Who spoke when: turns")).to_be_visible()
     expect(page.get_by_label("Sound events")).to_have_count(0)
     page.get_by_label("Whisper: words").check()
     with page.expect_download():
-        page.get_by_role("button", name="Export").click()
+        page.get_by_role("button", name="Check and export").click()

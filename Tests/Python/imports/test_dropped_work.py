@@ -141,17 +141,17 @@ def test_a_corpus_is_downloaded_with_its_splits_and_without_tags(site, start):
     start.get_by_label("Each row is").select_option("annotations")
     start.get_by_role("button", name="Import", exact=True).click()
     expect(start.locator("#import-outcome")).to_contain_text("2 tasks were settled.", timeout=CUTTING)
-    start.goto(f"/projects/{project['id']}/download")
+    start.goto(f"/projects/{project['id']}/export")
     start.get_by_role("radio", name="NeMo").check()
     with start.expect_download(timeout=CUTTING) as download:
-        start.get_by_role("button", name="Export").click()
+        start.get_by_role("button", name="Check and export").click()
     with zipfile.ZipFile(download.value.path()) as export:
         manifests = {split: name for name in export.namelist() for split in ("train", "test") if re.search(
             rf"{split}[^/]*\.jsonl?$", name)}
         assert {split: json.loads(export.read(name))["text"] for split, name in manifests.items()} == {
             "train": "One", "test": "Nine"}
-    start.goto(f"/projects/{project['id']}/versions")
-    start.get_by_role("button", name="Freeze").first.click()
+    start.goto(f"/projects/{project['id']}/export")
+    start.get_by_role("button", name="Change").click()
     expect(start.get_by_label("Keep the imported splits")).to_be_checked()
 
 

@@ -147,8 +147,8 @@ def test_the_pages_list_the_tasks_that_cost_the_bound_and_the_test_split(sqlite_
     expect(page.locator("h1")).to_contain_text("no longer holds")
     expect(page.locator("#sample")).to_contain_text("Flagged as private: 1")
     assert faults_of(page) == []
-    page.goto(f"{sqlite_team.base}/projects/{desk.id}/versions#v1")
-    expect(page.locator("#v1")).to_contain_text("1 task was left out")
+    page.goto(f"{sqlite_team.base}/projects/{desk.id}/export#v1")
+    expect(page.get_by_role("dialog", name="Version v1")).to_contain_text("1 task was left out")
     assert faults_of(page) == []
     page.get_by_role("listitem").filter(has_text="Discarded: 3").get_by_role("link", name="Show them").click()
     expect(page.get_by_text(desk.tickets[drawn[-1]].text)).to_be_visible()

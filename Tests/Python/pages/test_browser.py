@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import go_to, log_in
+from support.export_page import choose_format, export, export_row, open_version
 from support.recordings import recording
 from support.server import PASSWORD, Server, set_up_token, wait_for
 
@@ -213,22 +214,22 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     expect(task).to_contain_text("2 of 2 answers match")
     expect(task.locator(".authors").get_by_role("listitem")).to_contain_text(["fay", "gil"])
 
-    go_to(page, "Export", "Versions")
-    page.get_by_role("button", name="Freeze a version").click()
+    go_to(page, "Export")
+    page.get_by_role("button", name="Change").click()
     page.get_by_label("Train (%)").fill("100")
     page.get_by_label("Validation (%)").fill("0")
     page.get_by_label("Test (%)").fill("0")
-    page.get_by_role("button", name="Freeze", exact=True).click()
-    version = page.get_by_role("article", name="Version v1")
-    expect(version).to_be_visible()
-    page.get_by_role("button", name="Freeze a version").click()
+    page.get_by_role("button", name="Freeze a version without exporting").click()
+    expect(export_row(page, "v1")).to_be_visible()
+    page.reload()
     expect(page.get_by_label("Train (%)")).to_have_value("100")
-    page.get_by_role("button", name="Cancel").click()
-    version.get_by_role("button", name="Export Parquet").click()
+    choose_format(page, "parquet")
+    export(page)
+    version = open_version(page, "v1")
     version.get_by_text("file by file").click()
     expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()
-    page.get_by_role("button", name="Check v1").click()
     expect(version.get_by_role("link", name="Open the report")).to_be_visible()
+    version.get_by_role("button", name="Close").click()
     expect(page.get_by_role("heading", level=1)).not_to_contain_text("being checked")
 
 

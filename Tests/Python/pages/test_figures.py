@@ -12,6 +12,7 @@ from playwright.sync_api import expect
 
 from support.browser import WIDE, faults_of, log_in
 from support.desk import Team
+from support.export_page import export_row, open_version
 from support.forms import FormTeam
 from support.spreadsheets import accept_suggestions, csv_rows
 
@@ -45,14 +46,15 @@ def downloaded(page, button: str):
 
 
 def test_the_counts_of_tasks_and_labels_are_those_of_the_spreadsheet(team, page):
-    log_in(page, "lead", f"{team.path}/download")
+    log_in(page, "lead", f"{team.path}/export")
+    expect(page.locator("h1")).to_have_text("70 of 80 rows are ready to export. 10 tasks have no label yet.")
     rows = list(csv.DictReader(downloaded(page, "Export").read_text("utf-8-sig").splitlines()))
     labels = Counter(row["label"] for row in rows if row["label"])
     total, settled = len(rows), labels.total()
     by_model = sum(row["label_source"] == "model" for row in rows)
     changed = sum(row["text"].startswith("'") for row in rows)
     assert (total, settled, by_model, changed) == (80, 70, 10, 4)
-    expect(page.locator("h1")).to_have_text(f"{settled} labels are ready. {total - settled} tasks have no label yet.")
+    expect(page.locator("#card-counts dd")).to_have_text([str(settled), str(total - settled)])
     expect(page.locator("#contents")).to_have_text(f"The file has {total} rows.")
     expect(page.locator("#warnings")).to_contain_text(f"{changed} texts begin with")
     assert faults_of(page) == []
@@ -96,26 +98,29 @@ def test_the_sizes_of_the_splits_are_those_of_the_files_also_after_an_erasure(te
         parts = "{train} in train, {validation} in validation and {test} in test".format_map(sizes)
         return f"{sizes.total()} rows: {parts}."
 
-    log_in(page, "lead", f"{team.path}/download")
+    log_in(page, "lead", f"{team.path}/export")
     page.get_by_role("radio", name="A classifier").check()
-    with zipfile.ZipFile(downloaded(page, "Export")) as archive:
+    expect(page.locator(".split-legend b")).to_have_count(3)
+    promised = page.locator(".split-legend b").all_inner_texts()
+    with zipfile.ZipFile(downloaded(page, "Check and export")) as archive:
         rows = [
             (re.findall("train|validation|test", name)[-1], group)
             for name in archive.namelist() if name.endswith(".parquet")
             for group in pq.read_table(archive.open(name))["group"].to_pylist()]
     sizes = Counter(split for split, _ in rows)
     expect(page.locator("#contents")).to_contain_text(sentence(sizes))
-    expect(page.locator("#latest li").first).to_contain_text(f"{len(rows)} rows")
-    page.goto(f"{team.path}/versions")
-    expect(page.locator(".version").first).to_contain_text(sentence(sizes))
+    assert promised == [str(sizes[split]) for split in ("train", "validation", "test")]
+    expect(export_row(page, "v1").get_by_role("cell").nth(3)).to_have_text(str(len(rows)))
+    expect(open_version(page, "v1")).to_contain_text(sentence(sizes))
 
     # The page finds that the erasure has deleted the export.
     page.expected.append("404")
     team.call("lead", "POST", f"{team.path}/erasures", {"speaker": "g5", "confirm": True})
     sizes = Counter(split for split, group in rows if group != "g5")
-    page.goto(f"{team.path}/versions")
-    expect(page.locator(".version").first).to_contain_text(sentence(sizes))
-    expect(page.locator(".version .examples").first).to_have_text(f"{sizes.total()} examples")
+    page.goto(f"{team.path}/export")
+    expect(export_row(page, "v1").get_by_role("cell").nth(3)).to_have_text(str(sizes.total()))
+    expect(page.get_by_role("link", name="Download")).to_have_count(0)
+    expect(open_version(page, "v1")).to_contain_text(sentence(sizes))
 
 
 def test_a_task_has_one_number_and_a_winner_one_name(site, team, page):

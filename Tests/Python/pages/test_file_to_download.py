@@ -55,11 +55,11 @@ class Newcomer:
             self.press_main_button("Choose files")
         chooser.value.set_files(file)
 
-    def download(self):
+    def download(self, button: str):
         self.press_main_button("Export")
         expect(self.page.get_by_role("heading", level=1)).to_contain_text("ready")
         with self.page.expect_download() as download:
-            self.press_main_button("Export")
+            self.press_main_button(button)
         return download.value
 
 
@@ -81,7 +81,7 @@ def test_a_recording_is_transcribed_and_downloaded_in_nine_clicks(newcomer):
     page.wait_for_url("**/annotate/*")
     page.locator("#answer textarea").fill("Four, seven!")
     page.locator("#submit").click()
-    with zipfile.ZipFile(newcomer.download().path()) as archive:
+    with zipfile.ZipFile(newcomer.download("Check and export").path()) as archive:
         [shard] = [name for name in archive.namelist() if name.endswith(".parquet")]
         [row] = pyarrow.parquet.read_table(io.BytesIO(archive.read(shard))).to_pylist()
         [card] = [archive.read(name).decode() for name in archive.namelist() if name.endswith("README.md")]
@@ -102,7 +102,7 @@ def test_a_table_is_labeled_and_downloaded_with_all_its_rows_and_columns_in_eigh
     for row, label in zip(REVIEWS[1:], labels, strict=True):
         expect(page.locator(".passage")).to_have_text(row[2])
         page.keyboard.press("1" if label == "bad" else "2")
-    download = newcomer.download()
+    download = newcomer.download("Export")
     assert download.suggested_filename == "My reviews.csv"
     assert rows_of(download) == [[*row, label] for row, label in zip(REVIEWS, ["label", *labels], strict=True)]
     assert newcomer.clicks <= 8
@@ -163,7 +163,7 @@ def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_t
     expect(start.locator("#no-task")).to_contain_text("2 tasks have no label yet, because 4 people must agree")
     start.get_by_role("button", name="Let one answer decide").click()
     start.get_by_role("link", name="Export").click()
-    expect(start.get_by_role("heading", level=1)).to_have_text("2 labels are ready.")
+    expect(start.get_by_role("heading", level=1)).to_have_text("2 rows are ready to export.")
     go_to(start, "Settings", "People")
     start.get_by_role("button", name="Ask for 2 matching answers").click()
     expect(start.get_by_text("One answer settles a task")).to_have_count(0)

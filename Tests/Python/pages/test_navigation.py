@@ -21,11 +21,11 @@ def test_team_matters_show_once_there_is_a_team(site, new_page):
     expect(page.get_by_text("1 of 4 settled")).to_be_visible()
     page.get_by_role("link", name=alone["name"]).click()
     places = page.get_by_role("navigation", name="Project").get_by_role("link")
-    expect(places).to_have_text(["Overview", "Tasks", "Quality", "Model", "Export", "Settings"])
+    expect(places).to_have_text(["Overview", "Tasks", "Model", "Export", "Settings"])
     page.get_by_role("button", name="Mine").click()
     page.get_by_role("link", name=team.project["name"]).click()
     expect(places).to_have_text(["Overview", "Tasks4", "Review", "Quality", "Model", "Export", "Settings"])
-    go_to(page, "Quality", "Agreement")
+    go_to(page, "Quality")
 
 
 def test_help_leads_into_the_manual(site, new_page):

@@ -31,7 +31,7 @@ def test_an_invitation_brings_somebody_in_once(site, project, new_page):
     guest.get_by_label("Password").fill(PASSWORD)
     guest.get_by_role("button", name="Create an account and join").click()
     guest.wait_for_url(f"**/projects/{project['id']}")
-    guest.goto(f"/projects/{project['id']}/versions")
+    guest.goto(f"/projects/{project['id']}/export")
     navigation = guest.get_by_role("navigation", name="Project")
     expect(guest.get_by_role("link", name="Label", exact=True)).to_be_visible()
     expect(navigation.get_by_role("link", name="Review")).to_be_visible()

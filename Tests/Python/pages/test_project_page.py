@@ -31,7 +31,7 @@ def test_the_former_sections_lead_to_their_pages(sqlite_team, page):
     path = f"/projects/{Project(sqlite_team).id}"
     page.route(re.compile(rf"{path}/[a-z]+$"), lambda route: route.fulfill(content_type="text/html", body="")
                if route.request.is_navigation_request() else route.fallback())
-    same = {name: name for name in ("sources", "quality", "versions", "people", "settings")}
+    same = {name: name for name in ("sources", "quality", "people", "settings")} | {"versions": "export"}
     for fragment, name in (same | {"results": "tasks"}).items():
         page.goto(f"{path}#{fragment}", wait_until="commit")
         page.wait_for_url(f"**{path}/{name}")
@@ -51,7 +51,7 @@ def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
     settled = Project(sqlite_team)
     settled.add("t", 2)
     settled.work("ann")
-    expect_step(page, settled, "Export your labels", "/projects/{}/download")
+    expect_step(page, settled, "Export your labels", "/projects/{}/export")
     expect(page.get_by_role("heading", level=1)).to_have_text("All 2 tasks are settled.")
 
 

@@ -17,7 +17,7 @@ COPIES = "Copies across splits"
 
 def open_report(site, new_page, project: Project, **options):
     page = new_page(site.base, **options)
-    log_in(page, "lead", f"/projects/{project.id}/report?version=v1")
+    log_in(page, "lead", f"/projects/{project.id}/export?show=report&version=v1")
     return page
 
 
@@ -43,7 +43,7 @@ def test_the_pages_name_problems_as_the_program_does():
 def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on v1 yet.")
     finding = open_finding(page, COPIES)
     expect(finding).to_contain_text("2 of 26, 7.7%")
     assert not re.search(r"--[a-z]|leakage\.[a-z]|[0-9a-f]{12}", page.locator("main").inner_text())
@@ -59,7 +59,7 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     page.reload()
     check_next_version(page, COPIES)
     assert project.call("GET", "versions")["versions"][-1]["examples"] == 50
-    expect(page.get_by_role("heading", level=1)).to_contain_text("This is fit to train on.")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("v2 is fit to train on.")
 
 
 @pytest.mark.slow
@@ -73,7 +73,7 @@ def test_a_search_that_left_rows_out_is_named_below_the_headline(site, new_page)
     project = Project(site.lead, site.data).add_items(items(leaks=False, count=26)).freeze()
     page = new_page(site.base)
     page.route("**/report.json*", add_gap)
-    log_in(page, "lead", f"/projects/{project.id}/report?version=v1")
+    log_in(page, "lead", f"/projects/{project.id}/export?show=report&version=v1")
     heading = page.get_by_role("heading", level=1)
     expect(heading).to_contain_text("Not everything was searched. No problem was found in what was searched.")
     expect(page.locator("#status")).to_contain_text(re.compile("did not search everything: .*Outliers"))
@@ -102,9 +102,9 @@ def test_copies_that_are_kept_together_move_to_training(site, new_page):
     open_finding(page, COPIES).get_by_role("button", name="Keep them in one split").click()
     check_next_version(page, COPIES)
     expect(page.get_by_role("region", name="Kept in one split")).to_contain_text("4 tasks")
-    page.get_by_role("link", name="See what changed under Versions").click()
-    page.get_by_role("article", name="Version v2").get_by_text("Changes").click()
-    expect(page.get_by_role("article", name="Version v2")).to_contain_text("From test to train: 6")
+    page.get_by_role("link", name="See what changed").click()
+    page.get_by_role("dialog", name="Version v2").locator("summary", has_text="Changes").click()
+    expect(page.get_by_role("dialog", name="Version v2")).to_contain_text("From test to train: 6")
 
 
 @pytest.mark.slow
@@ -125,29 +125,27 @@ def test_doubted_labels_are_asked_again(site, new_page):
     assert project.call("GET", "versions")["versions"][-1]["examples"] == 13
 
 
-def test_a_version_with_one_split_is_not_called_fit_on_any_page(site, new_page):
+def test_a_version_with_one_split_is_not_called_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=False)[:6]).freeze()
     assert project.export()["state"] == "done"
     page = open_report(site, new_page, project)
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Leakage was not checked.")
-    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}/download"):
-        page.goto(address)
-        expect(page.get_by_text("Leakage not checked").first).to_be_visible()
-        expect(page.locator("main")).not_to_contain_text("fit to train")
-        expect(page.locator(".verdict.pass")).to_have_count(0)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 was not checked for leakage.")
+    page.goto(f"/projects/{project.id}/export")
+    expect(page.get_by_text("Leakage not checked").first).to_be_visible()
+    expect(page.locator("main")).not_to_contain_text("fit to train", ignore_case=True)
+    expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
 @pytest.mark.slow
-def test_a_small_version_is_not_called_fit_on_any_page(site, new_page):
+def test_a_small_version_is_not_called_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=False)).freeze()
     page = open_report(site, new_page, project)
-    expect(page.get_by_role("heading", level=1)).to_contain_text("This is too small to tell.")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 is too small to tell.")
     expect(page.locator("#status")).to_contain_text("at least 50 examples")
-    for address in (f"/projects/{project.id}/versions", f"/projects/{project.id}/download"):
-        page.goto(address)
-        expect(page.get_by_text("Too small to tell", exact=True).first).to_be_visible()
-        expect(page.locator("main")).not_to_contain_text("fit to train")
-        expect(page.locator(".verdict.pass")).to_have_count(0)
+    page.goto(f"/projects/{project.id}/export")
+    expect(page.get_by_text("Too small to tell", exact=True).first).to_be_visible()
+    expect(page.locator("main")).not_to_contain_text("fit to train", ignore_case=True)
+    expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
 @pytest.mark.slow
@@ -182,8 +180,8 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze()
     assert project.export()["state"] == "failed"
     page = new_page(site.base, locale="de-DE")
-    log_in(page, "lead", f"/projects/{project.id}/versions")
-    page.get_by_role("link", name="Aufgaben im Bericht ansehen und beheben").click()
+    log_in(page, "lead", f"/projects/{project.id}/export")
+    page.get_by_role("link", name="Gestoppt").click()
     finding = open_finding(page, "Kopien in mehreren Splits")
     expect(page.locator("#status")).to_contain_text("nicht mit ihrem Ton verglichen")
     with page.expect_response(re.compile("/audio$")) as played:
@@ -201,7 +199,7 @@ def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page)
     page = new_page(site.base)
     log_in(page, "lead", f"{team.path}/quality")
     alpha = page.locator("#agreement b.number").inner_text()
-    page.goto(f"{team.path}/report?version=v1")
+    page.goto(f"{team.path}/export?show=report&version=v1")
     expect(open_finding(page, "Annotators who disagree")).to_contain_text(alpha)
 
 
@@ -215,9 +213,9 @@ def test_an_export_that_passes_its_gate_tells_of_a_serious_problem_and_of_ties(s
         {"id": n, "annotator": f"old {person}", "better": ["a", "b", "tie"][(n + (person == n // 20)) % 3]}
         for n in range(60) for person in range(3)], "&as=annotations")
     page = new_page(site.base)
-    log_in(page, "lead", f"{team.path}/download")
+    log_in(page, "lead", f"{team.path}/export")
     page.get_by_role("radio", name="DPO").check()
     with page.expect_download():
-        page.get_by_role("button", name="Export", exact=True).click()
+        page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("neither option is better were left out: 20.")
-    expect(page.locator("#status")).to_contain_text("the report found a serious problem")
+    expect(page.locator("h1")).to_contain_text("the report found a serious problem")

@@ -216,10 +216,10 @@ def test_snapshot_has_a_report_page_but_is_not_its_default(tmp_path, new_page):
         project.add(*([f"sentence {number}"] for number in range(5)))
         snapshot = project.call("POST", "trainings", {})["job"]["version"]
         page = new_page(service.visitor.base)
-        log_in(page, "lead", f"{project.root}/report?version={snapshot}")
+        log_in(page, "lead", f"{project.root}/export?show=report&version={snapshot}")
         expect(page.locator("#subject")).to_contain_text(f"Version {snapshot}, frozen on")
         project.call("DELETE", f"jobs/{project.call('GET', 'trainings')['trainings'][0]['id']}")
         assert project.freeze()["name"] == "v2"
         assert project.call("POST", "trainings", {})["job"]["version"] == "v3"
-        page.goto(f"{project.root}/report")
+        page.goto(f"{project.root}/export?show=report")
         expect(page.locator("#subject")).to_contain_text("Version v2, frozen on")

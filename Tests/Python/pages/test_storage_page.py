@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import go_to, log_in
+from support.export_page import choose_format, export
 from support.server import PASSWORD, wait_for
 
 TEXT = "Passage about the weather, which was as it was. "
@@ -171,7 +172,7 @@ def test_deleted_export_frees_its_space_and_can_be_made_again(site, project, new
     site.lead.call("POST", f"{root}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
 
     def stored() -> list[str]:
-        return sorted(export["name"] for export in site.lead.call("GET", f"{root}/exports")["exports"])
+        return sorted(each["name"] for each in site.lead.call("GET", f"{root}/exports")["exports"])
 
     for name in ("jsonl", "parquet"):
         site.lead.call("POST", f"{root}/versions/v1/exports", {"format": name})
@@ -194,33 +195,28 @@ def test_deleted_export_frees_its_space_and_can_be_made_again(site, project, new
     assert stored() == ["jsonl"]
 
     page.get_by_role("link", name="Export of v1 as jsonl").click()
+    page.get_by_role("dialog", name="Version v1").get_by_role("button", name="Close").click()
     delete("jsonl")
     expect(page.locator("a[href*='/archives/'], a[href*='/exports/']")).to_have_count(0)
     assert stored() == []
-    page.locator(".export-form").get_by_role("button", name="Export").click()
-    with page.expect_download() as download:
-        page.get_by_role("link", name="Download all as ZIP").click()
-    assert download.value.failure() is None
+    choose_format(page, "jsonl")
+    assert export(page).failure() is None
 
 
-def test_download_page_drops_the_link_to_a_deleted_export(site, project, new_page):
+def test_the_export_page_drops_the_link_to_a_deleted_export(site, project, new_page):
     root = f"/api/v1/projects/{project['id']}"
     site.answer("lead", project, "glad")
     page = new_page(site.base)
-    log_in(page, "lead", f"/projects/{project['id']}/download")
+    log_in(page, "lead", f"/projects/{project['id']}/export")
     page.get_by_label("A classifier").check()
-    with page.expect_download() as download:
-        page.get_by_role("button", name="Export", exact=True).click()
-    assert download.value.failure() is None
-    expect(page.locator("#report a")).to_be_visible()
-    [export] = site.lead.call("GET", f"{root}/exports")["exports"]
-    site.lead.call("DELETE", f"{root}/versions/v1/exports/{export['name']}")
+    assert export(page).failure() is None
+    expect(page.locator("#card-status a")).to_be_visible()
+    [stored] = site.lead.call("GET", f"{root}/exports")["exports"]
+    site.lead.call("DELETE", f"{root}/versions/v1/exports/{stored['name']}")
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-    expect(page.locator("#status")).to_contain_text("This export was deleted")
+    expect(page.locator("#card-status")).to_contain_text("This export was deleted")
     expect(page.locator("a[href*='/archives/']")).to_have_count(0)
-    with page.expect_download() as download:
-        page.get_by_role("button", name="Export", exact=True).click()
-    assert download.value.failure() is None
+    assert export(page).failure() is None
 
 
 def test_sizes_are_reloaded_until_they_are_measured(site, project, new_page):

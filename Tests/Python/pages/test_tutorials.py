@@ -181,11 +181,13 @@ def cancel_another_training(tutorial, page):
 
 
 def trace_and_delete_the_model(page):
-    go_to(page, "Export", "Versions")
-    page.locator("#lineage-kind").select_option("annotator")
+    go_to(page, "Export")
+    page.get_by_role("button", name="Find where a row went").click()
+    page.get_by_label("Look for").select_option("annotator")
     page.get_by_label("Account or pseudonym").fill("Dana")
     page.get_by_role("button", name="Trace").click()
     expect(page.locator("#lineage")).to_contain_text("learned from")
+    page.get_by_role("button", name="Close").click()
     go_to(page, "Tasks", "Sources")
     page.get_by_role("heading", name="Storage and retention").click()
     models = page.get_by_role("region", name="Trained models")

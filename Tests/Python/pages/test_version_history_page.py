@@ -1,4 +1,4 @@
-"""Tags, changes and lineage on the versions page, by keyboard and on a narrow screen."""
+"""Tags, changes and lineage on the Export page, by keyboard and on a narrow screen."""
 
 import re
 
@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
+from support.export_page import export_row, open_version
 from support.version_history import two_versions
 
 
@@ -21,37 +22,35 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     page.set_viewport_size({"width": 360, "height": 800})
     requested = []
     page.on("request", lambda request: requested.append(request.url))
-    log_in(page, "lead", "/projects/1/versions")
-    old, new = (page.get_by_role("article", name=f"Version {name}") for name in ["v1", "v2"])
-
-    def add_tag(version):
-        version.locator("summary", has_text="Tags").press("Enter")
-        page.keyboard.press("Tab")
-        page.keyboard.type("prod\n")
-
-    old.locator("summary").press("Enter")
-    add_tag(old)
-    expect(old.locator("summary").first).to_contain_text("prod")
-    add_tag(new)
+    log_in(page, "lead", "/projects/1/export")
+    open_version(page, "v1", "Tags")
+    page.keyboard.type("prod\n")
+    expect(export_row(page, "v1")).to_contain_text("prod")
+    page.keyboard.press("Escape")
+    new = open_version(page, "v2", "Tags")
+    page.keyboard.type("prod\n")
     page.get_by_role("button", name="Move tag", exact=True).press("Enter")
-    expect(old.get_by_role("list", name="Tags")).to_be_hidden()
+    expect(export_row(page, "v1")).not_to_contain_text("prod")
     expect(new.get_by_label("Tag", exact=True)).to_be_focused()
     new.get_by_role("button", name="Remove tag prod").press("Enter")
     expect(new.get_by_role("list", name="Tags")).to_be_hidden()
     assert history.get("/versions/v2")["tags"] == []
+    page.keyboard.press("Escape")
     page.get_by_role("button", name="Undo").press("Enter")
-    expect(new.get_by_role("list", name="Tags")).to_contain_text("prod")
+    expect(export_row(page, "v2")).to_contain_text("prod")
 
     # The lead may label, and is told before anything that reveals answers is requested.
     expect(page.get_by_text("Once you see the answers, you cannot label")).to_be_visible()
     assert not [url for url in requested if re.search("/api/.*/(diff|report|archives)", url)]
-    new.locator("summary", has_text="Changes (shows the answers)").press("Enter")
+    open_version(page, "v2", "Changes (shows the answers)")
     expect(new).to_contain_text("From v1 to v2: 1 added, 1 removed, 1 relabeled")
     new.get_by_text("Relabeled (1)").press("Enter")
     expect(new.get_by_role("listitem").filter(has_text="Review 10 <img src=x>")).to_contain_text("glad → sad")
     new.get_by_text("Export history").press("Enter")
     expect(new).to_contain_text(str(out))
 
+    page.keyboard.press("Escape")
+    page.get_by_role("button", name="Find where a row went").press("Enter")
     page.get_by_label("Look for").select_option("annotator")
     page.get_by_label("Account or pseudonym").press_sequentially("chen\n")
     expect(page.locator("#lineage")).to_contain_text("1 example in v2")

@@ -40,11 +40,11 @@ def test_freezing_ties_them_once_and_for_later_versions(site_on_each_database):
 def test_the_form_does_not_empty_a_split(site, new_page):
     project, page = labeled(site, train=TEST, test=TWINS), new_page(site.base)
     page.expected.append("422")
-    log_in(page, "lead", f"/projects/{project.id}/versions")
-    page.get_by_role("button", name="Freeze").first.click()
+    log_in(page, "lead", f"/projects/{project.id}/export")
+    page.get_by_role("button", name="Change").click()
     page.get_by_label("Keep paraphrases").check()
-    page.get_by_role("dialog").get_by_role("button", name="Freeze").click()
-    expect(page.get_by_role("dialog")).to_contain_text("would leave a split empty")
+    page.get_by_role("button", name="Freeze a version").click()
+    expect(page.locator("#plan")).to_contain_text("would leave a split empty")
     assert project.call("GET", "split-ties")["ties"] == []
 
 

@@ -40,7 +40,7 @@ export class NoTaskView {
   }
 
   async showDone() {
-    const isLead = mayOpen(this.#project, "download");
+    const isLead = this.#project.permissions.includes("curate");
     const get = (path) => this.#api.get(path).catch(() => null);
     const path = `/projects/${this.#project.id}`;
     const leadPaths = isLead ? [`${path}/counts`, `${path}/jobs?state=running`, `${path}/jobs?state=queued`] : [];
@@ -78,7 +78,7 @@ export class NoTaskView {
       contested > 0 && link("review", t("desk.none.settle"), { show: "contested" }),
       needsPeople && link("people", t("start.invite")),
       needsPeople && quorumButton(this.#api, project, ALONE, t("quorum.alone")),
-      tasks?.settled > 0 && link("download", t("download.start")),
+      tasks?.settled > 0 && link("export", t("download.start")),
       tasks?.settled > 0 && link("speech", t("desk.none.train")),
       state === "passed-over" && this.#serveSkippedButton(),
       (state === "passed-over" || needsPeople) && link("tasks", t("desk.none.open-tasks"), { state: "open" }),

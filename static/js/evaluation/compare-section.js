@@ -16,7 +16,7 @@ import { conclusion, resultSections } from "./result-view.js";
 export async function showComparison({ api, path, project, may }) {
   const name =
     new URLSearchParams(location.search).get("version") ?? (await api.get(`${path}/versions`)).versions.at(-1)?.name;
-  const versions = element("a", { href: pageURL(project, "versions") }, t("report.to-versions"));
+  const versions = element("a", { href: pageURL(project, "export") }, t("report.to-versions"));
   byId("subject").append(name ? t("evaluation.subject", { name }) : t("evaluation.needs-version"), " ", versions);
   if (!name) return;
   const version = `${path}/versions/${encodeURIComponent(name)}`;

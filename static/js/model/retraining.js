@@ -40,7 +40,7 @@ function describe({ model, labels, new_labels: pending, threshold, has_webhook: 
   const link = (key, ...target) => element("a", { class: "button", href: pageURL(project, ...target) }, t(key));
   const count = t(model === null ? "retraining.labels" : "retraining.labels-since", { count: labels, model });
   const actions = [
-    model !== null && labels > 0 && link("retraining.export", "versions", { export: "corrections" }),
+    model !== null && labels > 0 && link("retraining.export", "export", { export: "corrections" }),
     !hasWebhook && link("retraining.add-webhook", "webhooks"),
   ].filter((action) => action && mayCurate);
   return [

@@ -66,7 +66,7 @@ export class Launch {
     const { tasks } = await this.#api.get(`${this.#path}/counts`);
     byId("proposal").hidden = true;
     const work = choices.settings.policy === ALONE ? "annotate" : "people";
-    const rest = tasks.contested > 0 ? "review" : tasks.settled > 0 ? "download" : "sources";
+    const rest = tasks.contested > 0 ? "review" : tasks.settled > 0 ? "export" : "sources";
     const page = choices.wantsWhisper ? "speech" : tasks.open > 0 ? work : rest;
     const href = pageURL(project, page, page === "review" ? { show: "contested" } : {}) + (page === "people" ? "#team" : "");
     if (isComplete) return location.assign(href);

@@ -26,10 +26,11 @@ const TO_FLAGS = { page: "review", query: { show: "flags" } };
 export function nextSteps(project, state) {
   const first = nextStep(project, state);
   const { tasks } = state.timeline;
+  const mayExport = project.permissions.includes("curate");
   const others = [
     tasks.contested > 0 && { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } },
     state.flags > 0 && first.name !== "withheld" && { name: "flags", ...TO_FLAGS, values: { count: state.flags } },
-    tasks.settled > 0 && { name: "download", page: "download" },
+    tasks.settled > 0 && mayExport && { name: "download", page: "export" },
     modelStep(project, state),
   ];
   return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
@@ -57,11 +58,11 @@ function nextStep(project, { timeline, versions, allocations, sources }) {
     return { name: isAlone(project, timeline) ? "label" : "answer", page: "annotate", values: { count: tasks.open } };
   }
   if (tasks.settled === 0) return { name: "upload", page: "sources" };
-  if (mayOpen(project, "download")) return { name: "download", page: "download" };
+  if (project.permissions.includes("curate")) return { name: "download", page: "export" };
   const latest = versions.at(-1);
   return latest !== undefined && latest.examples - latest.erased >= tasks.settled
-    ? { name: "export", page: "versions", values: { version: latest.name } }
-    : { name: "freeze", page: "versions" };
+    ? { name: "export", page: "export", values: { version: latest.name } }
+    : { name: "freeze", page: "export" };
 }
 
 /** Whether one answer settles a task, and nobody but the user may be there to give it. */

@@ -48,6 +48,21 @@ export function showVerdict(heading, report) {
 }
 
 /**
+ * The verdict of a project's version, as the headline of the Export page.
+ *
+ * @type {(report: Report, name: string) => import("../export/headline.js").Headline}
+ */
+export function versionHeadline(report, name) {
+  const fitness = fitnessOf(report);
+  const problems = problemsOf(report);
+  const defect = problems.find(isDefect);
+  const isPartial = fitness === "pass" && incompleteSearches(report).length > 0;
+  const tally = tallyKey(problems, report.checks.some(hasAccepted), isPartial ? "partial" : fitness);
+  const sequel = withObservationCount(defect ? headingOf(defect, report) : t(tally), problems);
+  return { answer: isPartial ? t("report.verdict.partial") : t(`fitness.${fitness}`, { name }), sequel, fitness };
+}
+
+/**
  * Returns the key of the sentence that says that no defect is open.
  *
  * @param {Problem[]} observations

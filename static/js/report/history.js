@@ -17,18 +17,19 @@ import { releaseTies } from "./repairs.js";
  * Lists the findings of an earlier version that this one passes. A check that was skipped proves nothing.
  *
  * @param {any} page
- * @param {{version: string, checks: Record<string, string>} | undefined} earlier the job of that version's report
+ * @param {string} version this one's name
+ * @param {Record<string, any> | undefined} earlier the job of that version's report
  * @param {Record<string, string>} verdicts this version's
  * @param {number} waiting the number of tasks that wait for answers or an expert
  */
-export function showResolved({ project }, earlier, verdicts, waiting) {
+export function showResolved({ project }, version, earlier, verdicts, waiting) {
   const gone = Object.keys(verdicts).filter((id) => isAlarm(earlier?.checks[id]) && verdicts[id] === "pass");
   const name = earlier?.version ?? "";
-  showSection("resolved", gone.length > 0 ? [name, gone, waiting] : null, () => [
+  showSection("resolved", gone.length > 0 ? [version, name, gone, waiting] : null, () => [
     element("h2", { id: "resolved-title" }, t("report.resolved", { name })),
     element("ul", {}, gone.map((id) => element("li", {}, verdict("pass", problemName(id))))),
     element("p", { class: "muted", hidden: waiting === 0 }, t("report.waiting", { count: waiting })),
-    element("p", {}, element("a", { href: pageURL(project, "versions") }, t("report.see-changes"))),
+    element("p", {}, element("a", { href: `${pageURL(project, "export")}#${version}` }, t("report.see-changes"))),
   ]);
 }
 

@@ -34,6 +34,7 @@ export class Repairs {
   #page;
   #onChange;
   #open;
+  #isSerious;
   #buttons = element("div", { class: "stack" });
   /** @type {Repair[]} */
   #repairs = [];
@@ -56,6 +57,7 @@ export class Repairs {
     const tasks = rows?.tasks;
     this.#page = page;
     this.#onChange = onChange;
+    this.#isSerious = problem.severity === "fail";
     this.more.append(this.#buttons, tasks ? this.#taskLinks(tasks.all) : "");
     const isAboutPeople = check.id === "labels.workers";
     const [place, query] = isAboutPeople ? ["quality"] : ["tasks", tasks ? { tasks: tasks.all.slice(0, TASKS_PER_LINK) } : {}];
@@ -97,8 +99,9 @@ export class Repairs {
       const made = this.#repairs.filter((_, index) => done[index]);
       // Discarding the copies and keeping them together are alternatives.
       const offered = open.filter(({ name }) => name === "ask" || made.every((other) => other.name === "ask"));
-      const buttons = offered.map(({ name, count, run }) =>
-        busyButton("button small", t(`repair.${name}`, { count }), run),
+      const isUrged = this.#isSerious && !this.#hidesConflict && made.length === 0;
+      const buttons = offered.map(({ name, count, run }, index) =>
+        busyButton(index === 0 && isUrged ? "button small primary" : "button small", t(`repair.${name}`, { count }), run),
       );
       if (mayRepair && made.length > 0) buttons.unshift(nextStep());
       // Nobody should discard conflicting copies without having read the warning.

@@ -1,83 +1,111 @@
 import { answerText } from "../answers/shapes.js";
 import { byId, element, renderIfChanged } from "../dom.js";
+import { mayExport } from "../export/state.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
 import { questionTitle } from "../tasks/questions.js";
 import { numberedLink } from "../tasks/task-numbers.js";
-import { showHeadline } from "../ui/headline.js";
 import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
+import { reportURL } from "../versions/addresses.js";
 import { isActive } from "../versions/verdict.js";
 import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
-import { fitnessOf, showVerdict } from "./headline.js";
+import { fitnessOf, versionHeadline } from "./headline.js";
 import { showResolved, showTies } from "./history.js";
 import { versionReading } from "./reading.js";
 import { Repairs } from "./repairs.js";
 import { progressOf, reportBody, reportSummary } from "./report-view.js";
 
-/** The report of the version in the address. It checks a version that has none. */
+/** @typedef {import("../export/state.js").State} State */
+
+/** The report at the top of the Export page, while the address has `show=report`. It checks a version that has none. */
 export class VersionReport {
+  /** @type {import("../export/headline.js").Headline | null} null while it is closed */
+  headline = null;
   #page;
   #reload;
-  #query = new URLSearchParams(location.search);
+  #onDecision;
   #hasStartedCheck = false;
+  /** Whether all but the problems is unfolded. */
+  #showsRest = true;
   /** @type {{job: number, report: import("./checks.js").Report, repairs: Repairs[]} | null} */
   #shown = null;
 
   /**
    * @param {any} page
-   * @param {() => Promise<unknown>} reload
+   * @param {() => Promise<unknown>} reload calls `show`
+   * @param {(version: string) => Promise<void>} onDecision called with the version in which a problem is accepted or repaired
    */
-  constructor(page, reload) {
+  constructor(page, reload, onDecision) {
     this.#page = page;
     this.#reload = reload;
+    this.#onDecision = onDecision;
   }
 
-  /** Returns whether the version is being checked. */
-  async load() {
-    const { api, path, may } = this.#page;
-    const [{ versions }, { jobs }] = await Promise.all([api.get(`${path}/versions`), api.get(`${path}/version-jobs`)]);
+  /** @type {(version: string, options: {isFolded?: boolean, since?: string}) => void} takes effect with the next `show` */
+  open(version, { isFolded = !this.#showsRest, since }) {
+    this.#showsRest = !isFolded;
+    if (this.#query.get("version") === version) return;
+    this.#hasStartedCheck = false;
+    history.replaceState(null, "", reportURL(this.#page.project, version, since ? { since } : {}));
+  }
+
+  close() {
+    if (this.#query.get("show") === "report") history.replaceState(null, "", pageURL(this.#page.project, "export"));
+    this.headline = this.#shown = null;
+    byId("version-report").hidden = true;
+    byId("report").replaceChildren();
+  }
+
+  /** @param {State} state */
+  async show(state) {
+    const address = location.search;
+    if (this.#query.get("show") !== "report") return;
+    const headline = await this.#showVersion(state);
+    if (location.search !== address) return;
+    this.headline = headline;
+    byId("version-report").hidden = false;
+  }
+
+  get #query() {
+    return new URLSearchParams(location.search);
+  }
+
+  /** @param {State} state */
+  async #showVersion({ versions, snapshots, jobs, tasks }) {
     const name = this.#query.get("version");
     const latest = versions.at(-1);
-    const version = name ? named(versions, name) ?? await this.#snapshot(name) : latest;
+    // A training that the gate has stopped links to the report of its snapshot.
+    const version = name ? [...versions, ...snapshots].find((each) => [each.name, ...each.tags].includes(name)) : latest;
     if (!version) return this.#showMissing(name);
     this.#showSubject(version, version.is_snapshot ? version : latest);
     // Whoever may label decides for themselves whether to see a version's answers.
-    if (!name && may("label")) return this.#showInvitation(version);
+    if (!name && this.#page.may("label")) return this.#showInvitation(version);
 
-    /** @type {any[]} */
-    const reports = jobs.filter((/** @type {any} */ job) => job.kind === "measure");
+    const reports = jobs.filter((job) => job.kind === "measure");
     const job = reports.find((each) => each.version === version.name);
     // An erasure deletes a report, and one by an older release lacks its tasks.
     if (job?.state !== "done" || !job.checks) return this.#showUnchecked(version, job);
     const base = this.#query.get("since") ?? version.parent;
-    await this.#showReport(version, job, reports.find((each) => each.version === base && each.checks));
-  }
-
-  /**
-   * Finds the snapshot of a training, to whose report the training links if the gate has stopped it.
-   *
-   * @param {string} name
-   */
-  async #snapshot(name) {
-    const { api, path } = this.#page;
-    return named((await api.get(`${path}/versions?include=snapshots`)).versions, name);
+    const earlier = reports.find((each) => each.version === base && each.checks);
+    return this.#showReport(version, job, earlier, tasks.open + tasks.contested);
   }
 
   /** @param {string | null} name */
   #showMissing(name) {
-    showHeadline(byId("headline"), name ? t("report.no-such-version", { name }) : t("versions.none"));
-    this.#show([t("report.needs-version")], () => [this.#link(t("report.to-versions"), "versions", {}, true)]);
+    this.#showNotes([t("report.needs-version")], () => []);
+    return { answer: name ? t("report.no-such-version", { name }) : t("versions.none") };
   }
 
   /** @param {any} version */
   #showInvitation({ name }) {
-    showHeadline(byId("headline"), t("report.invitation", { name }));
-    const read = () => [this.#link(t("versions.read-report", { name }), "report", { version: name }, true)];
-    this.#show([t("report.contents"), t("versions.blindness")], read, name);
+    const link = { class: "button", href: reportURL(this.#page.project, name) };
+    const read = () => [element("a", link, t("versions.read-report", { name }))];
+    this.#showNotes([t("report.contents"), t("versions.blindness")], read, name);
+    return { answer: t("report.invitation", { name }) };
   }
 
   /**
@@ -85,7 +113,7 @@ export class VersionReport {
    * @param {any} latest
    */
   #showSubject({ name, created_at: time }, latest) {
-    const href = pageURL(this.#page.project, "report", { version: latest.name });
+    const href = reportURL(this.#page.project, latest.name);
     renderIfChanged(byId("subject"), [name, latest.name], () => [
       t("report.subject", { name, date: formatDate(time) }),
       ...(latest.name === name ? [] : [" ", element("a", { href }, t("report.newer", { name: latest.name }))]),
@@ -97,61 +125,63 @@ export class VersionReport {
    * @param {any} job its latest report's, if any
    */
   async #showUnchecked({ name }, job) {
-    const { api, path, may } = this.#page;
+    const { api, path } = this.#page;
+    const mayCheck = mayExport(this.#page);
     const start = () => api.post(`${path}/versions/${name}/report`);
     this.#shown = null;
     // The old report keeps the reader's place while a decision is being applied.
     byId("report").inert = true;
     if (!job || !isActive(job)) byId("report").replaceChildren();
     byId("resolved").hidden = true;
-    if (may("curate") && !this.#hasStartedCheck && (!job || job.state === "done")) {
+    if (mayCheck && !this.#hasStartedCheck && (!job || job.state === "done")) {
       this.#hasStartedCheck = true;
       job = await start();
+      this.#reload();
     }
     if (job && isActive(job)) {
-      showHeadline(byId("headline"), t("fitness.measuring", { name }), t("fitness-sequel.measuring"));
       const text = job.state === "queued" ? waitingState(job) : t(`job-state.${job.state}`);
       renderIfChanged(byId("status"), [text, job.progress], () => progressOf(text, job.progress || null));
       renderIfChanged(byId("steps"), null, () => []);
-      return true;
+      return { answer: t("fitness.measuring", { name }), sequel: t("fitness-sequel.measuring") };
     }
-    showHeadline(byId("headline"), t("fitness.unmeasured", { name }));
-    const notes = [job?.failure, !may("curate") && t("report.ask-manager")];
+    const notes = [job?.failure, !this.#page.may("curate") && t("report.ask-manager")];
     const check = () => busyButton("button primary", t("versions.check", { name }), () => start().then(this.#reload));
-    this.#show(notes.filter(Boolean), () => (may("curate") ? [check()] : []));
+    this.#showNotes(notes.filter(Boolean), () => (mayCheck ? [check()] : []), name);
+    return { answer: t("fitness.unmeasured", { name }) };
   }
 
   /**
    * @param {any} version
    * @param {any} job
    * @param {any} earlier the job of the report to compare with, if any
+   * @param {number} waiting the number of tasks without a label
    */
-  async #showReport(version, job, earlier) {
-    const { api, path, project, may } = this.#page;
+  async #showReport(version, job, earlier, waiting) {
+    const { api, path } = this.#page;
     const folder = `${path}/versions/${version.name}`;
     const shown = this.#shown && this.#shown.job === job.id ? this.#shown : await this.#build(version, job, folder);
-    const [{ ties }, { tasks }] = await Promise.all([api.get(`${path}/split-ties`), api.get(`${path}/counts`)]);
+    const { ties } = await api.get(`${path}/split-ties`);
     const next = (/** @type {string} */ look) =>
-      busyButton(`button ${look}`, t("report.next-version"), () => this.#freezeAfter(version));
-    const done = await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next("small"))));
-    const isRepaired = done.includes(true);
-    const fitness = fitnessOf(shown.report);
-    const isFlawless = fitness === "pass" || fitness === "small";
-    showVerdict(byId("headline"), shown.report);
+      busyButton(`button small ${look}`, t("report.next-version"), () => this.#freezeAfter(version));
+    await Promise.all(shown.repairs.map((repairs) => repairs.refresh(ties, () => next("primary"))));
+    const isFlawless = ["pass", "small"].includes(fitnessOf(shown.report));
     // A check also passes if its findings are accepted, but they are not gone.
     const unaccepted = shown.report.checks.filter((/** @type {any} */ check) => !hasAccepted(check));
-    showResolved(this.#page, earlier, verdictsOf(unaccepted), tasks.open + tasks.contested);
+    showResolved(this.#page, version.name, earlier, verdictsOf(unaccepted), waiting);
     showTies(this.#page, ties, this.#reload);
     renderIfChanged(byId("status"), job.id, () => reportSummary(shown.report, "version"));
-    const mayChange = may("curate") && !project.archived_at;
+    const mayChange = mayExport(this.#page);
     const checkAgain = () => api.post(`${folder}/report`).then(this.#reload);
-    renderIfChanged(byId("steps"), [job.id, isRepaired], () => [
-      mayChange && !isFlawless && next(isRepaired ? "primary" : ""),
+    const save = (/** @type {string} */ file, /** @type {string} */ text) =>
+      element("a", { class: "button small quiet", href: api.url(`${folder}/${file}`), download: true }, text);
+    renderIfChanged(byId("steps"), job.id, () => [
+      mayChange && !isFlawless && next(""),
       // The problems of an earlier release's report cannot be accepted.
-      mayChange && !shown.report.problems && busyButton("button", t("report.regenerate"), checkAgain),
-      fitness !== "fail" && this.#link(t("report.to-download"), "download", {}, !isRepaired && isFlawless),
-      element("a", { class: "button", href: api.url(`${folder}/report.html`), download: true }, t("report.save-page")),
+      mayChange && !shown.report.problems && busyButton("button small", t("report.regenerate"), checkAgain),
+      save("report.html", t("report.save-page")),
+      save("report.json", t("report.save-json")),
     ]);
+    return versionHeadline(shown.report, version.name);
   }
 
   /**
@@ -172,7 +202,7 @@ export class VersionReport {
     const disagreement = isAlarm(agreement?.verdict) ? await disagreementAdvice(this.#page, version) : null;
     const body = reportBody(report, findings, {
       accepted,
-      ...this.#decisions(folder),
+      ...this.#decisions(version.name, folder),
       titleOf: (question) => questionTitle(project, question),
       locate: ({ task, split }) => element("span", {}, splitName(split), task && [" · ", numberedLink(project, { id: task })]),
       recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
@@ -188,20 +218,34 @@ export class VersionReport {
         return repairs[repairs.length - 1];
       },
     });
-    const json = element("a", { href: api.url(`${folder}/report.json`), download: true }, t("report.save-json"));
-    byId("report").replaceChildren(versionReading(report), ...body, element("p", {}, json));
+    const isProblem = (/** @type {any} */ part) => part.querySelector(".finding.fail, .finding.warn") !== null;
+    const rest = this.#rest(report, [...body.filter((part) => !isProblem(part)), versionReading(report)]);
+    byId("report").replaceChildren(...body.filter(isProblem), rest);
     byId("report").inert = false;
     return (this.#shown = { job: job.id, report, repairs });
   }
 
-  /** @param {string} folder the version's path in the API */
-  #decisions(folder) {
-    const { api, project, may } = this.#page;
-    if (!may("curate") || project.archived_at) return {};
+  /** @type {(report: import("./checks.js").Report, parts: unknown[]) => HTMLElement} */
+  #rest({ checks }, parts) {
+    const count = checks.filter((check) => check.verdict === "pass" && !hasAccepted(check)).length;
+    const tally = element("span", { class: "muted" }, t("report.others.pass", { count }));
+    const fold = element(
+      "details",
+      { open: this.#showsRest, on: { toggle: () => (this.#showsRest = fold.open) } },
+      element("summary", {}, t("report.rest"), " ", tally),
+      element("div", { class: "report-body" }, parts),
+    );
+    return element("div", { class: "folds report-rest" }, fold);
+  }
+
+  /** @type {(version: string, folder: string) => object} `folder` is the version's path in the API */
+  #decisions(version, folder) {
+    const { api } = this.#page;
+    if (!mayExport(this.#page)) return {};
     const path = `${folder}/accepted-problems`;
     const showResult = () => this.#reload().then(() => byId("headline").focus());
     return {
-      accept: (/** @type {object} */ draft) => api.post(path, draft).then(showResult),
+      accept: (/** @type {object} */ draft) => api.post(path, draft).then(() => this.#onDecision(version)).then(showResult),
       reopen: (/** @type {number} */ id) => api.delete(`${path}/${id}`).then(showResult),
     };
   }
@@ -213,7 +257,7 @@ export class VersionReport {
    * @param {any} version
    */
   async #freezeAfter(version) {
-    const { api, path, project } = this.#page;
+    const { api, path } = this.#page;
     const { name, parent, is_snapshot: isSnapshot } = version;
     const choices = isSnapshot ? parent && await api.get(`${path}/versions/${parent}`) : version;
     const { ratios, seed = 0, filter, keep_splits } = choices ?? {};
@@ -221,7 +265,10 @@ export class VersionReport {
     if (!Number.isSafeInteger(seed)) return showToast(t("report.large-seed"));
     const next = await api.post(`${path}/versions`, { ratios, seed, keep_splits, filter: filter ?? undefined });
     if (next.name === name) return showToast(t("freeze.unchanged", { name }));
-    location.assign(pageURL(project, "report", { version: next.name, since: name }));
+    await this.#onDecision(next.name);
+    this.open(next.name, { since: name });
+    await this.#reload();
+    byId("headline").focus();
   }
 
   /**
@@ -229,24 +276,8 @@ export class VersionReport {
    * @param {() => HTMLElement[]} steps
    * @param {string} [subject] what the steps depend on besides the notes
    */
-  #show(notes, steps, subject) {
+  #showNotes(notes, steps, subject) {
     renderIfChanged(byId("status"), notes, () => notes.map((note) => element("p", { class: "readable" }, note)));
     renderIfChanged(byId("steps"), [notes, subject], steps);
   }
-
-  /**
-   * @param {string} text
-   * @param {string} page
-   * @param {object} query
-   * @param {boolean} isPrimary
-   */
-  #link(text, page, query, isPrimary) {
-    const href = pageURL(this.#page.project, page, query);
-    return element("a", { class: isPrimary ? "button primary" : "button", href }, text);
-  }
-}
-
-/** @type {(versions: any[], name: string) => any} finds a version by its name or a tag */
-function named(versions, name) {
-  return versions.find((version) => [version.name, ...version.tags].includes(name));
 }

@@ -1,5 +1,4 @@
 import { element, flexRow, folded, renderIfChanged, stack, tightStack } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
 import { formatPercent } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
 import { placeInLine } from "../jobs/waiting.js";
@@ -7,6 +6,7 @@ import { field } from "../settings/controls.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { noticeBox } from "../ui/notice.js";
 import { busyButton, withAction } from "../ui/row-action.js";
+import { reportURL } from "../versions/addresses.js";
 import { gateFindings, isActive } from "../versions/verdict.js";
 import { modelDownload, modelList } from "./model-list.js";
 import { briefLine, installAdvice, modelName, muted, pageButton, paragraph, roughTime, waitingTime } from "./parts.js";
@@ -175,7 +175,7 @@ function isStoppedByGate({ job: { state, gate } }) {
 function failureNotice(project, training) {
   const { gate, version, failure } = training.job;
   if (!isStoppedByGate(training)) return noticeBox("bad", "alert", element("bdi", {}, failure ?? t("jobs.failed")));
-  const report = element("a", { href: pageURL(project, "report", { version }) }, t("gate.repair"));
+  const report = element("a", { href: reportURL(project, version) }, t("gate.repair"));
   return noticeBox("warn", "alert", [gateFindings(gate), paragraph(report)]);
 }
 

@@ -27,7 +27,7 @@ export class ExportList {
   constructor(page, onDelete) {
     this.#page = page;
     this.#onDelete = onDelete;
-    byId("export-link").setAttribute("href", pageURL(page.project, "versions"));
+    byId("export-link").setAttribute("href", pageURL(page.project, "export"));
     byId("export-link").hidden = !page.may("curate") || Boolean(page.project.archived_at);
     byId("more-exports").addEventListener("click", () => {
       this.#limit = Infinity;
@@ -53,7 +53,7 @@ export class ExportList {
   /** @param {StoredExport} stored */
   #line(stored) {
     const { version, format, files, bytes, created_at: time } = stored;
-    const href = `${pageURL(this.#page.project, "versions")}#${version}`;
+    const href = `${pageURL(this.#page.project, "export")}#${version}`;
     const facts = [formatBytes(bytes), t("storage.export-files", { count: files }), formatDateTime(time)];
     const onDelete = () => this.#onDelete().then(() => byId("exports-title").focus());
     return line(

@@ -1,9 +1,11 @@
 import { element, flexRow, renderIfChanged } from "../dom.js";
+import { describeOptions } from "../export/format-options.js";
 import { formatBytes } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { describeOptions, reasonForm } from "./export-form.js";
+import { field } from "../ui/field.js";
+import { buildForm } from "../ui/form.js";
 import { exportWarnings } from "./export-warnings.js";
-import { failureMessage, gateFindings, gateVerdict, isActive, jobState } from "./verdict.js";
+import { failureMessage, gateFindings, gateVerdict, isActive, isStopped, jobState } from "./verdict.js";
 
 /** One export of a version: its verdict, its findings and its files. */
 export class ExportEntry {
@@ -12,7 +14,6 @@ export class ExportEntry {
   #path;
   #reportURL;
   #onExport;
-  #deleteButton;
   #options = element("span", { class: "muted" });
   #status = element("span", { role: "status" });
   #result = element("div", { class: "stack tight" });
@@ -20,14 +21,12 @@ export class ExportEntry {
   /**
    * @param {{api: any, project: any}} page
    * @param {((request: object) => Promise<void>) | null} onExport null if the user may not start exports
-   * @param {() => HTMLElement | null} [deleteButton] makes the button beside the download
    */
-  constructor(page, path, title, reportURL, onExport, deleteButton = () => null) {
+  constructor(page, path, title, reportURL, onExport) {
     this.#page = page;
     this.#path = path;
     this.#reportURL = reportURL;
     this.#onExport = onExport;
-    this.#deleteButton = deleteButton;
     this.element = element(
       "li",
       { class: "stack tight", tabindex: -1, "aria-label": t("export.named", { format: title }) },
@@ -52,7 +51,7 @@ export class ExportEntry {
     );
     renderIfChanged(this.#result, [latest.id, latest.state, latest.verdict, done?.verdict], () => {
       if (isActive(latest)) return [];
-      return [this.#outcome(latest), done && this.#download(done, latest !== done)].flat().filter(Boolean);
+      return [this.#outcome(latest), done && this.#files(done, latest !== done)].flat().filter(Boolean);
     });
   }
 
@@ -67,18 +66,12 @@ export class ExportEntry {
     ];
   }
 
-  /** Returns an element that fills with download links once the export's manifest has loaded. */
-  #download(job, isEarlier) {
-    const href = this.#page.api.url(`${this.#path}/archives/${job.export_name}`);
-    const archive = { class: "button", href, download: true, "aria-describedby": "blindness" };
+  /** Returns an element that fills with links to the files once the export's manifest has loaded. */
+  #files(job, isEarlier) {
     const content = (manifest) => [
       isEarlier && element("p", { class: "muted" }, t("export.earlier")),
       job.gate?.reason && element("p", {}, t("export.anyway-because", { reason: job.gate.reason })),
       ...exportWarnings(manifest),
-      flexRow(
-        element("a", archive, t("export.download", { size: formatBytes(totalBytes(manifest)) })),
-        this.#deleteButton(),
-      ),
       fileList(manifest, job.result),
     ];
     const container = element("div", { class: "stack tight" });
@@ -90,14 +83,12 @@ export class ExportEntry {
   }
 }
 
-/** Whether the quality gate (the data checks before an export) failed the job, with no `reason` to override it. */
-function isStopped(job) {
-  return job.state === "failed" && job.gate?.verdict === "fail" && !job.gate.reason;
-}
-
-/** The archive adds only the manifest and headers. Asking for its length would count as seeing the answers. */
-function totalBytes({ shards, files }) {
-  return [...shards, ...files].reduce((sum, file) => sum + file.bytes, 0);
+/** A form that asks why a stopped export should be written anyway. `name` identifies its draft. */
+export function reasonForm(name, onSubmit) {
+  const hint = element("p", { class: "hint" }, t("export.reason-hint"));
+  const reason = element("input", { name: "reason", required: true, maxlength: 1000, dir: "auto" });
+  const options = { action: t("export.anyway"), draftName: name, submit: () => onSubmit(reason.value) };
+  return buildForm([field(t("export.reason"), reason, hint)], options).element;
 }
 
 /** An export may have thousands of recordings, so the list is built when it is opened. */

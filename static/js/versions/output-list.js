@@ -1,40 +1,36 @@
 import { element, flexRow, renderIfChanged } from "../dom.js";
-import { pageURL } from "../frame/project-nav.js";
+import { mayExport } from "../export/state.js";
 import { t } from "../i18n/messages.js";
 import { rowAction } from "../ui/row-action.js";
-import { deleteExportButton } from "./delete-export.js";
+import { reportURL } from "./addresses.js";
 import { ExportEntry } from "./export-entry.js";
-import { ExportForm } from "./export-form.js";
 import { checkVerdict, failureMessage, isActive, jobState, verdictOfReport, verdictOfVersion } from "./verdict.js";
 
-/** A version's report and exports, and the form that starts an export. */
+/** A version's report and exports. */
 export class OutputList {
-  element;
+  element = element("ul", { class: "outputs" });
   #page;
   #path;
   #reportURL;
   #onChange;
-  #list = element("ul", { class: "outputs" });
-  #form = element("div");
   /** The `ExportEntry` for each export name. Jobs that repeat an export share its name. */
   #exports = new Map();
   #reportStatus = element("span", { role: "status" });
   #reportResult = element("div");
-  #reportButton = rowAction("", null, () => this.measure());
+  #reportButton = rowAction("", null, () => this.#measure());
 
-  /** @param {() => Promise<unknown>} onChange refreshes the list after a job is queued or an export is deleted */
+  /** @param {() => Promise<unknown>} onChange refreshes the list after a job is queued */
   constructor(page, name, onChange) {
     const { path, project } = page;
     this.#page = page;
     this.#path = `${path}/versions/${name}`;
-    this.#reportURL = pageURL(project, "report", { version: name });
+    this.#reportURL = reportURL(project, name);
     this.#onChange = onChange;
     this.#reportButton.className = "button small push";
     const title = element("strong", {}, t("report.name"));
     const heading = flexRow(title, this.#reportStatus);
-    if (this.#page.may("curate")) heading.append(this.#reportButton);
-    this.#list.append(element("li", { class: "stack tight" }, heading, this.#reportResult));
-    this.element = element("div", {}, this.#list, this.#form);
+    if (mayExport(this.#page)) heading.append(this.#reportButton);
+    this.element.append(element("li", { class: "stack tight" }, heading, this.#reportResult));
   }
 
   /**
@@ -43,10 +39,6 @@ export class OutputList {
    * @param {object} choices the project's export options
    */
   show(version, jobs, choices) {
-    if (this.#page.may("curate")) {
-      const onSubmit = (request) => this.#export(request);
-      renderIfChanged(this.#form, choices, () => new ExportForm(this.#path, choices, onSubmit, this.#page.project).element);
-    }
     this.#showReport(jobs.find((job) => job.kind === "measure"), version);
     for (const job of jobs.toReversed()) {
       if (job.kind === "export" && !this.#exports.has(job.export_name)) this.#addExport(job, choices);
@@ -58,24 +50,17 @@ export class OutputList {
     }
   }
 
-  async measure() {
+  async #measure() {
     await this.#page.api.post(`${this.#path}/report`);
     await this.#onChange();
   }
 
-  focusForm() {
-    this.#form.querySelector("select").focus();
-  }
-
   #addExport(job, { formats }) {
     const title = formats.find((format) => format.name === job.format)?.title ?? job.format;
-    const onExport = this.#page.may("curate") ? (request) => this.#export(request) : null;
-    const onDelete = () => this.#onChange().then(() => this.focusForm());
-    const stored = { version: job.version, name: job.export_name, format: title };
-    const deleteButton = () => deleteExportButton(this.#page, stored, onDelete);
-    const entry = new ExportEntry(this.#page, this.#path, title, this.#reportURL, onExport, deleteButton);
+    const onExport = mayExport(this.#page) ? (request) => this.#export(request) : null;
+    const entry = new ExportEntry(this.#page, this.#path, title, this.#reportURL, onExport);
     this.#exports.set(job.export_name, entry);
-    this.#list.append(entry.element);
+    this.element.append(entry.element);
   }
 
   #removeExport(name) {
@@ -104,7 +89,7 @@ export class OutputList {
 }
 
 function reportLinks({ result }, href) {
-  const link = (attributes, text) => element("a", { ...attributes, "aria-describedby": "blindness" }, text);
+  const link = (attributes, text) => element("a", attributes, text);
   return element(
     "p",
     { class: "row" },

@@ -7,12 +7,27 @@ import { waitingState } from "../jobs/waiting.js";
 import { MIN_EXAMPLES, describeCheck, isAlarm, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
 import { verdict } from "../ui/status.js";
 
-/** @param {"pass" | "warn" | "fail" | "skipped" | "small" | "unchecked" | "unmeasured" | "outdated"} name */
+/** @param {string} name `pass`, `warn`, `fail`, `skipped`, `small`, `unchecked`, `unmeasured` or `outdated` */
 export function checkVerdict(name) {
-  return verdict(["pass", "warn", "fail"].includes(name) ? name : "skipped", t(`check-verdict.${name}`));
+  return verdict(lookOf(name), t(`check-verdict.${name}`));
 }
 
-/** The verdict of an export's gate. It never shows a pass if the version has a flaw that the gate did not cover. */
+/** @type {(name: string, job?: Record<string, any> | null) => HTMLElement} a version's verdict beside one of its exports */
+export function exportVerdict(name, job) {
+  const count = job?.gate?.accepted?.length ?? 0;
+  return count > 0 && name !== "fail" ? verdict("warn", t("exports.accepted", { count })) : checkVerdict(name);
+}
+
+/** @type {(name: string) => "pass" | "warn" | "fail" | "skipped"} the mark of a verdict */
+export function lookOf(name) {
+  return ["pass", "warn", "fail"].includes(name) ? name : "skipped";
+}
+
+/**
+ * The verdict of an export's gate. It never shows a pass if the version has a flaw that the gate did not cover.
+ *
+ * @param {string} [versionVerdict]
+ */
 export function gateVerdict(gate, versionVerdict) {
   if (!gate || gate.verdict === "not checked") return checkVerdict("unmeasured");
   if (gate.verdict === "fail") return verdict("fail", t(gate.reason ? "gate.accepted" : "gate.stopped"));
@@ -27,7 +42,7 @@ export function gateVerdict(gate, versionVerdict) {
  * The verdict of a version's report, or "fail" if the gate of one of its exports saw a check fail.
  *
  * @param {Record<string, any>[]} jobs the version's
- * @param {{examples: number, erased: number}} [version] tells whether it is too small to pass
+ * @param {Record<string, any>} [version] tells whether it is too small to pass
  */
 export function verdictOfVersion(jobs, version) {
   const report = jobs.find((job) => job.kind === "measure" && job.verdict);
@@ -64,12 +79,17 @@ export function gateFindings({ failures, checks }, reportURL) {
     return element("li", {}, element("strong", {}, name), ": ", meaning);
   };
   const text = t(failures.length > 0 ? "gate.repair" : "gate.read");
-  const link = reportURL && element("li", {}, element("a", { href: reportURL, "aria-describedby": "blindness" }, text));
+  const link = reportURL && element("li", {}, element("a", { href: reportURL }, text));
   return ids.length > 0 ? element("ul", { class: "findings" }, ids.map(finding), link) : null;
 }
 
 export function isActive(job) {
   return job.state === "queued" || job.state === "running";
+}
+
+/** Whether the gate failed an export's job, with no `reason` to override it. */
+export function isStopped(job) {
+  return job.state === "failed" && job.gate?.verdict === "fail" && !job.gate.reason;
 }
 
 /** How a job stands that has no verdict. */

@@ -39,7 +39,7 @@ export class VersionTags {
 
   #item(tag) {
     const remove = rowAction(t("tags.remove"), t("tags.remove-named", { tag }), () => this.#remove(tag));
-    return element("li", { class: "row" }, element("span", { class: "tag" }, tag), remove);
+    return element("li", { class: "row" }, element("span", { class: "badge" }, tag), remove);
   }
 
   async #submit() {

@@ -1,9 +1,8 @@
-import { columns, element, flexRow, stack } from "../dom.js";
+import { columns, element, stack } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { field, labeledBox, select } from "../ui/field.js";
-import { buildForm, Form } from "../ui/form.js";
 
 /** What makes the quality gate stop an export, as `[fail_on value, text]`. "" leaves it to the server's default. */
 const GATES = [
@@ -23,50 +22,36 @@ const LIMITS = [
   ["max_cue_seconds", t("export.max-cue-seconds")],
 ];
 
-/** Chooses the format and options of an export. */
-export class ExportForm {
+/** The options of the formats under "Something else". They belong in a `Form`. */
+export class FormatOptions {
   element;
   #choices;
-  #form;
-  #summary = element("p", { class: "hint" });
-  #button = element("button", { class: "button" });
+  #format;
 
-  /**
-   * @param {string} name identifies the form's draft
-   * @param {object} choices the project's export options, from the server
-   * @param {(request: object) => Promise<void>} onSubmit
-   */
-  constructor(name, choices, onSubmit, project) {
+  /** @param {object} choices the project's export options, from the server */
+  constructor(choices, project) {
     this.#choices = choices;
-    const formats = choices.formats.map((format) => [format.name, format.title]);
     this.element = element(
-      "form",
-      { class: "stack export-form", novalidate: true, on: { change: () => this.#update() } },
-      field(t("export.format"), select("format", formats), this.#summary),
+      "fieldset",
+      { class: "stack format-options", on: { change: () => this.showFor(this.#format) } },
       field(t("export.question"), select("question", questionChoices(choices, project))),
       element("details", {}, element("summary", {}, t("export.options")), optionFields(choices)),
-      flexRow(this.#button),
     );
-    if (new URLSearchParams(location.search).get("export") === "corrections") this.#chooseCorrections();
-    this.#update();
-    this.#form = new Form(this.element, { draftName: name, submit: () => onSubmit(this.#request()) });
   }
 
-  /** Selects what people corrected since the latest model, which the Model page links to. */
-  #chooseCorrections() {
-    if (this.#choices.models.length === 0) return;
+  /** Selects what people corrected since the latest model. */
+  chooseCorrections() {
     const { since_model: model, corrected } = this.element.elements;
     model.value = this.#choices.models[0];
     corrected.checked = true;
     this.element.querySelector("details").open = true;
   }
 
-  /** Shows only the options that the selected format supports. */
-  #update() {
-    const { format, features, dtype, captions, fail_on: gate } = this.element.elements;
-    const { title, summary, styles, stores_features, stores_extra_columns } = this.#choices.formats[format.selectedIndex];
-    this.#summary.textContent = summary;
-    this.#button.textContent = t("export.generate", { format: title });
+  /** Shows only the options that a format supports. */
+  showFor(format) {
+    const { features, dtype, captions, fail_on: gate } = this.element.elements;
+    const { styles, stores_features, stores_extra_columns } = format;
+    this.#format = format;
     // By default, the server does not check subtitles.
     gate.options[0].text = t(styles.includes("captions") ? "gate.subtitles" : "gate.on-leakage");
     const offersFeatures = stores_features && this.#choices.features.length > 0;
@@ -77,7 +62,7 @@ export class ExportForm {
     columns.hidden = columns.disabled = !stores_extra_columns;
     captions.closest("label").hidden = captions.disabled = !styles.includes("captions");
     this.element.querySelector(".limits").hidden = captions.disabled || !captions.checked;
-    this.#offerQuestions(this.#choices.formats[format.selectedIndex]);
+    this.#offerQuestions(format);
   }
 
   /** Offers the parts of a form that the format can hold. */
@@ -90,26 +75,29 @@ export class ExportForm {
     if (!fitting.includes(question.value)) question.value = fitting[0];
   }
 
-  #request() {
-    const text = (name) => this.#form.text(name) || undefined;
+  /** The request that exports the format with these options. */
+  get request() {
+    const { elements } = this.element;
+    const text = (name) => elements[name].value.trim() || undefined;
+    const number = (name) => text(name) && Number(text(name));
     const lines = (name) => text(name)?.split(/\s*\n\s*/);
-    const limits = Object.fromEntries(LIMITS.map(([name]) => [name, text(name) && this.#form.number(name)]));
+    const limits = Object.fromEntries(LIMITS.map(([name]) => [name, number(name)]));
     return {
-      ...(new FormData(this.element).has("captions") && { styles: ["captions"], ...limits }),
+      ...(elements.captions.matches(":checked:enabled") && { styles: ["captions"], ...limits }),
       align: text("align"),
-      format: text("format"),
+      format: this.#format.name,
       question: text("question"),
       fail_on: text("fail_on"),
       features: text("features"),
       dtype: text("features") && text("dtype"),
       tags: text("tags"),
-      columns: new FormData(this.element).getAll("columns"),
-      min_support: this.#form.number("min_support"),
-      min_agreement: this.#form.number("min_agreement"),
+      columns: [...this.element.querySelectorAll("[name=columns]:checked:enabled")].map(({ value }) => value),
+      min_support: number("min_support") ?? 0,
+      min_agreement: number("min_agreement") ?? 0,
       languages: lines("languages"),
       groups: lines("groups"),
-      since_model: this.element.elements.since_model.value || undefined,
-      corrected: this.element.elements.corrected.checked,
+      since_model: elements.since_model.value || undefined,
+      corrected: elements.corrected.checked,
     };
   }
 }
@@ -138,14 +126,6 @@ export function describeOptions(options, project) {
     .concat(options.styles?.includes("captions") ? [t("export.captions")] : [])
     .concat(options.corrected ? [t("export.corrected")] : [])
     .join(" · ");
-}
-
-/** A form that asks why a stopped export should be written anyway. `name` identifies its draft. */
-export function reasonForm(name, onSubmit) {
-  const hint = element("p", { class: "hint" }, t("export.reason-hint"));
-  const reason = element("input", { name: "reason", required: true, maxlength: 1000, dir: "auto" });
-  const options = { action: t("export.anyway"), draftName: name, submit: () => onSubmit(reason.value) };
-  return buildForm([field(t("export.reason"), reason, hint)], options).element;
 }
 
 function questionChoices({ formats }, project) {

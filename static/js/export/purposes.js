@@ -71,6 +71,24 @@ export function purposesFor({ kind, form }, { formats, features }) {
   return fitsCells && features.length === 0 ? [SPREADSHEET, ...listed] : [...listed, SPREADSHEET];
 }
 
+/**
+ * The purpose whose request started an export, if any.
+ *
+ * @param {import("../tasks/questions.js").Project} project
+ * @param {{formats: Format[], features: string[]}} options its export options
+ * @param {Record<string, any>} job
+ */
+export function purposeOf(project, options, job) {
+  // A reason and the omission of long clips are added when an export is repeated.
+  const sent = { ...job.options, format: job.format, reason: null, omit_too_long: null };
+  return purposesFor(project, options).find(({ request }) => request !== null && spelled(request) === spelled(sent));
+}
+
+/** @param {object} request */
+function spelled(request) {
+  return Object.entries(request).filter(([, value]) => String(value ?? "") !== "").sort().join(" ");
+}
+
 /** @param {Purpose} purpose */
 export function purposeTitle({ name, subject }) {
   const title = t(`download.for.${name}`);

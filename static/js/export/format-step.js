@@ -1,0 +1,124 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { languageButton } from "../sources/language-button.js";
+import { FormatOptions } from "./format-options.js";
+import { purposesFor, purposeTitle } from "./purposes.js";
+
+/**
+ * @typedef {{title: string, request: Record<string, any> | null}} Choice the spreadsheet has no request
+ * @typedef {import("./purposes.js").Purpose} Purpose
+ */
+
+/** The value of the card that stands for a format from "Something else". */
+const OTHER = "other";
+
+/** "What do you want to train?": a card for each purpose that suits the project, and all formats with their options. */
+export class FormatStep {
+  #page;
+  #reload;
+  #menu = /** @type {HTMLSelectElement} */ (byId("other-format"));
+  /** @type {Purpose[]} */
+  #purposes = [];
+  /** @type {any[]} */
+  #formats = [];
+  /** @type {any} the format that was chosen under "Something else", if any */
+  #other;
+  /** @type {FormatOptions | undefined} */
+  #options;
+  #chosen = "";
+  /** The Model page links to what people corrected since the latest model. */
+  #wantsCorrections = new URLSearchParams(location.search).get("export") === "corrections";
+
+  /**
+   * @param {import("./state.js").ProjectPage} page
+   * @param {() => Promise<void>} reload
+   */
+  constructor(page, reload) {
+    this.#page = page;
+    this.#reload = reload;
+    this.#menu.ariaLabel = t("export.format");
+    this.#menu.addEventListener("change", () => this.#chooseFormat(this.#menu.value));
+    byId("purposes").addEventListener("change", ({ target }) => {
+      this.#chosen = /** @type {HTMLInputElement} */ (target).value;
+      this.#showCards();
+    });
+  }
+
+  /** @returns {Choice} */
+  get choice() {
+    if (this.#chosen === OTHER) return { title: this.#other.title, request: this.#options?.request ?? null };
+    const purpose = /** @type {Purpose} */ (this.#purposes.find((each) => keyOf(each) === this.#chosen));
+    return { title: purposeTitle(purpose), request: purpose.request };
+  }
+
+  /** "csv" or "xlsx" */
+  get fileType() {
+    return /** @type {HTMLInputElement} */ (byId("file-type").querySelector(":checked")).value;
+  }
+
+  /**
+   * @param {any} options the project's export options
+   * @param {{hasRows: boolean, isFrozen: boolean}} subject a spreadsheet needs no rows, but is never of a version
+   */
+  show(options, { hasRows, isFrozen }) {
+    const { project } = this.#page;
+    this.#purposes = purposesFor(project, options).filter(({ request }) => (request === null ? !isFrozen : hasRows));
+    this.#formats = options.formats;
+    this.#menu.hidden = !hasRows;
+    renderIfChanged(this.#menu, this.#formats, () => [
+      element("option", { value: "" }, t("export.other-format")),
+      this.#formats.map(({ name, title }) => element("option", { value: name }, title)),
+    ]);
+    renderIfChanged(byId("format-options"), options, () => (this.#options = new FormatOptions(options, project)).element);
+    if (this.#wantsCorrections && options.models.length > 0) {
+      this.#chooseFormat(this.#formats[0].name);
+      this.#options?.chooseCorrections();
+    }
+    this.#wantsCorrections = false;
+    const isOffered = this.#chosen === OTHER ? hasRows : this.#purposes.some((each) => keyOf(each) === this.#chosen);
+    if (!isOffered && this.#purposes.length === 0) return this.#chooseFormat(this.#formats[0].name);
+    if (!isOffered) this.#chosen = keyOf(this.#purposes[0]);
+    this.#showCards();
+  }
+
+  /** Warns of recordings that Whisper could not be trained on. */
+  async showMissingLanguages() {
+    if (!this.#purposes.some(({ name }) => name === "whisper")) return;
+    const { api, path } = this.#page;
+    const { recordings_without_language: count } = await api.get(`${path}/source-search?limit=1`);
+    byId("no-language").hidden = count === 0;
+    renderIfChanged(byId("no-language"), count, () =>
+      [element("p", {}, t("download.no-language", { count })), languageButton(this.#page, this.#reload)]);
+  }
+
+  /** @param {string} name a format's, which gets a card beside the purposes */
+  #chooseFormat(name) {
+    if (name === "") return;
+    this.#other = this.#formats.find((format) => format.name === name);
+    this.#chosen = OTHER;
+    this.#showCards();
+  }
+
+  #showCards() {
+    const cards = this.#purposes.map((each) => [keyOf(each), purposeTitle(each), t(`download.for.${each.name}.text`)]);
+    if (this.#other) cards.push([OTHER, this.#other.title, this.#other.summary]);
+    renderIfChanged(byId("purposes"), cards, () => cards.map(card));
+    for (const input of byId("purposes").querySelectorAll("input")) input.checked = input.value === this.#chosen;
+    const isOther = this.#chosen === OTHER;
+    this.#menu.value = isOther ? this.#other.name : "";
+    if (isOther) this.#options?.showFor(this.#other);
+    byId("format-options").hidden = !isOther;
+    byId("file-type").hidden = this.choice.request !== null;
+  }
+}
+
+/** @param {Purpose} purpose */
+function keyOf({ name, request }) {
+  return `${name} ${request?.question ?? ""}`;
+}
+
+/** @param {string[]} parts */
+function card([value, title, text]) {
+  const input = element("input", { type: "radio", name: "purpose", value });
+  return element("label", { class: "option" }, input, element("b", {}, title), " ", element("small", {}, text));
+}

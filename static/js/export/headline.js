@@ -1,0 +1,63 @@
+// The headline of the Export page: how many rows are ready, or what became of the export that was started here.
+
+import { element, renderIfChanged } from "../dom.js";
+import { t } from "../i18n/messages.js";
+import { MIN_EXAMPLES } from "../report/checks.js";
+import { verdict } from "../ui/status.js";
+import { lookOf } from "../versions/verdict.js";
+import { isAskingAgain } from "./added-questions.js";
+
+/** @typedef {{answer: string, sequel?: string, fitness?: string}} Headline `fitness` gives it the mark of that verdict */
+
+/** @type {(heading: HTMLElement, headline: Headline) => void} */
+export function showExportHeadline(heading, headline) {
+  renderIfChanged(heading, headline, ({ answer, sequel, fitness }) => [
+    fitness ? verdict(lookOf(fitness), answer) : answer,
+    Boolean(sequel) && [" ", element("span", {}, sequel)],
+  ]);
+}
+
+/**
+ * @param {any} project
+ * @param {import("./state.js").State} state
+ * @param {import("./row-preview.js").Rows | null} rows null until they are counted
+ * @returns {Headline}
+ */
+export function readyHeadline(project, { tasks }, rows) {
+  if (rows?.isFrozen) return { answer: t("export.ready-again", { name: rows.name ?? "", count: rows.examples }) };
+  const waiting = tasks.open + tasks.contested;
+  const asksAgain = isAskingAgain(project, tasks);
+  const rest = waiting > 0 ? t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting }) : "";
+  if (tasks.settled === 0) return { answer: t(asksAgain ? "download.kept" : "download.nothing"), sequel: rest };
+  const [count, total] = [rows?.examples ?? tasks.settled, tasks.settled + waiting];
+  const answer = count < total ? t("export.ready-of", { count, total }) : t("export.ready", { count });
+  return { answer, sequel: rows?.comparison && !asksAgain ? growth(count, rows.comparison) : rest };
+}
+
+/** @type {(rows: number, comparison: import("./row-preview.js").Comparison) => string} */
+function growth(rows, { version, is_exported: isExported, examples }) {
+  const last = t(isExported ? "export.last-export" : "export.last-version", { name: version });
+  const direction = rows > examples ? "more" : rows < examples ? "fewer" : "same";
+  return t(`export.growth.${direction}`, { number: Math.abs(rows - examples), last });
+}
+
+/**
+ * @param {import("./delivery.js").Outcome} outcome
+ * @param {Headline | null} ofReport that of the report on the page, which knows what the problem is
+ * @returns {Headline | null} null if the export has ended without files or a verdict
+ */
+export function deliveryHeadline({ phase, version: name, fitness }, ofReport) {
+  if (name === null) return null;
+  if (phase === "running") return { answer: t("export.running", { name }), sequel: t("export.running.sequel") };
+  if (phase === "stopped") {
+    const found = ofReport?.fitness ? ofReport.sequel : "";
+    return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), fitness: "fail" };
+  }
+  if (phase !== "done") return null;
+  const found = t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });
+  return {
+    answer: t(`fitness.${fitness}`, { name }),
+    sequel: fitness === "fail" ? t("download.started-flawed") : `${found} ${t("download.started")}`,
+    fitness: fitness === "measuring" ? undefined : fitness,
+  };
+}

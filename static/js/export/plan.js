@@ -1,0 +1,165 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { t } from "../i18n/messages.js";
+import { Form } from "../ui/form.js";
+import { Notice } from "../ui/notice.js";
+import { withAction } from "../ui/row-action.js";
+import { showToast } from "../ui/toast.js";
+import { describeFreezing } from "../versions/freeze-dialog.js";
+import { countImportedSplits } from "../versions/split-fields.js";
+import { isActive } from "../versions/verdict.js";
+import { addedNotice, addedQuestions, isAskingAgain } from "./added-questions.js";
+import { showCard } from "./card.js";
+import { FormatStep } from "./format-step.js";
+import { RowPreview } from "./row-preview.js";
+import { SplitStep } from "./split-step.js";
+import { mayExport } from "./state.js";
+
+/** @typedef {import("./state.js").State} State */
+
+/** The form that plans an export: its steps and the card. It exports today's labels, unless a version is chosen. */
+export class Plan {
+  #page;
+  #delivery;
+  #reload;
+  #onChange;
+  #element = /** @type {HTMLFormElement} */ (byId("plan"));
+  #form;
+  #format;
+  #splits;
+  #preview;
+  /** @type {State | null} null until the form is shown */
+  #state = null;
+  /** @type {string | null} the earlier version to export */
+  #version = null;
+  /** Whether the user has changed the splits since the last export. */
+  #hasNewSplits = false;
+
+  /**
+   * @param {import("./state.js").ProjectPage} page
+   * @param {import("./delivery.js").Delivery} delivery
+   * @param {() => Promise<void>} reload
+   * @param {() => void} onChange called when `rows` or the delivery have changed
+   */
+  constructor(page, delivery, reload, onChange) {
+    this.#page = page;
+    this.#delivery = delivery;
+    this.#reload = reload;
+    this.#onChange = onChange;
+    this.#preview = new RowPreview(() => this.#count(), () => this.#render(), new Notice(byId("split-error")));
+    this.#format = new FormatStep(page, reload);
+    this.#splits = new SplitStep(page, () => {
+      this.#hasNewSplits = true;
+      return this.#preview.now();
+    });
+    // `Form` skips hidden fields, so invalid options are unfolded before it looks at them.
+    this.#element.addEventListener("submit", () => this.#hasValidSplits());
+    this.#form = new Form(this.#element, {
+      check: () => (this.#version ? null : this.#splits.fields.check()),
+      fields: { ratios: "train" },
+      submit: () => this.#export(),
+    });
+    this.#element.addEventListener("change", () => this.#render());
+    withAction(byId("freeze"), () => this.#freeze(), (error) => this.#form.reject("", error.message));
+    byId("use-current").addEventListener("click", () => this.useVersion(null));
+    const progress = { class: "button primary", href: pageURL(page.project, "progress") };
+    byId("next-step").append(element("a", progress, t("versions.see-progress")));
+  }
+
+  /** What the export would hold, or null until it is counted. */
+  get rows() {
+    return this.#preview.rows;
+  }
+
+  /** @param {State} state */
+  async show(state) {
+    const { project } = this.#page;
+    if (!mayExport(this.#page)) return;
+    renderIfChanged(byId("blanks"), addedQuestions(project, state.tasks), (added) =>
+      added.map((question) => addedNotice(project, question)));
+    this.#splits.showOptions(state.versions, await countImportedSplits(this.#page));
+    this.#state = state;
+    this.#render();
+    // The counts can wait for a job, during which the page refreshes every second.
+    if (this.rows === null || !state.jobs.some(isActive)) this.#preview.soon();
+    await this.#format.showMissingLanguages();
+  }
+
+  /** @param {string | null} name the version to export, or null for today's labels */
+  useVersion(name) {
+    this.#version = name;
+    this.#delivery.dismiss();
+    this.#preview.rows = null;
+    this.#preview.now();
+    /** @type {HTMLElement | null} */ (byId("purposes").querySelector(":checked"))?.focus();
+  }
+
+  #render() {
+    const state = this.#state;
+    if (state === null) return;
+    const isFrozen = this.#version !== null;
+    const hasRows = isFrozen || state.tasks.settled > 0;
+    this.#element.hidden = !hasRows && !isAskingAgain(this.#page.project, state.tasks);
+    byId("next-step").hidden = !this.#element.hidden;
+    byId("split-step").hidden = !hasRows;
+    this.#format.show(state.options, { hasRows, isFrozen });
+    const { choice } = this.#format;
+    this.#splits.showRows(this.#preview, isFrozen, choice.request === null);
+    showCard(this.#page, state, { choice, rows: this.rows, outcome: this.#ownOutcome(choice) });
+    this.#onChange();
+  }
+
+  /**
+   * The outcome of the last export, for as long as pressing the button would only repeat it.
+   *
+   * @param {import("./format-step.js").Choice} choice
+   */
+  #ownOutcome({ request }) {
+    const { outcome } = this.#delivery;
+    if (outcome === null || outcome.phase === "running") return outcome;
+    const isSameChoice = !this.#hasNewSplits && JSON.stringify(outcome.request) === JSON.stringify(request);
+    // The name differs once the labels have changed.
+    return isSameChoice && (this.rows?.name ?? outcome.version) === outcome.version ? outcome : null;
+  }
+
+  /** @returns {Promise<import("./row-preview.js").Rows> | null} */
+  #count() {
+    const { api, path } = this.#page;
+    const name = this.#version;
+    const { fields } = this.#splits;
+    if (name === null) return fields.isValid ? api.post(`${path}/version-preview`, fields.draft) : null;
+    return api.get(`${path}/versions/${name}/splits`).then((/** @type {{splits: Record<string, number>}} */ { splits }) =>
+      ({ name, isFrozen: true, splits, examples: Object.values(splits).reduce((sum, rows) => sum + rows, 0) }));
+  }
+
+  #hasValidSplits() {
+    const { isValid } = this.#splits.fields;
+    if (!isValid && this.#version === null) this.#splits.unfold();
+    return isValid;
+  }
+
+  async #export() {
+    if (this.#delivery.outcome?.phase === "running") return;
+    const { request } = this.#format.choice;
+    const hasLabels = Boolean(this.#state?.tasks.settled);
+    if (request === null) await this.#delivery.saveSpreadsheet(this.#format.fileType);
+    if (this.#version === null && !hasLabels) return;
+    this.#hasNewSplits = false;
+    const started = this.#delivery.start(request, this.#version ?? this.#splits.fields.draft);
+    this.#render();
+    await started.finally(() => this.#render());
+    this.#preview.refresh();
+    await this.#reload();
+  }
+
+  async #freeze() {
+    const { api, path } = this.#page;
+    // Submitting shows what is wrong, and goes no further.
+    if (!this.#hasValidSplits()) return this.#element.requestSubmit();
+    const earlier = this.#state?.versions ?? [];
+    const version = await api.post(`${path}/versions`, this.#splits.fields.draft);
+    showToast(describeFreezing(version, earlier));
+    await this.#reload();
+    byId("split-notes").textContent = version.notes?.join(" ") ?? "";
+  }
+}

@@ -1,0 +1,86 @@
+import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
+import { formatCount } from "../i18n/format.js";
+import { t, tNodes } from "../i18n/messages.js";
+import { termTip } from "../ui/term.js";
+import { SplitFields, SPLITS } from "../versions/split-fields.js";
+import { movesNotice } from "./split-moves.js";
+
+/** "How are they split?": the sizes of the splits, their options, and the rows that would change their split. */
+export class SplitStep {
+  #page;
+  #onChange;
+  /** @type {SplitFields | null} */
+  #fields = null;
+  /** @type {import("./state.js").Version[]} */
+  #versions = [];
+
+  /**
+   * @param {import("./state.js").ProjectPage} page
+   * @param {() => Promise<unknown>} onChange called when the rows have to be counted again
+   */
+  constructor(page, onChange) {
+    this.#page = page;
+    this.#onChange = onChange;
+    byId("change-splits").addEventListener("click", () => this.unfold(byId("split-options").hidden));
+    byId("split-options").addEventListener("input", onChange);
+  }
+
+  /** The options. They exist once `showOptions` has run. */
+  get fields() {
+    return /** @type {SplitFields} */ (this.#fields);
+  }
+
+  unfold(isOpen = true) {
+    byId("split-options").hidden = !isOpen;
+    byId("change-splits").ariaExpanded = String(isOpen);
+  }
+
+  /** @type {(versions: import("./state.js").Version[], imported: number) => void} */
+  showOptions(versions, imported) {
+    const { project } = this.#page;
+    const latest = versions.findLast(({ filter }) => filter === null);
+    this.#versions = versions;
+    renderIfChanged(byId("split-options"), [imported, latest?.ratios, latest?.seed, latest?.keep_splits], () => {
+      this.#fields = new SplitFields(project, imported, latest);
+      const tasks = element("a", { href: pageURL(project, "tasks") }, t("page.tasks"));
+      return [this.#fields.element, element("p", { class: "hint" }, tNodes("splits.filter-hint", { tasks }))];
+    });
+  }
+
+  /** @type {(preview: import("./row-preview.js").RowPreview, isFrozen: boolean, isSpreadsheet: boolean) => void} */
+  showRows({ rows, isOutdated }, isFrozen, isSpreadsheet) {
+    byId("change-splits").hidden = isFrozen;
+    byId("use-current").hidden = !isFrozen;
+    if (isFrozen) this.unfold(false);
+    byId("split-sizes").classList.toggle("outdated", isOutdated);
+    renderIfChanged(byId("split-sizes"), [rows?.splits, isSpreadsheet], () =>
+      rows ? splitSizes(rows.splits, isSpreadsheet) : element("p", { class: "caption" }, t("splits.counting")));
+    const problem = isFrozen ? null : this.fields.check()?.[1];
+    const comparison = isOutdated ? null : rows?.comparison;
+    renderIfChanged(byId("split-moves"), [problem, comparison], () => {
+      if (problem) return element("p", { class: "caption" }, problem);
+      return comparison && movesNotice(this.#page, comparison, () => this.#restore(comparison.version), this.#onChange);
+    });
+  }
+
+  /** @param {string} name the version whose options apply again */
+  async #restore(name) {
+    this.fields.fill(/** @type {any} */ (this.#versions.find((version) => version.name === name)));
+    byId("change-splits").focus();
+    await this.#onChange();
+  }
+}
+
+/** @type {(sizes: Record<string, number>, isSpreadsheet: boolean) => HTMLElement[]} a bar and its legend */
+function splitSizes(sizes, isSpreadsheet) {
+  const filled = SPLITS.filter((split) => sizes[split] > 0);
+  const parts = filled.map((split) => element("i", { class: split, style: { "--rows": sizes[split] } }));
+  const legend = SPLITS.map((split) =>
+    element("p", { class: split }, element("b", {}, formatCount(sizes[split] ?? 0)), " ", t(`split.${split}`)));
+  const remark = isSpreadsheet && element("span", { class: "caption push" }, t("splits.not-in-spreadsheet"));
+  return [
+    element("div", { class: "split-bar" }, parts),
+    element("div", { class: "split-legend" }, legend, termTip("split"), remark),
+  ];
+}
