@@ -16,6 +16,7 @@ await openProjectPage("export", (page) => {
   /** @type {import("./export/state.js").State | null} */
   let state = null;
   const reload = () => refresher.now();
+  /** @type {VersionReport} */
   const report = new VersionReport(page, reload, (version) => delivery.retry(version));
   const delivery = new Delivery(page, report, reload);
   const plan = new Plan(page, delivery, reload, showHeadline);

@@ -6,7 +6,7 @@ import zipfile
 import pytest
 
 from support.browser import log_in
-from support.export_page import choose_format, export
+from support.export_page import choose_format, download_export
 from support.models import ModelServer, transcribe_tones
 from support.paused_speech import SENTENCES, paused_speech
 from support.predict import Predict
@@ -172,7 +172,7 @@ def test_the_page_downloads_captions(site, talk, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{talk.project['id']}/export")
     page.get_by_label("Captions for a video").check()
-    with zipfile.ZipFile(export(page).path()) as archive:
+    with zipfile.ZipFile(download_export(page).path()) as archive:
         [name] = (name for name in archive.namelist() if name.endswith("captions/talk.srt"))
         assert archive.read(name) == talk.export("srt", "--style", "captions").read_bytes()
 
@@ -182,5 +182,5 @@ def test_the_page_downloads_captions(site, talk, new_page):
     for is_cut, expected in [(True, [["captions"], 1]), (False, [None, None])]:
         page.get_by_label("Cut into short cues").set_checked(is_cut)
         with page.expect_response("**/versions/*/exports") as sent:
-            export(page)
+            download_export(page)
         assert sent.value.ok and list(map(sent.value.request.post_data_json.get, ["styles", "max_lines"])) == expected

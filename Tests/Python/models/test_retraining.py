@@ -12,7 +12,7 @@ from standardwebhooks.webhooks import Webhook
 
 from support.browser import NARROW, faults_of, log_in
 from support.cuts import bursts
-from support.export_page import choose_format, export
+from support.export_page import choose_format, download_export
 from support.exports import files_of, manifest_of
 from support.lifecycle import Project, quorum, refusal
 from support.models import ModelServer, ProjectModel, transcribe_tones
@@ -306,7 +306,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     expect(page.get_by_label("Only labels since this model")).to_have_value("two")
     page.locator("[name=fail_on]").select_option("none")
     choose_format(page, "csv")
-    export(page)
+    download_export(page)
     entry = page.locator("#export-table tbody tr").first
     expect(entry).to_contain_text("Only labels that correct a suggestion")
     expect(entry.get_by_role("cell").nth(3)).to_have_text("2")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import go_to, log_in
-from support.export_page import choose_format, export, export_row, open_version
+from support.export_page import choose_format, download_export, export_row, open_version
 from support.recordings import recording
 from support.server import PASSWORD, Server, set_up_token, wait_for
 
@@ -224,7 +224,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     page.reload()
     expect(page.get_by_label("Train (%)")).to_have_value("100")
     choose_format(page, "parquet")
-    export(page)
+    download_export(page)
     version = open_version(page, "v1")
     version.get_by_text("file by file").click()
     expect(version.get_by_role("link", name="lineage.jsonl")).to_be_visible()

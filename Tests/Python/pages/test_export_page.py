@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in
-from support.export_page import choose_for_version, choose_format, export, export_row, start_export
+from support.export_page import choose_for_version, choose_format, download_export, export_row, start_export
 from support.gate import Project, items, sentence
 from support.server import PASSWORD
 
@@ -48,7 +48,7 @@ def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(s
     assert version_names(project) == ["v1"]
 
     page.get_by_label("Seed").fill("7")
-    export(page)
+    download_export(page)
     assert project.call("GET", "versions/v2/diff?base=v1")["moved"]["count"] == promised
 
 
@@ -85,11 +85,11 @@ def test_wrong_shares_are_shown_even_if_folded_and_freeze_nothing(site, new_page
 def test_a_stopped_export_goes_on_when_its_problem_is_accepted(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_page(site, new_page, project)
-    downloads = []
-    page.on("download", lambda download: downloads.append(download))
+    downloads = set()
+    page.on("download", lambda download: downloads.add(download.url))
     start_export(page)
     expect(page.locator("h1")).to_contain_text(re.compile("Do not train on v1 yet.*a copy in train.*Nothing was"))
-    assert faults_of(page) == [] and downloads == []
+    assert faults_of(page) == [] and not downloads
     page.get_by_role("button", name="Accept with a reason").click()
     with page.expect_download():
         page.keyboard.type("They are greetings.\n")
@@ -114,7 +114,7 @@ def test_a_stopped_export_goes_on_with_the_repaired_version(site, new_page):
 def test_the_last_download_is_offered_only_until_a_label_changes(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(10))
     page = open_page(site, new_page, project)
-    export(page)
+    download_export(page)
     expect(page.get_by_role("link", name="Download again")).to_be_visible()
     project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"label": "yes"}})
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
@@ -123,7 +123,7 @@ def test_the_last_download_is_offered_only_until_a_label_changes(site, new_page)
 
     choose_for_version(page, "v1", "Export v1 again")
     choose_format(page, "csv")
-    with zipfile.ZipFile(export(page).path()) as archive:
+    with zipfile.ZipFile(download_export(page).path()) as archive:
         assert any(b",yes" in archive.read(name) for name in archive.namelist() if name.endswith(".csv"))
     assert version_names(project) == ["v1"]
 

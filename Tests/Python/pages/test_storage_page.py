@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import go_to, log_in
-from support.export_page import choose_format, export
+from support.export_page import choose_format, download_export
 from support.server import PASSWORD, wait_for
 
 TEXT = "Passage about the weather, which was as it was. "
@@ -200,7 +200,7 @@ def test_deleted_export_frees_its_space_and_can_be_made_again(site, project, new
     expect(page.locator("a[href*='/archives/'], a[href*='/exports/']")).to_have_count(0)
     assert stored() == []
     choose_format(page, "jsonl")
-    assert export(page).failure() is None
+    assert download_export(page).failure() is None
 
 
 def test_the_export_page_drops_the_link_to_a_deleted_export(site, project, new_page):
@@ -209,14 +209,14 @@ def test_the_export_page_drops_the_link_to_a_deleted_export(site, project, new_p
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project['id']}/export")
     page.get_by_label("A classifier").check()
-    assert export(page).failure() is None
+    assert download_export(page).failure() is None
     expect(page.locator("#card-status a")).to_be_visible()
     [stored] = site.lead.call("GET", f"{root}/exports")["exports"]
     site.lead.call("DELETE", f"{root}/versions/v1/exports/{stored['name']}")
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
     expect(page.locator("#card-status")).to_contain_text("This export was deleted")
     expect(page.locator("a[href*='/archives/']")).to_have_count(0)
-    assert export(page).failure() is None
+    assert download_export(page).failure() is None
 
 
 def test_sizes_are_reloaded_until_they_are_measured(site, project, new_page):

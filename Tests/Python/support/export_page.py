@@ -7,7 +7,7 @@ def start_export(page: Page) -> None:
     page.locator("#start").click()
 
 
-def export(page: Page, **waiting) -> Download:
+def download_export(page: Page, **waiting) -> Download:
     with page.expect_download(**waiting) as download:
         start_export(page)
     return download.value

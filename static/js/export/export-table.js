@@ -87,7 +87,7 @@ export class ExportTable {
   /** @param {Job} job a finished one, whose format or options may have left out rows of the version */
   #rowsWritten({ id, version, export_name: name }) {
     const { api, path } = this.#page;
-    const load = () => api.get(`${path}/versions/${version}/exports/${name}`).then(({ rows }) => rows, () => null);
+    const load = () => api.get(`${path}/versions/${version}/exports/${name}`).then((/** @type {any} */ { rows }) => rows, () => null);
     if (!this.#written.has(id)) this.#written.set(id, load());
     return this.#written.get(id);
   }
@@ -138,7 +138,10 @@ export class ExportTable {
     ]);
   }
 
-  /** @type {(name: string, part?: "diff" | "tags") => void} */
+  /**
+   * @param {string} name
+   * @param {"diff" | "tags"} [part]
+   */
   #openDialog(name, part) {
     this.#dialog = new VersionDialog(this.#page, name, this.#reload);
     this.#dialog.show(/** @type {State} */ (this.#state));
@@ -148,7 +151,7 @@ export class ExportTable {
 
 /** @type {(state: State) => Entry[]} the newest first */
 function entriesOf(state) {
-  return state.versions.toReversed().flatMap((version) => {
+  return [...state.versions].reverse().flatMap((version) => {
     const jobs = jobsOf(state, version.name);
     const fitness = verdictOfVersion(jobs, version);
     const names = new Set(jobs.filter(({ kind }) => kind === "export").map((job) => job.export_name));

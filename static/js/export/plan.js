@@ -32,8 +32,8 @@ export class Plan {
   #state = null;
   /** @type {string | null} the earlier version to export */
   #version = null;
-  /** Whether the user has changed the splits since the last export. */
-  #hasNewSplits = false;
+  /** Whether the user has changed the splits or the version since the last export. */
+  #hasOtherRows = false;
 
   /**
    * @param {import("./state.js").ProjectPage} page
@@ -49,7 +49,7 @@ export class Plan {
     this.#preview = new RowPreview(() => this.#count(), () => this.#render(), new Notice(byId("split-error")));
     this.#format = new FormatStep(page, reload);
     this.#splits = new SplitStep(page, () => {
-      this.#hasNewSplits = true;
+      this.#hasOtherRows = true;
       return this.#preview.now();
     });
     // `Form` skips hidden fields, so invalid options are unfolded before it looks at them.
@@ -88,6 +88,7 @@ export class Plan {
   /** @param {string | null} name the version to export, or null for today's labels */
   useVersion(name) {
     this.#version = name;
+    this.#hasOtherRows = true;
     this.#delivery.dismiss();
     this.#preview.rows = null;
     this.#preview.now();
@@ -116,10 +117,9 @@ export class Plan {
    */
   #ownOutcome({ request }) {
     const { outcome } = this.#delivery;
-    if (outcome === null || outcome.phase === "running") return outcome;
-    const isSameChoice = !this.#hasNewSplits && JSON.stringify(outcome.request) === JSON.stringify(request);
+    if (outcome === null || this.#hasOtherRows || JSON.stringify(outcome.request) !== JSON.stringify(request)) return null;
     // The name differs once the labels have changed.
-    return isSameChoice && (this.rows?.name ?? outcome.version) === outcome.version ? outcome : null;
+    return outcome.phase === "running" || (this.rows?.name ?? outcome.version) === outcome.version ? outcome : null;
   }
 
   /** @returns {Promise<import("./row-preview.js").Rows> | null} */
@@ -139,12 +139,13 @@ export class Plan {
   }
 
   async #export() {
-    if (this.#delivery.outcome?.phase === "running") return;
-    const { request } = this.#format.choice;
+    const { choice } = this.#format;
+    const { request } = choice;
+    if (this.#ownOutcome(choice)?.phase === "running") return;
     const hasLabels = Boolean(this.#state?.tasks.settled);
     if (request === null) await this.#delivery.saveSpreadsheet(this.#format.fileType);
     if (this.#version === null && !hasLabels) return;
-    this.#hasNewSplits = false;
+    this.#hasOtherRows = false;
     const started = this.#delivery.start(request, this.#version ?? this.#splits.fields.draft);
     this.#render();
     await started.finally(() => this.#render());

@@ -39,7 +39,7 @@ export class SplitStep {
   /** @type {(versions: import("./state.js").Version[], imported: number) => void} */
   showOptions(versions, imported) {
     const { project } = this.#page;
-    const latest = versions.findLast(({ filter }) => filter === null);
+    const latest = versions.filter(({ filter }) => filter === null).at(-1);
     this.#versions = versions;
     renderIfChanged(byId("split-options"), [imported, latest?.ratios, latest?.seed, latest?.keep_splits], () => {
       this.#fields = new SplitFields(project, imported, latest);

@@ -73,7 +73,7 @@ export class Launch {
     const names = {
       sources: t("progress.next.action.sources"),
       review: t("progress.next.action.contested"),
-      download: t("nav.export"),
+      export: t("nav.export"),
       annotate: t("start.label"),
       speech: t("speech.choose"),
       people: t("start.invite"),
