@@ -29,7 +29,7 @@ def version_names(project: Project) -> list[str]:
 
 def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(60))
-    project.call("POST", "versions", {"ratios": {"train": 1, "validation": 1, "test": 1}})
+    project.call("POST", "versions", {"ratios": {"train": 1 / 3, "validation": 1 / 3, "test": 1 / 3}})
     project.export()
     page = open_page(site, new_page, project.add_items(rows(66)))
     expect(page.locator("h1")).to_have_text("66 rows are ready to export. That is 6 more than in v1, your last export.")

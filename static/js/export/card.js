@@ -43,13 +43,13 @@ export function showCard(page, state, { choice, rows, outcome }) {
   again.textContent = bytes ? t("export.again-sized", { size: formatBytes(bytes) }) : t("export.again");
   again.setAttribute("href", job ? archiveURL(page, job) : "/");
   byId("contents").hidden = outcome ? outcome.phase !== "done" : state.tasks.settled > 0;
-  byId("freeze").hidden = state.tasks.settled === 0 || Boolean(rows?.isFrozen || outcome);
+  byId("freeze").hidden = state.tasks.settled === 0 || Boolean(rows?.isEarlier || outcome);
   byId("blindness").hidden = !page.may("label") || Boolean(outcome);
 }
 
 /** @type {(state: State, rows: Rows | null, isSpreadsheet: boolean) => [string, number][]} */
 function counts({ tasks }, rows, isSpreadsheet) {
-  const waiting = rows?.isFrozen ? 0 : tasks.open + tasks.contested;
+  const waiting = rows?.isEarlier ? 0 : tasks.open + tasks.contested;
   /** @type {[string, number][]} */
   const others = isSpreadsheet
     ? [["blank", waiting]]

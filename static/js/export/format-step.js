@@ -58,11 +58,11 @@ export class FormatStep {
 
   /**
    * @param {any} options the project's export options
-   * @param {{hasRows: boolean, isFrozen: boolean}} subject a spreadsheet needs no rows, but is never of a version
+   * @param {{hasRows: boolean, isEarlier: boolean}} subject a spreadsheet needs no rows, but is never of a version
    */
-  show(options, { hasRows, isFrozen }) {
+  show(options, { hasRows, isEarlier }) {
     const { project } = this.#page;
-    this.#purposes = purposesFor(project, options).filter(({ request }) => (request === null ? !isFrozen : hasRows));
+    this.#purposes = purposesFor(project, options).filter(({ request }) => (request === null ? !isEarlier : hasRows));
     this.#formats = options.formats;
     this.#menu.hidden = !hasRows;
     renderIfChanged(this.#menu, this.#formats, () => [

@@ -24,7 +24,7 @@ export function showExportHeadline(heading, headline) {
  * @returns {Headline}
  */
 export function readyHeadline(project, { tasks }, rows) {
-  if (rows?.isFrozen) return { answer: t("export.ready-again", { name: rows.name ?? "", count: rows.examples }) };
+  if (rows?.isEarlier) return { answer: t("export.ready-again", { name: rows.name, count: rows.examples }) };
   const waiting = tasks.open + tasks.contested;
   const asksAgain = isAskingAgain(project, tasks);
   const rest = waiting > 0 ? t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting }) : "";

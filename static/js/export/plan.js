@@ -98,14 +98,14 @@ export class Plan {
   #render() {
     const state = this.#state;
     if (state === null) return;
-    const isFrozen = this.#version !== null;
-    const hasRows = isFrozen || state.tasks.settled > 0;
+    const isEarlier = this.#version !== null;
+    const hasRows = isEarlier || state.tasks.settled > 0;
     this.#element.hidden = !hasRows && !isAskingAgain(this.#page.project, state.tasks);
     byId("next-step").hidden = !this.#element.hidden;
     byId("split-step").hidden = !hasRows;
-    this.#format.show(state.options, { hasRows, isFrozen });
+    this.#format.show(state.options, { hasRows, isEarlier });
     const { choice } = this.#format;
-    this.#splits.showRows(this.#preview, isFrozen, choice.request === null);
+    this.#splits.showRows(this.#preview, isEarlier, choice.request === null);
     showCard(this.#page, state, { choice, rows: this.rows, outcome: this.#ownOutcome(choice) });
     this.#onChange();
   }
@@ -129,7 +129,7 @@ export class Plan {
     const { fields } = this.#splits;
     if (name === null) return fields.isValid ? api.post(`${path}/version-preview`, fields.draft) : null;
     return api.get(`${path}/versions/${name}/splits`).then((/** @type {{splits: Record<string, number>}} */ { splits }) =>
-      ({ name, isFrozen: true, splits, examples: Object.values(splits).reduce((sum, rows) => sum + rows, 0) }));
+      ({ name, isEarlier: true, splits, examples: Object.values(splits).reduce((sum, rows) => sum + rows, 0) }));
   }
 
   #hasValidSplits() {

@@ -12,8 +12,8 @@
  * @property {number[]} copies the new tasks that connect rows of different splits
  *
  * @typedef {object} Rows what an export would hold
- * @property {string} [name] of its version
- * @property {boolean} [isFrozen] whether they are those of an earlier version that the user chose
+ * @property {string} name of its version
+ * @property {boolean} [isEarlier] whether they are those of an earlier version that the user chose
  * @property {number} examples
  * @property {Record<string, number>} splits
  * @property {number} [withheld]

@@ -48,15 +48,15 @@ export class SplitStep {
     });
   }
 
-  /** @type {(preview: import("./row-preview.js").RowPreview, isFrozen: boolean, isSpreadsheet: boolean) => void} */
-  showRows({ rows, isOutdated }, isFrozen, isSpreadsheet) {
-    byId("change-splits").hidden = isFrozen;
-    byId("use-current").hidden = !isFrozen;
-    if (isFrozen) this.unfold(false);
+  /** @type {(preview: import("./row-preview.js").RowPreview, isEarlier: boolean, isSpreadsheet: boolean) => void} */
+  showRows({ rows, isOutdated }, isEarlier, isSpreadsheet) {
+    byId("change-splits").hidden = isEarlier;
+    byId("use-current").hidden = !isEarlier;
+    if (isEarlier) this.unfold(false);
     byId("split-sizes").classList.toggle("outdated", isOutdated);
     renderIfChanged(byId("split-sizes"), [rows?.splits, isSpreadsheet], () =>
       rows ? splitSizes(rows.splits, isSpreadsheet) : element("p", { class: "caption" }, t("splits.counting")));
-    const problem = isFrozen ? null : this.fields.check()?.[1];
+    const problem = isEarlier ? null : this.fields.check()?.[1];
     const comparison = isOutdated ? null : rows?.comparison;
     renderIfChanged(byId("split-moves"), [problem, comparison], () => {
       if (problem) return element("p", { class: "caption" }, problem);
