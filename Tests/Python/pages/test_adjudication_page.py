@@ -35,9 +35,9 @@ def open_page(site, new_page, address: str):
 
 @pytest.mark.slow
 def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
-    page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
-    expect(page.get_by_role("heading", name="7 answers, 6 different")).to_be_visible()
-    rows = page.locator(".answer-groups > li")
+    page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested")
+    rows = page.locator(".proposal-list > .proposal")
+    expect(rows).to_have_count(6)
     expect(rows.first.get_by_role("img", name="2 answers")).to_be_visible()
     expect(rows.first.locator("mark")).to_have_text(["stern", "quick"])
     for part in (page.locator("#transcript"), page.get_by_role("button", name="Decide")):
@@ -45,11 +45,13 @@ def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site
     expect(page.locator("audio[controls]")).to_have_count(0)
     expect(page.get_by_role("slider")).to_be_visible()
 
-    expect(page.get_by_text("sailor 0")).to_have_count(0)
-    page.get_by_label("Show names").check()
+    expect(page.locator("#desk").get_by_text("sailor 0")).to_have_count(0)
+    page.get_by_label("Show who").check()
     page.reload()
     expect(rows.first).to_contain_text("sailor 0")
-    expect(rows.first.get_by_role("button", name="Send back")).to_have_count(2)
+    page.locator("#more-actions").click()
+    page.locator("#send-back").click()
+    expect(page.get_by_role("dialog").get_by_role("button", name="Send back")).to_have_count(7)
 
 
 def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new_page):
@@ -215,17 +217,18 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
 def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
     project = Project.create(site.lead, labels=list("abcdefghijklmnopqrstuvwxyz"))
     project.import_answers({"Which letter?": "ab"})
-    page = open_page(site, new_page, f"/adjudicate/{project.id}")
-    expect(page.locator(".answer-groups > li")).to_have_count(2)
-    answers, labels, decision = (page.locator(part).bounding_box() for part in ("#answers", ".label-list", "#decision"))
-    assert answers["y"] + answers["height"] <= min(labels["y"], decision["y"])
-    expect(page.locator(".chosen-labels")).to_be_hidden()
-    page.locator(".answer-groups button.answer").last.click()
+    page = open_page(site, new_page, f"/projects/{project.id}/review?show=contested")
+    voted = page.locator(".shortlist .proposal")
+    expect(voted).to_have_count(2)
+    expect(voted.last).to_be_in_viewport(ratio=1)
+    assert voted.last.bounding_box()["y"] < page.locator(".label-list").bounding_box()["y"]
+    voted.last.click()
     expect(page.get_by_role("radio", name="b")).to_be_checked()
 
     page.set_viewport_size(NARROW)
-    assert page.locator("#header").bounding_box()["height"] < 120
-    assert page.locator("#discard").bounding_box()["y"] == page.locator("#submit").bounding_box()["y"]
+    for part in (voted.last, page.locator("#submit")):
+        expect(part).to_be_in_viewport(ratio=1)
+    assert page.locator("#more-actions").bounding_box()["y"] == page.locator("#submit").bounding_box()["y"]
     assert faults_of(page) == []
 
 

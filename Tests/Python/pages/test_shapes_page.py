@@ -8,13 +8,8 @@ from support.browser import log_in
 from support.kinds import KEYS, KINDS, uploads
 
 NAMES = {"multilabel": "Multi-label", "rating": "Rating", "span": "Spans", "pairwise": "Comparison"}
-#: How the first answer in `KINDS` is displayed.
-DISPLAYED = {
-    "multilabel": "music, speech",
-    "rating": "2",
-    "span": "“Zoë” person; “Rome” place",
-    "pairwise": "B is better",
-}
+#: The keys that decide for the first answer in `KINDS`.
+DECIDING_KEYS = {"multilabel": "a", "rating": "2", "span": "a", "pairwise": "2"}
 
 
 @pytest.mark.slow
@@ -45,11 +40,13 @@ def test_an_expert_decides_a_contested_task(site, new_page, kind):
         site.add_annotator(f"{kind}-{index}")
         assert site.answer(f"{kind}-{index}", project, answer)
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{project['id']}")
-    page.locator("#answers").get_by_role("button").first.click()
-    expect(page.locator("#decided")).to_contain_text(DISPLAYED[kind])
+    log_in(page, "lead", f"/projects/{project['id']}/review?show=contested")
+    expect(page.locator(".answer-input .dots").first).to_be_attached()
+    page.keyboard.press(DECIDING_KEYS[kind])
     page.get_by_role("button", name="Decide").click()
     expect(page.locator(".toast")).to_contain_text("is settled.")
+    [settled] = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks?state=settled")["tasks"]
+    assert settled["consensus"]["label"] == settled["annotations"][0]["answer"]
 
 
 def test_an_unknown_kind_with_a_known_shape_can_be_labeled(site, new_page):
