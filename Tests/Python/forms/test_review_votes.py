@@ -47,8 +47,8 @@ def test_comments_stand_beside_the_reply_that_their_authors_chose(site, new_page
     better = {"name": "better", "kind": "pairwise", "options": ["heron", "otter"]}
     team = FormTeam(site, [better, WHY], [row], policy="3/5")
     team.vote(
-        {"better": "a", "why": "It <b>runs</b>."}, {"better": "b", "why": LONG_COMMENT.strip()}, {"better": "a", "why": "Shorter."},
-        {"better": "tie", "why": "Both lose rows."}, {"better": "b"})
+        {"better": "a", "why": "It <b>runs</b>."}, {"better": "b", "why": LONG_COMMENT.strip()},
+        {"better": "a", "why": "Shorter."}, {"better": "tie", "why": "Both lose rows."}, {"better": "b"})
     page = review(new_page, team)
     options, remarks = page.locator(".segment"), page.locator(".segment + .remark-list")
     expect(options).to_contain_text(["The first", "The second", "Neither"])

@@ -137,11 +137,12 @@ export class FormAnswer {
   }
 
   get disputes() {
-    const segments = [...this.#segments.values()];
-    const voted = this.#cursor.slots.filter(({ part }) => !isComment(part.question) && !this.#segments.has(part.question.each));
-    if (voted.length === 1 && segments.every(({ missingCount }) => missingCount === 0)) return voted[0].widget.disputes ?? null;
-    const all = [...voted.map(({ disputes }) => disputes), ...segments.map(({ missingCount }) => ({ open: missingCount, agreed: 0 }))];
-    return { open: all.reduce((sum, { open }) => sum + open, 0), agreed: all.reduce((sum, { agreed }) => sum + agreed, 0) };
+    const slots = this.#cursor.slots
+      .filter(({ part: { question } }) => !isComment(question) && !this.#segments.has(question.each));
+    const gaps = [...this.#segments.values()].reduce((sum, { missingCount }) => sum + missingCount, 0);
+    if (slots.length === 1 && gaps === 0) return slots[0].widget.disputes ?? null;
+    const total = (/** @type {"open" | "agreed"} */ key) => slots.reduce((sum, { disputes }) => sum + disputes[key], 0);
+    return { open: gaps + total("open"), agreed: total("agreed") };
   }
 
   /** @param {boolean} showsWho */

@@ -86,7 +86,8 @@ export class FormVotes {
    * @param {Part} part
    */
   blanks(part) {
-    return isComment(part.question) ? 0 : this.#asked(part).filter(({ answer, set_aside }) => answer === "" && !set_aside).length;
+    if (isComment(part.question)) return 0;
+    return this.#asked(part).filter(({ answer, set_aside }) => answer === "" && !set_aside).length;
   }
 
   /**
@@ -96,7 +97,8 @@ export class FormVotes {
    */
   remarks(part) {
     const explained = explainedQuestion(this.#form, part.question);
-    const loose = this.annotations(part).filter(({ values, position }) => !explained || valueAt(values, explained, position) === "");
+    const loose = this.annotations(part)
+      .filter(({ values, position }) => !explained || valueAt(values, explained, position) === "");
     return loose.map((annotation) => {
       const vote = this.#shortAnswers(annotation.values);
       return this.#remark(annotation, annotation.answer, vote && t("review.comment.vote", { vote }));

@@ -197,8 +197,9 @@ export class SegmentAnswer {
     const isInField = /** @type {HTMLElement} */ (event.target).matches("[type=number], select");
     // The letter then lands in the text.
     if (event.target === this.#board && this.isTyping(event) && this.timeline.selected) return this.focusWords();
-    if (isInField && (event.key === MOVE_ON_KEY || isKeyFor("leave", event))) this.focus();
-    else if (isKeyFor("leave", event) && (this.timeline.selected || this.axis.anchor !== null)) {
+    const leaves = isKeyFor("leave", event);
+    if (isInField && (leaves || event.key === MOVE_ON_KEY)) this.focus();
+    else if (leaves && (this.timeline.selected || this.axis.anchor !== null)) {
       this.axis.anchor = null;
       this.timeline.select();
     } else return;

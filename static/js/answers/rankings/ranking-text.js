@@ -42,7 +42,8 @@ export function rankingText(stored, options) {
 export function markedRankings(rankings, options) {
   const differs = (/** @type {Name} */ name) =>
     new Set(rankings.map((tiers) => tiers.findIndex((tier) => tier.includes(name)))).size > 1;
-  const named = (/** @type {Name} */ name) => element(differs(name) ? "mark" : "span", {}, element("bdi", {}, titleOf(name, options)));
+  const named = (/** @type {Name} */ name) =>
+    element(differs(name) ? "mark" : "span", {}, element("bdi", {}, titleOf(name, options)));
   return rankings.map((tiers) => tiers.flatMap((tier, place) =>
     tier.map((name, within) => [within > 0 ? " = " : place > 0 && " > ", named(name)])));
 }

@@ -20,7 +20,8 @@ export function explainedQuestion({ questions }, comment) {
   const earlier = questions.slice(0, questions.findIndex(({ name }) => name === comment.name));
   const choices = earlier.filter(({ kind, when, retired, each }) =>
     SHORT_KINDS.includes(kind) && !when && !retired && each === comment.each);
-  return choices.find(({ name }) => name in (comment.when ?? {})) ?? choices.filter(({ about }) => about === comment.about).at(-1);
+  const condition = choices.find(({ name }) => name in (comment.when ?? {}));
+  return condition ?? choices.filter(({ about }) => about === comment.about).at(-1);
 }
 
 /**

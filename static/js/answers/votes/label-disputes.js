@@ -18,13 +18,16 @@ export function withLabelDisputes(Base) {
     /** @type {any} */
     #task = {};
     #showsWho = false;
-    #list = element("div", { class: "label-disputes", role: "group", tabindex: -1, "aria-label": t("review.disputed-labels") });
+    #list = element("div", {
+      class: "label-disputes", role: "group", tabindex: -1, "aria-label": t("review.disputed-labels"),
+    });
     /** @type {Choice[]} */
     #disputed = [];
     /** @type {Set<Choice>} */
     #decided = new Set();
     #current = 0;
-    #missingMessage;
+    /** What the input says without a dispute. */
+    #missingMessage = "";
 
     /**
      * @param {any} project
@@ -124,6 +127,7 @@ export function withLabelDisputes(Base) {
       for (const choice of this.#disputed) if (this.value === "[]" || this.#isChecked(choice)) this.#decided.add(choice);
       const open = this.#disputed.flatMap((choice, position) => (this.#decided.has(choice) ? [] : position));
       this.#current = open.find((position) => position >= this.#current) ?? open[0] ?? this.#current;
+      /** @type {string} */
       this.missingMessage = open.length > 0 ? t("review.missing.labels", { count: open.length }) : this.#missingMessage;
       this.#draw();
     }
@@ -146,9 +150,11 @@ export function withLabelDisputes(Base) {
 
     /** @type {(choice: Choice, position: number) => HTMLElement} */
     #row(choice, position) {
-      const [name, isDecided, isCurrent] = [this.textOf(choice), this.#decided.has(choice), position === this.#current];
+      const [name, isDecided] = [this.textOf(choice), this.#decided.has(choice)];
+      /** @type {Vote[]} */
+      const all = this.#task.annotations;
       const buttons = [true, false].map((fits, index) => {
-        const votes = this.#task.annotations.filter((/** @type {Vote} */ { answer }) => this.#isChecked(choice, answer) === fits);
+        const votes = all.filter(({ answer }) => this.#isChecked(choice, answer) === fits);
         return proposalButton(fits ? t("review.label-fits") : t("review.label-does-not-fit"), {
           key: proposalKey(index),
           votes: tally(votes, this.#showsWho),
@@ -156,7 +162,7 @@ export function withLabelDisputes(Base) {
           take: () => this.#decide(position, fits),
         });
       });
-      const classes = `label-dispute ${isDecided ? "decided" : ""} ${isCurrent ? "current" : ""}`;
+      const classes = `label-dispute ${isDecided ? "decided" : ""} ${position === this.#current ? "current" : ""}`;
       const properties = { class: classes, role: "group", "aria-label": name };
       return element("div", properties, element("bdi", { class: "disputed-name" }, name), buttons);
     }

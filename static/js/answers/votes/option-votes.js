@@ -45,7 +45,9 @@ export function withOptionVotes(Base) {
         options.onChange();
       };
       super(project, { ...options, onChange });
-      [this.#project, this.#isSet, this.#onChange] = [project, project.kind === "multilabel", onChange];
+      this.#project = project;
+      this.#isSet = project.kind === "multilabel";
+      this.#onChange = onChange;
     }
 
     /** @param {boolean} showsWho */
@@ -88,7 +90,8 @@ export function withOptionVotes(Base) {
      */
     setChoice(choice, isChosen) {
       // In a tree, a label takes the place of its ancestors and descendants.
-      const isReplaced = (/** @type {Choice} */ other) => this.covers(choice, other) || (isChosen && this.covers(other, choice));
+      /** @type {(other: Choice) => boolean} */
+      const isReplaced = (other) => this.covers(choice, other) || (isChosen && this.covers(other, choice));
       const others = this.choicesIn(this.value).filter((other) => choice !== "" && other !== "" && !isReplaced(other));
       const chosen = isChosen ? [...others, choice] : others;
       const set = chosen.length === 0 ? "" : JSON.stringify(chosen.filter((each) => each !== ""));
@@ -121,7 +124,8 @@ export function withOptionVotes(Base) {
       const [votes, rows, controls] = [this.#votes, this.#rows, controlsOf(this)];
       const remarkCount = remarksOf(this.#task.annotations ?? []).length;
       const isInSight = rows.length > 0 && !controls.querySelector(".label-list.long");
-      const hasRemarkRows = isInSight && remarkCount > 0 && rows.length <= MAX_ROWS && !controls.querySelector(".group-name");
+      const areFew = rows.length <= MAX_ROWS && !controls.querySelector(".group-name");
+      const hasRemarkRows = isInSight && areFew && remarkCount > 0;
       const disputed = new Set(this.#task.details?.undecided?.map((/** @type {any} */ { part }) => part));
       const listed = votes.filter(([choice, own]) => {
         const row = isInSight && this.rowOf(choice);
@@ -144,7 +148,7 @@ export function withOptionVotes(Base) {
 
     /** @type {(row: HTMLElement, votes: [Choice, Vote[]][]) => void} */
     #addRemarks(row, votes) {
-      const [, own = []] = votes.find(([choice]) => this.rowOf(choice) === row) ?? [];
+      const own = votes.find(([choice]) => this.rowOf(choice) === row)?.[1] ?? [];
       const remarks = remarkList(remarksOf(own), this.#showsWho);
       row.after(remarks);
       this.#added.push(remarks);

@@ -14,7 +14,9 @@ import { controlsOf, proposalButton, proposalKey, redraw, tally } from "./tally.
  */
 export function withProposals(Base) {
   return class extends Base {
-    proposalList = element("div", { class: "proposal-list", role: "group", tabindex: -1, "aria-label": t("review.answers") });
+    proposalList = element("div", {
+      class: "proposal-list", role: "group", tabindex: -1, "aria-label": t("review.answers"),
+    });
     #project;
     #options;
     /** @type {any} */
@@ -33,7 +35,8 @@ export function withProposals(Base) {
         options.onChange();
       };
       super(project, { ...options, onChange });
-      [this.#project, this.#options] = [project, { ...options, onChange }];
+      this.#project = project;
+      this.#options = { ...options, onChange };
       // The field of a transcript stays right below the player.
       if (shapeOf(project).isTranscript) controlsOf(this).append(this.proposalList);
       else controlsOf(this).prepend(this.proposalList);
@@ -68,7 +71,11 @@ export function withProposals(Base) {
       return this.#take(index);
     }
 
-    /** @param {number} index */
+    /**
+     * A click comes here directly, because a subclass may give the letters to another dispute.
+     *
+     * @param {number} index
+     */
     #take(index) {
       if (!this.#groups[index]) return false;
       super.show(this.#task, this.#groups[index].answer);
@@ -95,8 +102,8 @@ export function withProposals(Base) {
      * @returns {unknown[]}
      */
     #marked(answers) {
-      const { value } = this;
-      if (!shapeOf(this.#project).isTyped) return markedRankings(answers.map((each) => JSON.parse(each)), this.#task.options);
+      const [{ value }, { options }] = [this, this.#task];
+      if (!shapeOf(this.#project).isTyped) return markedRankings(answers.map((each) => JSON.parse(each)), options);
       const marked = value === "" ? markDisagreements(answers) : answers.map((answer) => markAgainst(answer, value));
       // Texts that people verify need not share their words, and marks on most of them would say nothing.
       const isPlain = this.#project.match === "verify" && marked.some(isMostlyMarked);

@@ -61,10 +61,10 @@ export function redraw(list, rows) {
   list.querySelectorAll("button")[focused]?.focus({ preventScroll: true });
 }
 
-/** @type {(widget: {parts: HTMLElement[]}) => HTMLElement} the element that holds the controls below the question */
+/** @type {(widget: any) => HTMLElement} the element that holds the controls below the question */
 export function controlsOf({ parts }) {
-  const own = parts.map((part) => part.querySelector(".question > .stack")).find(Boolean);
-  return /** @type {HTMLElement} */ (own ?? parts[0]);
+  const own = parts.map((/** @type {HTMLElement} */ part) => part.querySelector(".question > .stack")).find(Boolean);
+  return own ?? parts[0];
 }
 
 /** @param {Vote} vote */

@@ -29,7 +29,8 @@ export function withWordDisputes(Base) {
     #disputed = [];
     /** The dispute that letters decide. After the last word come the whole answers. */
     #current = 0;
-    #missingMessage;
+    /** What the input says without a dispute. */
+    #missingMessage = "";
 
     /**
      * @param {any} project
@@ -50,7 +51,7 @@ export function withWordDisputes(Base) {
     get disputes() {
       if (this.#disputed.length === 0) return null;
       const open = this.value === "" ? this.#picks.filter((pick) => pick === null).length : 0;
-      return { open, agreed: this.#words.filter(({ settled, candidates }) => settled && candidates[0].text !== "").length };
+      return { open, agreed: this.#agreedWords.filter(Boolean).length };
     }
 
     get undoState() {
@@ -124,6 +125,7 @@ export function withWordDisputes(Base) {
 
     #draw() {
       const count = this.disputes?.open;
+      /** @type {string} */
       this.missingMessage = count ? t("review.missing.words", { count }) : this.#missingMessage;
       const words = this.#disputed.length > 0 ? this.#words : [];
       redraw(this.#sentence, words.flatMap((word, position) => [this.#word(word, position), " "]));
@@ -136,7 +138,8 @@ export function withWordDisputes(Base) {
     #word({ settled, candidates }, position) {
       if (settled) return candidates[0].text;
       const dispute = this.#disputed.indexOf(position);
-      const buttons = candidates.map(({ text, votes }, index) => proposalButton(text || element("i", {}, t("review.no-word")), {
+      const named = (/** @type {string} */ text) => text || element("i", {}, t("review.no-word"));
+      const buttons = candidates.map(({ text, votes }, index) => proposalButton(named(text), {
         key: proposalKey(index),
         votes: voteDots(votes),
         isTaken: this.#picks[position] === text,
@@ -144,7 +147,8 @@ export function withWordDisputes(Base) {
       }));
       const isOpen = this.value === "" && this.#picks[position] === null;
       const classes = `word-dispute ${isOpen ? "" : "decided"} ${dispute === this.#current ? "current" : ""}`;
-      return element("span", { class: classes, role: "group", "aria-label": t("review.word", { number: position + 1 }) }, buttons);
+      const name = t("review.word", { number: position + 1 });
+      return element("span", { class: classes, role: "group", "aria-label": name }, buttons);
     }
   };
 }
