@@ -1,4 +1,4 @@
-internal import QuorumCore
+package import QuorumCore
 internal import TableIO
 
 /// Collects the names and types of the columns that a version's items were imported with.
@@ -15,7 +15,9 @@ struct ImportedColumns {
     mutating func add(_ example: Example) throws(ExportError) {
         if example.importedID != nil { hasItemIDs = true }
         let fields = example.importedFields
-        if source?.id != example.source.id { source = (example.source.id, example.source.isUntypedTable) }
+        if source?.id != example.source.id {
+            source = (example.source.id, Source.isUntypedTable(named: example.source.filename))
+        }
         for name in fields.names {
             let value = fields[name]
             let cell = source?.isUntyped == true ? value.text : nil
@@ -54,7 +56,7 @@ struct ImportedColumns {
 
 extension Source {
     /// Whether the importer read every cell as text. In other formats, a string of digits is meant to be a string.
-    fileprivate var isUntypedTable: Bool {
+    package static func isUntypedTable(named filename: String) -> Bool {
         let fileExtension = TableFormat.extension(of: filename)
         return TableFormat(fileExtension: fileExtension)?.storesCellsAsText
             ?? TableFormat.textExtensions.contains(fileExtension)

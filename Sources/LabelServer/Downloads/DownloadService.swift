@@ -63,8 +63,10 @@ struct DownloadService: Sendable {
         let columns = try await store.review.filterChoices(in: project.id).columns.filter {
             !project.form.fieldsInMetadata.map(\.name).contains($0)
         }
+        let headers = try await store.sources.headers(in: project.id)
+        let numbers = format == .xlsx ? try await ImportedNumbers(of: headers, in: store.sources) : ImportedNumbers()
         let table = try await LabeledTable(
-            store.sources.headers(in: project.id), imported: columns, of: project,
+            headers, imported: columns, numbers: numbers, of: project,
             hasModelLabels: store.statistics.modelLabelCount(in: project.id) > 0)
         return TaskDownload(format: format, separator: separator, form: project.form, columns: columns, table: table)
     }

@@ -13,11 +13,16 @@ struct LabeledTable: Sendable {
     private let addedNames: [String]
     private let form: Form
     private let explaining: [ExplainingColumn]
+    private let numbers: ImportedNumbers
 
     var names: [String] { ownNames + addedNames }
 
     /// - Parameter imported: The names in the metadata of the project's items.
-    init(_ sources: [SourceHeader], imported: [String], of project: Project, hasModelLabels: Bool) {
+    init(
+        _ sources: [SourceHeader], imported: [String], numbers: ImportedNumbers, of project: Project,
+        hasModelLabels: Bool
+    ) {
+        self.numbers = numbers
         let fields = project.form.named.fields.map(\.name)
         let texts = project.form.fields.map(\.name)
         var known: Set<String> = []
@@ -53,7 +58,8 @@ struct LabeledTable: Sendable {
             }
         }
         values.merge(row.chunk.fields ?? [:]) { $1 }
-        return ownNames.map { values[$0] ?? .null } + (labels.isEmpty ? [soleLabel(of: row)] : labels)
+        let own = ownNames.map { numbers.typed(values[$0] ?? .null, in: $0, of: source) }
+        return own + (labels.isEmpty ? [soleLabel(of: row)] : labels)
     }
 
     /// The cells that follow `cells`.

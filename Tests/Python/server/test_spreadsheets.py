@@ -34,6 +34,34 @@ def test_a_workbook_keeps_texts_as_texts_and_the_summary_counts_what_each_file_c
     assert summary == {"rows": len(notes), "escaped_texts": len(FORMULAS), "long_texts": 1}
 
 
+def test_a_workbook_has_the_numbers_of_a_delimited_file_as_numbers(site):
+    columns = {
+        "count": (["3", "-12", "NA"], [3, -12, "NA"]),
+        "price": (["0.5", "1.250", ""], [0.5, 1.25, None]),
+        "sold": (["TRUE", "false", "True"], [True, False, True]),
+        "zip": (["12345", "54321", "01234"], None),
+        "account": (["1", "2", "4111111111111111"], None),
+        "phone": (["+4930123", "+4930124", "+4930125"], None),
+        "weight": (["1", "2", "3 kg"], None),
+        "unclear": (['"1,250"', '"2,500"', "7"], ["1,250", "2,500", "7"]),
+    }
+    team = Team(site, [], 0)
+    rows = [[f"Row {row}", *(cells[row] for cells, _ in columns.values())] for row in range(3)]
+    table = "".join(",".join(row) + "\n" for row in [["text", *columns], *rows])
+    team.import_table(table, "filename=a.csv&keep_table=true")
+    team.import_table('{"text": "Typed", "count": "5"}\n', "filename=b.jsonl&keep_table=true")
+    found = {name: values for name, *values in zip(*worksheet(team).values, strict=True)}
+    for name, (cells, typed) in columns.items():
+        assert found[name][:3] == (typed or cells)
+    assert found["count"][3] == "5" and csv_rows(team)[1]["price"] == "1.250"
+
+
+def test_a_workbook_reads_decimal_commas(site):
+    team = Team(site, [], 0)
+    team.import_table("text;price;stock\nOne;0,5;1.250\nTwo;1.234,75;3\n", "filename=a.csv&keep_table=true")
+    assert [row[1:3] for row in worksheet(team).values][1:] == [(0.5, 1250), (1234.75, 3)]
+
+
 @pytest.mark.parametrize("count", [0, 1100])
 def test_a_workbook_has_every_row(site, count):
     rows = list(worksheet(Team(site, [], count)).values)[1:]

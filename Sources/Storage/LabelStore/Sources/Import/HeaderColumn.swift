@@ -19,6 +19,7 @@ extension HeaderColumn.Role: ColumnValue {}
 package struct SourceHeader: Sendable {
     package let source: SourceID
     package let kind: MediaKind?
+    package let filename: String
     /// Empty for an upload, and for a table that was imported without its header.
     package var columns: [HeaderColumn] = []
 }
@@ -28,15 +29,16 @@ extension SourceStore {
     package func headers(in project: ProjectID) async throws(StoreError) -> [SourceHeader] {
         try await read { (db) throws(StoreError) in
             var headers: [SourceHeader] = []
-            for row in try db.all(
+            for var row in try db.all(
                 """
-                SELECT s.id, s.kind, h.name, h.role FROM source s LEFT JOIN source_header h ON h.source = s.id
+                SELECT s.id, s.kind, s.filename, h.name, h.role
+                FROM source s LEFT JOIN source_header h ON h.source = s.id
                 WHERE s.project = $1 AND s.state = 'ready' AND s.import_as IS NULL ORDER BY s.id, h.ordinal
                 """, project)
             {
-                let (id, kind, name, role) = try row.decode(
-                    SourceID.self, MediaKind?.self, String?.self, HeaderColumn.Role?.self)
-                if headers.last?.source != id { headers.append(SourceHeader(source: id, kind: kind)) }
+                let header = try SourceHeader(source: row.next(), kind: row.next(), filename: row.next())
+                let (name, role) = try row.decode(String?.self, HeaderColumn.Role?.self)
+                if headers.last?.source != header.source { headers.append(header) }
                 if let name { headers[headers.count - 1].columns.append(HeaderColumn(name: name, role: role)) }
             }
             return headers
