@@ -7,6 +7,7 @@ import pytest
 from support.chat_layouts import CHAT_LAYOUTS
 from support.form_imports import EmptyForm, fields_of, lines
 from support.forms import choice
+from support.gate import sentence
 
 CHAT = [{"role": "user", "content": "Hi"}, {"role": "assistant", "content": "Hello"}]
 DEEP = "[" * 16 + "1" + "]" * 16
@@ -159,6 +160,17 @@ def test_the_preview_proposes_fields(site):
     first = {"id": "7", "conversations": CHAT, "my_tag": "x"}
     assert proposed == {"fields": fields_of(conversations="chat"), "first": first, "needed": True}
     assert not form.load(lines({"text": "It is a fine day.", "label": "a"}), to="import-previews")["form"]["needed"]
+
+
+@pytest.mark.parametrize("names", [("title", "description"), ("description", "title")])
+def test_the_proposed_texts_keep_the_order_of_the_file(site, names):
+    sentences = {"title": 1, "description": 5}
+    rows = [
+        {name: ". ".join(sentence((name, row, part)) for part in range(sentences[name])) for name in names}
+        for row in range(30)
+    ]
+    proposed = EmptyForm(site, text="text").load(lines(*rows), to="import-previews")["form"]
+    assert tuple(field["name"] for field in proposed["fields"]) == names
 
 
 def test_an_edit_must_fit_the_tasks(site_on_each_database):

@@ -6,7 +6,8 @@ package import TableIO
 package struct DetectedFields {
     /// One for each column.
     package private(set) var all: [FormField] = []
-    /// Those that make up an example, its input first.
+    /// Those that make up an example, its input first. Texts without a role of their own, such as a title and a
+    /// description, keep the order of the table.
     package private(set) var shown: [FormField] = []
 
     package init(in table: Table) {
@@ -31,6 +32,10 @@ package struct DetectedFields {
             if isContent, column.name != roles.label?.column { names.append(column.name) }
         }
         shown = names.compactMap { fields.removeValue(forKey: $0) }
+        guard !roles.schema.hasParts || roles.schema.shape == .texts else { return }
+        let places = shown.indices.filter { shown[$0].type.isText && !shown[$0].isList }
+        let texts = Set(places.map { shown[$0].name })
+        for (place, field) in zip(places, all.filter { texts.contains($0.name) }) { shown[place] = field }
     }
 
     private static func field(for column: Column, _ forms: CellForms, isRecording: Bool) -> FormField {
