@@ -5,11 +5,19 @@ import QuorumCore
 /// A project's progress over time, its pace and its estimated finish.
 struct TimelineJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Timeline"
+    private static let maxSpanOfMoments = Duration.seconds(60 * 3600)
 
     struct Day: Codable, Sendable {
         /// The day.
         let date: CalendarDate
         /// The number of tasks that got their label on it.
+        let settled: Int
+    }
+
+    struct Moment: Codable, Sendable {
+        /// The start of a minute or a quarter of an hour.
+        let at: DateTime
+        /// The number of tasks that got their label in it.
         let settled: Int
     }
 
@@ -24,10 +32,18 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
 
     /// The current day in the requested time zone.
     let today: CalendarDate
+    /// The current time.
+    let now: DateTime
+    /// When the first answer or label was given, to the nearest of the `moments`. null before that.
+    @Nullable var startedAt: DateTime?
     /// The number of tasks by state, without gold tasks.
     let tasks: [String: Int]
     /// The days on which the tasks that are now settled got their labels, oldest first.
     let days: [Day]
+    /// The same in finer steps, or null once the last label is more than 60 hours from the start.
+    @Nullable var moments: [Moment]?
+    /// The length of those steps: 1 minute within the first hour, and then 15.
+    @Nullable var momentMinutes: Int?
     /// The tasks that people settled per day in the last seven days.
     @Nullable var pace: Double?
     /// The same for the seven days before.
@@ -53,6 +69,15 @@ struct TimelineJSON: Codable, Sendable, NamedSchema {
         workers = timeline.workers
         stuckTasks = timeline.stuckTasks
         withheldTasks = timeline.withheldTasks
+        self.now = now.dateTime
+        startedAt = timeline.start?.dateTime
+        if let minutes = timeline.minutes {
+            (moments, momentMinutes) = (minutes.map { Moment(at: $0.start.dateTime, settled: $0.settled) }, 1)
+        } else if let start = timeline.start, let last = timeline.periods.last,
+            last.start <= start.advanced(by: Self.maxSpanOfMoments)
+        {
+            (moments, momentMinutes) = (timeline.periods.map { Moment(at: $0.start.dateTime, settled: $0.settled) }, 15)
+        }
 
         func date(in days: Double) -> CalendarDate {
             CalendarDate(day: calendar.day(of: now.advanced(by: .seconds(days * 86_400))))

@@ -31,6 +31,23 @@ def test_days_are_those_of_the_callers_time_zone(team):
         project.call("GET", "timeline?time_zone=Harbour")
 
 
+@pytest.mark.parametrize(("gap", "minutes", "starts"), [
+    (1, 1, ["10:07", "10:08", "10:09"]), (40, 15, ["10:00", "10:45", "11:15"]), (31 * 60, None, None),
+])
+def test_a_young_project_has_finer_steps_than_days(team, gap, minutes, starts):
+    project = Project(team)
+    project.add("t", 3)
+    assert project.call("GET", "timeline")["started_at"] is None
+    project.work("ann")
+    time = f"{milliseconds('2020-03-01T10:07:30Z')} + CAST(task % 3 AS BIGINT) * {gap * 60_000}"
+    team.sql(f"UPDATE consensus SET decided_at = {time} WHERE task IN {project.tasks_sql}")
+    team.sql(f"UPDATE annotation SET submitted_at = {time} WHERE task IN {project.tasks_sql}")
+    timeline = project.call("GET", "timeline")
+    moments = timeline["moments"] and [(moment["at"][11:16], moment["settled"]) for moment in timeline["moments"]]
+    assert (timeline["moment_minutes"], moments) == (minutes, starts and [(start, 1) for start in starts])
+    assert timeline["started_at"].startswith("2020-03-01T10:07" if minutes == 1 else "2020-03-01T10:00")
+
+
 def test_the_finish_is_estimated_once_people_have_worked_for_some_days(team):
     project = Project(team)
     project.add("t", 96)

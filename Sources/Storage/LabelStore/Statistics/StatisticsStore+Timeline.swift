@@ -15,9 +15,15 @@ package struct ProjectTimeline: Sendable {
 
     /// The number of waiting tasks that are examined for `stuckTasks`.
     package static let maxExaminedTasks = 500
+    /// Larger projects have no `minutes`, because counting those reads every task.
+    static let maxTasksForMinutes = 100_000
 
     /// Oldest first.
     package let periods: [Period]
+    /// When the first answer or label was given, or nil before that. Without `minutes`, it is the start of a period.
+    package let start: Timestamp?
+    /// The tasks that were settled in each minute, if all were settled within an hour of `start`.
+    package let minutes: [(start: Timestamp, settled: Int)]?
     /// Counts by state, without gold tasks. States with a count of zero are omitted.
     package let tasks: [TaskState: Int]
     /// The annotators, and the other members who have answered, unless they are paused.
@@ -81,8 +87,12 @@ extension StatisticsStore {
                     """, project, ProjectTimeline.maxExaminedTasks - stuckTasks, at
                 ).decode(Int.self)
             }
+            let tasks = try db.taskCounts(in: project)
+            let (start, minutes) = try db.beginning(
+                of: project, settledIn: periods, taskCount: tasks.values.reduce(0, +))
             return ProjectTimeline(
-                periods: periods, tasks: try db.taskCounts(in: project), workers: workers, stuckTasks: stuckTasks,
+                periods: periods, start: start, minutes: minutes, tasks: tasks, workers: workers,
+                stuckTasks: stuckTasks,
                 withheldTasks: try db.fetchOne("SELECT COUNT(*) \(Privacy.undecidedOpenTasks)", project),
                 modelLabels: try db.modelLabelCount(in: project))
         }
@@ -90,6 +100,35 @@ extension StatisticsStore {
 }
 
 extension StatisticsStore.Transaction {
+    /// Returns `ProjectTimeline.start` and `minutes`. The tallies are too coarse for a project's first hour, so that is
+    /// read from the answers and labels themselves.
+    fileprivate func beginning(of project: ProjectID, settledIn periods: [ProjectTimeline.Period], taskCount: Int)
+        throws(StoreError) -> (start: Timestamp?, minutes: [(start: Timestamp, settled: Int)]?)
+    {
+        let (minute, hour): (Int64, Int64) = (60_000, 3_600_000)
+        let firstAnswered: Timestamp? = try one(
+            "SELECT MIN(period) * \(millisecondsPerPeriod) FROM answer_tally WHERE project = $1 AND answers > 0",
+            project
+        ).decode(Timestamp?.self)
+        let start = [firstAnswered, periods.first?.start].compactMap(\.self).min()
+        guard let start, let last = periods.last, last.start.milliseconds - start.milliseconds <= hour,
+            taskCount <= ProjectTimeline.maxTasksForMinutes
+        else { return (start, nil) }
+        let minutes: [(start: Timestamp, settled: Int)] = try all(
+            """
+            SELECT d.decided_at / \(minute) * \(minute), COUNT(*) FROM task t JOIN consensus d ON d.task = t.id
+            WHERE t.project = $1 AND t.state = 'settled' AND d.method <> 'gold' GROUP BY 1 ORDER BY 1
+            """, project
+        ).decodeAll(Timestamp.self, Int.self)
+        let firstAnswer: Timestamp? = try one(
+            "SELECT MIN(a.submitted_at) FROM task t JOIN annotation a ON a.task = t.id WHERE t.project = $1", project
+        ).decode(Timestamp?.self)
+        guard let exact = [firstAnswer, minutes.first?.start].compactMap(\.self).min(), let end = minutes.last?.start,
+            end.milliseconds - exact.milliseconds < hour
+        else { return (start, nil) }
+        return (exact, minutes)
+    }
+
     /// The number of tasks whose label is an accepted prediction. The two tallies differ by just these.
     fileprivate func modelLabelCount(in project: ProjectID) throws(StoreError) -> Int {
         try fetchOne(
