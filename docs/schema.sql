@@ -360,7 +360,8 @@ CREATE TABLE classifier (
     version INTEGER,
     sample_revision INTEGER,
     inputs TEXT,
-    trained_at INTEGER
+    trained_at INTEGER,
+    progress REAL
 );
 
 -- The built-in model's accuracy on the sample, by the number of labels that it learned from.

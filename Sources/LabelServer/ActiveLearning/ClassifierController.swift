@@ -60,7 +60,8 @@ struct ClassifierController: Controller {
         let form = try await store.projects.project(project).form
         return ClassifierStatusJSON(
             classifier: try await store.models.builtInModel(of: project).map(ClassifierJSON.init),
-            questions: form.textFields.isEmpty ? [] : form.singleLabelQuestions.map(\.name))
+            questions: form.textFields.isEmpty ? [] : form.singleLabelQuestions.map(\.name),
+            minLabels: try await store.models.minLabelsOfBuiltInModel(in: project))
     }
 }
 
@@ -79,6 +80,8 @@ private struct ClassifierStatusJSON: Codable, Sendable, NamedSchema {
     @Nullable var classifier: ClassifierJSON?
     /// The questions that it can learn.
     let questions: [String]
+    /// The number of labels outside the sample that its first training needs.
+    let minLabels: Int
 }
 
 /// A linear classifier that is retrained while people label.
@@ -100,6 +103,8 @@ private struct ClassifierJSON: Codable, Sendable, NamedSchema {
     @Nullable var trainedAt: DateTime?
     /// Whether it is training, or is about to.
     let isTraining: Bool
+    /// The share of its texts that the current training has read. null unless one is under way.
+    @Nullable var progress: Double?
     /// The number of labels that people have given outside the sample.
     let labels: Int
     /// After how many more of those it trains again.
@@ -114,6 +119,7 @@ private struct ClassifierJSON: Codable, Sendable, NamedSchema {
         model = state.name
         trainedAt = state.trainedAt?.dateTime
         isTraining = state.isBusy
+        progress = state.progress
         labels = state.labels
         missingLabels = state.missingLabels
         failure = state.failure

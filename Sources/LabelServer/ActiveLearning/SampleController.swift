@@ -84,6 +84,8 @@ private struct SampleStatusJSON: Codable, Sendable, NamedSchema {
     @Nullable var sample: SampleJSON?
     /// What would be drawn by default, or null if there is a sample.
     @Nullable var proposal: Proposal?
+    /// The number of other tasks that are served for each task of the sample, unless it comes first.
+    var othersPerTask = RandomSample.othersPerTask
 }
 
 /// Random tasks that people label and no model touches.

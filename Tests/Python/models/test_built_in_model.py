@@ -32,6 +32,22 @@ def predictions(desk: Desk) -> dict[int, tuple]:
     return {task: tuple(rest) for task, *rest in rows_of(desk, query)}
 
 
+def test_a_training_records_how_many_of_its_texts_it_has_read(sqlite_team):
+    desk = learning(sqlite_team)
+    assert desk.call("GET", "classifier")["min_labels"] == desk.trained()["missing_labels"] == 100
+    with sqlite3.connect(desk.site.data / "quorum.sqlite") as database:
+        database.executescript(f"""
+            CREATE TABLE progress_{desk.id} (share REAL);
+            CREATE TRIGGER progress_of_{desk.id} AFTER UPDATE OF progress ON classifier WHEN NEW.project = {desk.id}
+            BEGIN INSERT INTO progress_{desk.id} VALUES (NEW.progress); END;
+        """)
+    desk.complete_sample()
+    desk.serve(100)
+    assert desk.trained()["progress"] is None
+    shares = [share for (share,) in rows_of(desk, f"SELECT share FROM progress_{desk.id} WHERE ?")]
+    assert shares == sorted(set(shares)) and (shares[0], shares[-1]) == (0, 1) and len(shares) > 2
+
+
 @pytest.mark.both_databases
 def test_it_learns_from_random_tasks_then_offers_the_easy_ones(team):
     desk = learning(team, dispatch={"prefill": True})

@@ -26,11 +26,12 @@ struct EmbeddingFeatures: TextFeatures {
     private let model: LocalModel
     private let store: ModelStore
     private let data: TrainingData
+    private let progress: TrainingProgress
     private var mean: [Float]
 
     /// - Parameter tasks: Those whose mean is subtracted.
-    init(of tasks: [TaskTexts], for data: TrainingData, in store: ModelStore) async throws {
-        (self.store, self.data) = (store, data)
+    init(of tasks: [TaskTexts], for data: TrainingData, in store: ModelStore, progress: TrainingProgress) async throws {
+        (self.store, self.data, self.progress) = (store, data, progress)
         model = try LocalModel(ClassifierEmbeddings.name, threads: 1)
         mean = Array(repeating: 0, count: ClassifierEmbeddings.dimension * TaskTexts.partCount(of: data.project.form))
         for vector in try await vectors(of: tasks) {
@@ -61,6 +62,7 @@ struct EmbeddingFeatures: TextFeatures {
                 (new[task.task], encoded[task.task]) = ((Self.stamp(of: task), vector), vector)
             }
             try await store.store(new, for: data)
+            try await progress.finish(Array(new.keys))
         }
         return try tasks.map { task in
             guard let bytes = encoded[task.task].flatMap({ Data(base64Encoded: $0) }), bytes.count == dimension else {

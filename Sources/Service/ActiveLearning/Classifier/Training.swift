@@ -24,9 +24,17 @@ package struct Training {
 
     private let store: ModelStore
     private let data: TrainingData
+    private let progress: TrainingProgress
 
     package static func run(_ claim: TrainingClaim, in store: ModelStore) async throws {
-        try await Training(store: store, data: store.trainingData(for: claim, maxExamples: maxExamples)).run()
+        try await Training(claim, on: store.trainingData(for: claim, maxExamples: maxExamples), in: store).run()
+    }
+
+    private init(_ claim: TrainingClaim, on data: TrainingData, in store: ModelStore) {
+        (self.store, self.data) = (store, data)
+        let targets = data.digest == data.model.inputs ? [] : data.targets
+        let tasks = data.examples.map(\.task) + targets + data.sample.measurable.map(\.task)
+        progress = TrainingProgress(of: claim, reading: Set(tasks), in: store)
     }
 
     private func run() async throws {
@@ -54,7 +62,7 @@ package struct Training {
         switch data.model.features {
         case .embeddings:
             let tasks = try await texts(of: Self.spread(Self.maxEmbeddingsForMean, over: labeled))
-            return try await EmbeddingFeatures(of: tasks, for: data, in: store)
+            return try await EmbeddingFeatures(of: tasks, for: data, in: store, progress: progress)
         case .words:
             let tasks = [labeled, data.targets].flatMap { Self.spread(Self.maxVocabularyTexts, over: $0) }
             // The classifier keeps its weights in blocks of eight classes.
@@ -100,6 +108,7 @@ package struct Training {
         for page in tasks.indices.blocks(of: ModelStore.trainingBatchSize) {
             let texts = try await texts(of: Array(tasks[page]))
             try await body(texts.map(\.task), features.inputs(of: texts))
+            try await progress.finish(Array(tasks[page]))
         }
     }
 

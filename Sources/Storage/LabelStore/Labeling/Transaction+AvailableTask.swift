@@ -4,8 +4,6 @@ internal import QuorumCore
 private let pageSize = 16
 /// The number of pages of started tasks to scan before trying a fresh (never assigned) task.
 private let maxPages = 16
-/// One in this many fresh tasks is from the sample, for as long as it has any.
-private let sampleInterval: UInt64 = 3
 
 extension LabelingStore.Transaction {
     /// Finds and locks an open task that has a free answer slot and that this annotator may answer. Tasks that are
@@ -160,7 +158,7 @@ extension LabelingStore.Transaction {
         else { return first.task }
         // Whichever is served, the next draw is from another pair.
         let draw = SplitMix64.mix(UInt64(bitPattern: first.position ^ other.task.id.value))
-        return draw % sampleInterval == 0 ? first.task : other.task
+        return draw % UInt64(RandomSample.othersPerTask + 1) == 0 ? first.task : other.task
     }
 
     private func firstFreshTask(

@@ -50,6 +50,7 @@ enum Schema {
         sql(v94VoteOnMarks),
         Migration { (db) throws(StoreError) in try v95ReopenedTasks(db) },
         Migration { (db) throws(StoreError) in try v96StoredFiles(db) },
+        Migration { (db) throws(StoreError) in try v97ClassifierProgress(db) },
     ]
 
     /// A migration that only runs statements.

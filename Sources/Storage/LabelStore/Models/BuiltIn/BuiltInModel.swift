@@ -55,6 +55,8 @@ package struct BuiltInModel: Sendable {
     /// A digest of what that version was computed from.
     package let inputs: String?
     package let trainedAt: Timestamp?
+    /// The share of its texts that the current training has read. nil unless one is under way.
+    package let progress: Double?
     /// The labels that people have given outside the sample.
     package internal(set) var labels = 0
     var sampleLabels = 0
@@ -64,9 +66,12 @@ package struct BuiltInModel: Sendable {
 
     package var name: String? { version.map(Self.name) }
 
+    /// The number of labels that the first training needs.
+    static func minLabels(retrainingAfter threshold: Int) -> Int { min(threshold, Retraining.defaultThreshold) }
+
     /// The number of labels after which it trains next, at the latest.
     package var missingLabels: Int {
-        let minLabels = min(threshold, Retraining.defaultThreshold)
+        let minLabels = Self.minLabels(retrainingAfter: threshold)
         let step = max(threshold, Int(Self.growth * Double(seenLabels)))
         return max(0, max(minLabels, isRequested ? 0 : seenLabels + step) - labels)
     }
@@ -86,7 +91,7 @@ extension BuiltInModel.Failure: ColumnValue {}
 extension BuiltInModel: RowRecord {
     /// Columns of `classifier`.
     static let columns: ColumnList =
-        "features, is_requested, leased_until, seen_labels, seen_sample, failure, version, inputs, trained_at"
+        "features, is_requested, leased_until, seen_labels, seen_sample, failure, version, inputs, trained_at, progress"
 
     init(row: inout Row) throws(StoreError) {
         features = try row.next()
@@ -98,6 +103,8 @@ extension BuiltInModel: RowRecord {
         version = try row.next()
         inputs = try row.next()
         trainedAt = try row.next()
+        let recorded: Double? = try row.next()
+        progress = leasedUntil == nil ? nil : recorded
     }
 }
 

@@ -14,6 +14,12 @@ extension ModelStore {
         try await read { (db) throws(StoreError) in try db.builtInModel(of: project) }
     }
 
+    /// The number of labels outside the sample that the built-in model's first training needs.
+    package func minLabelsOfBuiltInModel(in project: ProjectID) async throws(StoreError) -> Int {
+        let thresholds: [Int] = try await readAll("SELECT threshold FROM retraining WHERE project = $1", project)
+        return BuiltInModel.minLabels(retrainingAfter: thresholds.first ?? Retraining.defaultThreshold)
+    }
+
     /// Turns the built-in model on, or has it train now. Turning it on also draws a sample if there is none, and serves
     /// the tasks with the smallest margin first.
     ///
@@ -78,7 +84,7 @@ extension ModelStore {
                 try db.fetchFirst(
                     """
                     UPDATE classifier SET attempt = attempt + 1, leased_until = $2, is_requested = 0, seen_labels = $3,
-                        seen_sample = $4
+                        seen_sample = $4, progress = 0
                     WHERE project = $1 AND is_active = 1 AND COALESCE(leased_until, 0) = $5 RETURNING attempt
                     """, project, at.advanced(by: lease), model.labels, model.sampleLabels,
                     model.leasedUntil?.milliseconds ?? 0)
@@ -93,6 +99,13 @@ extension ModelStore {
         try await writeStatement(
             "UPDATE classifier SET leased_until = $3 WHERE project = $1 AND attempt = $2 AND leased_until IS NOT NULL",
             claim.project, claim.attempt, at.advanced(by: lease)) == 1
+    }
+
+    /// - Parameter share: From 0 to 1.
+    package func recordProgress(_ share: Double, of claim: TrainingClaim) async throws(StoreError) {
+        try await writeStatement(
+            "UPDATE classifier SET progress = $3 WHERE project = $1 AND attempt = $2", claim.project, claim.attempt,
+            share)
     }
 
     package func holdsLease(_ claim: TrainingClaim) async throws(StoreError) -> Bool {

@@ -19,6 +19,8 @@ package struct RandomSample: Sendable, Hashable {
     }
 
     package static let maxShare = 0.5
+    /// Unless the sample comes first, this many other fresh tasks are served for each of its own.
+    package static let othersPerTask = 2
     /// The share of tasks that a figure may leave out and still count as representative.
     package static let tolerance = 0.02
     /// The fewest labels that count as a measurement.
