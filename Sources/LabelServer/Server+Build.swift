@@ -128,6 +128,7 @@ func buildControllers(
         CutController(contexts: contexts, cuts: cuts, files: mediaFiles),
         TaskSearchController(search: search, data: data),
         LookupController(lookups: LookupService(settings.work, search: search, data: data, logger: logger)),
+        InboxController(store: store),
         FlagController(store: store),
         AdjudicationController(store: store),
         TaskActionController(store: store),

@@ -71,11 +71,13 @@ import Testing
         GET /api/v1/projects/:project/events: results, read
         GET /api/v1/projects/:project/export-options: results, read
         GET /api/v1/projects/:project/exports: results, read
+        GET /api/v1/projects/:project/flags/:flag: label, annotate read
         GET /api/v1/projects/:project/flags: label, annotate read
         GET /api/v1/projects/:project/group-acts: adjudicate, annotate read
         GET /api/v1/projects/:project/groups/:group: adjudicate, annotate read
         GET /api/v1/projects/:project/groups: adjudicate, annotate read
         GET /api/v1/projects/:project/imported-splits: results, read
+        GET /api/v1/projects/:project/inbox: adjudicate, annotate read
         GET /api/v1/projects/:project/invitations: people, read
         GET /api/v1/projects/:project/jobs: results, read
         GET /api/v1/projects/:project/join-requests: people, read
@@ -222,6 +224,7 @@ import Testing
         POST /api/v1/projects/:project/task-actions: adjudicate, annotate
         POST /api/v1/projects/:project/trainings: curate, manage
         POST /api/v1/projects/:project/uploads: curate, manage
+        POST /api/v1/projects/:project/version-preview: results, read
         POST /api/v1/projects/:project/versions/:version/accepted-problems: curate, manage
         POST /api/v1/projects/:project/versions/:version/evaluation: results, read
         POST /api/v1/projects/:project/versions/:version/exports: curate, manage

@@ -68,18 +68,24 @@ struct FlagController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/flags/:flag", name: "get_flag",
+            summary: "Get a flag of yours, or anybody's if you may settle tasks",
+            access: .member(.label, scopes: [.read, .annotate]),
+            response: .json(FlagJSON.self)
+        ) { _, context in
+            try await json(accessibleFlag(of: context), in: context.project)
+        }
+
+        Endpoint(
             .post, "projects/:project/flags/:flag/comments", name: "comment_on_flag",
             summary: "Comment on a flag",
             access: .member(.label, scopes: [.annotate]),
             body: .json(CommentDraft.self),
             response: .json(FlagJSON.self, status: .created)
         ) { _, context, draft in
-            let id: FlagID = try context.id("flag")
-            let (isShared, isExpert) = (draft.shared ?? false, context.role.may(.adjudicate))
-            guard try await store.labeling.flag(id, in: context.project).author == context.user.id || isExpert else {
-                throw DomainError.notFound("There is no flag \(id).")
-            }
-            if isShared, !isExpert {
+            let id = try await accessibleFlag(of: context).id
+            let isShared = draft.shared ?? false
+            if isShared, !context.role.may(.adjudicate) {
                 throw DomainError.invalid("shared", "Only reviewers and managers can share a comment with everybody.")
             }
             let text = try Self.comment(draft.text, field: "text")
@@ -107,6 +113,14 @@ struct FlagController: Controller {
         ) { _, context in
             try await setFlag(isResolved: false, context)
         }
+    }
+
+    private func accessibleFlag(of context: MemberContext) async throws -> TaskFlag {
+        let flag = try await store.labeling.flag(context.id("flag"), in: context.project)
+        guard flag.author == context.user.id || context.role.may(.adjudicate) else {
+            throw DomainError.notFound("There is no flag \(flag.id).")
+        }
+        return flag
     }
 
     private func setFlag(isResolved: Bool, _ context: MemberContext) async throws -> FlagJSON {

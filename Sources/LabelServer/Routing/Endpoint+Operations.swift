@@ -20,7 +20,9 @@ extension Endpoint {
         guard case .member(let permission, let subject) = access, permission != .label else { return }
         if Self.decisions.contains(name) {
             try await operations.finish(in: project, at: .now)
-        } else if permission != .see && subject == .task || name == "list_tasks" || path.contains("/versions/") {
+        } else if permission != .see && subject == .task || ["list_tasks", "list_inbox"].contains(name)
+            || path.contains("/versions/")
+        {
             // These could show what is about to be erased.
             try await operations.finish(in: project, through: .erasure, .conversion, at: .now)
         } else if permission != .see {

@@ -17,6 +17,7 @@ struct VersionController: Controller {
 
     private let limit = QueryParameter.limit(max: 1000, default: 200)
     private let include = QueryParameter.choice("include", of: UnlistedVersions.self)
+    private let since = QueryParameter.string("since")
     private let before = QueryParameter.before
     private let state = QueryParameter.choice("state", of: JobState.self)
 
@@ -47,6 +48,29 @@ struct VersionController: Controller {
                 notes: try await versions.notes(
                     on: frozen, frozenBy: draft,
                     option: "keep_splits"))
+        }
+
+        Endpoint(
+            .post, "projects/:project/version-preview", name: "preview_version",
+            summary:
+                "Count the rows and splits that freezing would give, and find the rows that would change their split",
+            access: .member(.results, scopes: [.read]),
+            query: [since],
+            body: .json(VersionDraft.self),
+            response: .json(VersionPreviewJSON.self)
+        ) { request, context, draft in
+            let (preview, baseline) = try await versions.preview(
+                context.project, draft, since: request[since], for: context.user)
+            let moved = (preview.comparison?.moves ?? []).prefix(VersionPreviewJSON.maxMovedTasks).map(\.task)
+            let json = try await VersionPreviewJSON(
+                preview, since: baseline, listed: store.review.contents(of: moved),
+                form: store.projects.project(context.project).form)
+            // That a task matches a filter can give its label away.
+            if draft.filter != nil {
+                try await store.review.recordViewing(
+                    of: moved + (json.comparison?.copies ?? []), by: context.user.viewer)
+            }
+            return json
         }
 
         Endpoint(

@@ -22,7 +22,7 @@ import { table } from "../ui/table.js";
 export function movesNotice(page, comparison, restore, onDiscard) {
   const { version: name, moved: count, moves, cause, copies } = comparison;
   if (count === 0) return element("p", { class: "caption" }, t("splits.kept", { name }));
-  const ways = moves.map(({ from, to, examples }) =>
+  const ways = moves.map(({ old_split: from, new_split: to, examples }) =>
     t("splits.move", { number: examples, from: t(`split.${from}`), to: t(`split.${to}`) }));
   const title = t("splits.moved", { count, name });
   const sentences = [t(`splits.cause.${cause}`, { name }), t("splits.moves", { moves: formatList(ways), name })];
@@ -39,7 +39,7 @@ export function movesNotice(page, comparison, restore, onDiscard) {
 
 /** @type {(project: any, title: string, comparison: Comparison) => void} */
 function showMovedRows(project, title, { version, moved, moved_tasks: tasks }) {
-  const rows = tasks.map(({ task, number, chunk, from, to }) => [
+  const rows = tasks.map(({ task, number, chunk, old_split: from, new_split: to }) => [
     numberedLink(project, { id: task, number }),
     said(excerpt(gistOf(project.form, chunk) ?? "")),
     t(`split.${from}`),

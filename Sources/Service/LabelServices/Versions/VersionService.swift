@@ -11,7 +11,7 @@ package struct VersionService: Sendable {
     let store: LabelStore
     let onJobQueued: @Sendable () -> Void
     let parseGate: GateRules.Parser?
-    private let findTies: TextTies.Search?
+    let findTies: TextTies.Search?
 
     package init(
         store: LabelStore, onJobQueued: @escaping @Sendable () -> Void, parseGate: GateRules.Parser? = nil,
@@ -98,7 +98,7 @@ package struct VersionService: Sendable {
         return ([MediaKey.export(version.digest, format: name.text)] + file).joined(separator: "/")
     }
 
-    private static func ratios(_ draft: VersionDraft.Ratios?) throws -> SplitRatios {
+    static func ratios(_ draft: VersionDraft.Ratios?) throws -> SplitRatios {
         guard let draft else { return .default }
         do {
             return try SplitRatios(train: draft.train, validation: draft.validation, test: draft.test)

@@ -28,9 +28,16 @@ struct FrozenContent {
     ///
     /// - Throws: `.conflict` when no task is settled.
     init(of request: FreezeRequest, in db: VersionStore.Transaction) throws(StoreError) {
-        var project = try db.project(request.project)
         let preview = try SplitPreview(of: request, in: db)
-        let (splits, divided) = try preview.finalPlan(from: db)
+        try self.init(of: request, preview, splitBy: preview.finalPlan(from: db), in: db)
+    }
+
+    init(
+        of request: FreezeRequest, _ preview: SplitPreview, splitBy plan: SplitPreview.FinalPlan,
+        in db: VersionStore.Transaction
+    ) throws(StoreError) {
+        var project = try db.project(request.project)
+        let (splits, divided) = (plan.splits, plan.divided)
         var tasks = preview.tasks
         var caveats = VersionCaveats(
             omittedModelLabels: tasks.omitModelLabels(evaluatedIn: splits), dividesDuplicates: divided.hasNearDuplicates

@@ -148,6 +148,21 @@ struct SettledTasks {
         }
     }
 
+    /// Calls `body` with what decides the split of each task.
+    func forEachExample(from db: VersionStore.Transaction, _ body: (UnsplitExample) -> Void) throws(StoreError) {
+        for batch in ids.batches(of: Self.pageSize) {
+            let rows = try db.query(Array(batch)) {
+                """
+                SELECT t.id, \(Self.group), \(ImportedSplit.columns)
+                FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id IN \($0)
+                """
+            }
+            for var row in rows {
+                body(try UnsplitExample(task: row.next(), group: row.next(), imported: ImportedSplit(row: &row).split))
+            }
+        }
+    }
+
     private func page(_ ids: [TaskID], from db: VersionStore.Transaction) throws(StoreError) -> [SettledTask] {
         var tasks: [TaskID: SettledTask] = [:]
         let taskRows = try db.query(ids) {

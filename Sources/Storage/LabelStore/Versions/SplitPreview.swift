@@ -65,15 +65,25 @@ package struct SplitPreview: Sendable {
 
     package func tasks(of set: [Int]) -> Set<TaskID> { Set(set.map { examples[$0].task }) }
 
-    /// Returns the version's splits, and the tied texts that they divide.
-    func finalPlan(from db: VersionStore.Transaction) throws(StoreError) -> (splits: SplitPlan, divided: DividedTexts) {
+    /// The splits that the version gets, and what the search for ties found.
+    struct FinalPlan {
+        let splits: SplitPlan
+        var divided = DividedTexts()
+        var nearDuplicates: [[UnsplitExample]] = []
+    }
+
+    func finalPlan(from db: VersionStore.Transaction) throws(StoreError) -> FinalPlan {
         let plain = plan()
-        if let training = request.training { return (training.plan(for: tasks, from: plain), DividedTexts()) }
-        guard let search = request.tieSearch, Set(plain.groups.values).count > 1 else { return (plain, DividedTexts()) }
+        if let training = request.training { return FinalPlan(splits: training.plan(for: tasks, from: plain)) }
+        guard let search = request.tieSearch, Set(plain.groups.values).count > 1 else {
+            return FinalPlan(splits: plain)
+        }
         var preview = self
         try preview.readTexts(from: db)
-        guard !preview.texts.isEmpty, let found = search(preview) else { return (plain, DividedTexts()) }
-        return preview.plan(keeping: found, insteadOf: plain)
+        guard !preview.texts.isEmpty, let found = search(preview) else { return FinalPlan(splits: plain) }
+        let (splits, divided) = preview.plan(keeping: found, insteadOf: plain)
+        let nearDuplicates = found.nearDuplicates.map { $0.map { preview.examples[$0] } }
+        return FinalPlan(splits: splits, divided: divided, nearDuplicates: nearDuplicates)
     }
 
     /// The imported splits that the version keeps, by group.

@@ -180,9 +180,7 @@ extension VersionStore.Transaction {
         // Relabeling keeps the former answers only for the rows of a version that exist by then.
         guard try lastRelabeling(in: request.project) == summary.lastRelabeling else { return nil }
         if let existing = try version(of: request.project, digest: summary.digest) { return existing }
-        let number: Int = try fetchOne(
-            "SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", request.project)
-        let name = "v\(number + 1)"
+        let name = try nextVersionName(in: request.project)
         let contested: Int = try fetchOne(
             "SELECT COUNT(*) FROM task WHERE project = $1 AND state = 'contested'", request.project)
         let finished = try run(
@@ -202,6 +200,11 @@ extension VersionStore.Transaction {
         }
         audit("version.frozen", "version \(id)", detail: "\(name) \(summary.digest)", by: request.admin, at: request.at)
         return try version(of: request.project, digest: summary.digest)
+    }
+
+    func nextVersionName(in project: ProjectID) throws(StoreError) -> String {
+        let count: Int = try fetchOne("SELECT COUNT(*) FROM version WHERE project = $1 AND unfinished = 0", project)
+        return "v\(count + 1)"
     }
 
     func version(of project: ProjectID, digest: String) throws(StoreError) -> DatasetVersion? {

@@ -2,12 +2,14 @@
 """The Adjudication API: methods, with their request and response types."""
 
 from collections.abc import Iterator
-from typing import Any, TypedDict, cast
+from typing import Any, Literal, TypedDict, cast
 
 from ..transport import Resource
 from .schemas import (
     Adjudication,
     AdjudicationAction,
+    InboxItem,
+    InboxItemKind,
     LabelHistory,
     LeasedSpotCheck,
     Outcome,
@@ -40,6 +42,12 @@ class ListContestedTasksResponse(TypedDict):
 
 class ListAdjudicationsResponse(TypedDict):
     adjudications: list[Adjudication]
+
+
+class ListInboxResponse(TypedDict):
+    counts: dict[str, int]
+    items: list[InboxItem]
+    next: str | None
 
 
 class LeaseSpotChecksRequest(TypedDict, total=False):
@@ -178,6 +186,38 @@ class AdjudicationAPI(Resource):
         response = self._transport.request("GET", f"/api/v1/projects/{project}/adjudications", query={"limit": limit})
         return cast(ListAdjudicationsResponse, response.body)
 
+    def list_inbox(
+        self,
+        project: int,
+        *,
+        kind: InboxItemKind | None = None,
+        question: str | None = None,
+        annotator: str | None = None,
+        settled: Literal["true", "false"] | None = None,
+        skip: str | None = None,
+        after: str | None = None,
+        limit: int | None = None,
+    ) -> ListInboxResponse:
+        """List the flags, contested tasks, groups and spot checks that wait for you, without answers.
+
+        `GET /api/v1/projects/{project}/inbox`
+        Project members with one of these roles: reviewer, manager, owner. API tokens need the scope read or annotate.
+        """
+        response = self._transport.request(
+            "GET",
+            f"/api/v1/projects/{project}/inbox",
+            query={
+                "kind": kind,
+                "question": question,
+                "annotator": annotator,
+                "settled": settled,
+                "skip": skip,
+                "after": after,
+                "limit": limit,
+            },
+        )
+        return cast(ListInboxResponse, response.body)
+
     def preview_spelling(self, project: int, body: Spelling) -> SpellingPreview:
         """Show what replacing a spelling in all transcripts would change.
 
@@ -304,5 +344,32 @@ class AdjudicationAPI(Resource):
         while True:
             page = self.list_contested_tasks(project=project, task=task, after=cursor, limit=100)
             yield from page["tasks"]
+            if (cursor := page.get("next")) is None:
+                return
+
+    def iter_inbox(
+        self,
+        project: int,
+        *,
+        kind: InboxItemKind | None = None,
+        question: str | None = None,
+        annotator: str | None = None,
+        settled: Literal["true", "false"] | None = None,
+        skip: str | None = None,
+    ) -> Iterator[InboxItem]:
+        """Yield all items of `list_inbox`, fetching pages as needed."""
+        cursor = None
+        while True:
+            page = self.list_inbox(
+                project=project,
+                kind=kind,
+                question=question,
+                annotator=annotator,
+                settled=settled,
+                skip=skip,
+                after=cursor,
+                limit=100,
+            )
+            yield from page["items"]
             if (cursor := page.get("next")) is None:
                 return

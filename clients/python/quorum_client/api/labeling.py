@@ -337,6 +337,16 @@ class LabelingAPI(Resource):
         )
         return cast(ListFlagsResponse, response.body)
 
+    def get_flag(self, project: int, flag: int) -> Flag:
+        """Get a flag of yours, or anybody's if you may settle tasks.
+
+        `GET /api/v1/projects/{project}/flags/{flag}`
+        Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope read or
+        annotate.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/flags/{flag}")
+        return cast(Flag, response.body)
+
     def comment_on_flag(self, project: int, flag: int, body: CommentOnFlagRequest) -> Flag:
         """Comment on a flag.
 

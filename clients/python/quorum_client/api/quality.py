@@ -45,6 +45,7 @@ class RunDataCheckRequest(TypedDict, total=False):
     divide: bool | None
     drop: list[str] | None
     drop_empty: bool | None
+    drop_unless_accepted: list[str] | None
     drop_violations: bool | None
     files: list[RunDataCheckRequestFilesItem] | None
     group: str | None

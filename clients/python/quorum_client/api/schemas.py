@@ -67,6 +67,7 @@ GroupBasis = Literal["text", "answer"]
 GroupState = Literal["proposed", "confirmed", "settled", "dissolved"]
 GroupActAction = Literal["confirm", "remove", "split", "merge", "settle", "dissolve"]
 SpotCheckOrigin = Literal["quorum", "expert", "prediction", "gold"]
+InboxItemKind = Literal["flag", "contested", "group", "spot_check"]
 MemberRole = Literal["viewer", "annotator", "reviewer", "manager", "owner"]
 JobKind = Literal["chunk", "measure", "export", "train", "caption"]
 JobState = Literal["queued", "running", "done", "failed", "cancelled"]
@@ -442,11 +443,13 @@ class Classifier(TypedDict):
     labels: int
     missing_labels: int
     model: str | None
+    progress: float | None
     trained_at: str | None
 
 
 class ClassifierStatus(TypedDict):
     classifier: Classifier | None
+    min_labels: int
     questions: list[str]
 
 
@@ -488,6 +491,14 @@ class Counts(TypedDict):
     withheld: int
 
 
+class DataCheckCorrectedCleanedEffectsItem(TypedDict):
+    check: str
+    dropped: int
+    moved: int
+    respelled: int
+    split: str
+
+
 class _DataCheckCorrectedCleanedRequired(TypedDict):
     dropped: int
     files: list[str]
@@ -497,7 +508,20 @@ class _DataCheckCorrectedCleanedRequired(TypedDict):
 
 class DataCheckCorrectedCleaned(_DataCheckCorrectedCleanedRequired, total=False):
     converted: bool | None
+    corrected: int | None
+    effects: list[DataCheckCorrectedCleanedEffectsItem] | None
     relabeled: int | None
+
+
+class _DataCheckCorrectedRemainingItemRequired(TypedDict):
+    id: str
+    checks: list[str]
+    severity: str
+    splits: list[str]
+
+
+class DataCheckCorrectedRemainingItem(_DataCheckCorrectedRemainingItemRequired, total=False):
+    rows: int | None
 
 
 class _DataCheckCorrectedRequired(TypedDict):
@@ -510,6 +534,7 @@ class _DataCheckCorrectedRequired(TypedDict):
 class DataCheckCorrected(_DataCheckCorrectedRequired, total=False):
     cleaned: DataCheckCorrectedCleaned | None
     not_cleaned: str | None
+    remaining: list[DataCheckCorrectedRemainingItem] | None
 
 
 class _DataCheckFilesItemRequired(TypedDict):
@@ -521,6 +546,14 @@ class DataCheckFilesItem(_DataCheckFilesItemRequired, total=False):
     path: str | None
 
 
+class DataCheckOutcomeCleanedEffectsItem(TypedDict):
+    check: str
+    dropped: int
+    moved: int
+    respelled: int
+    split: str
+
+
 class _DataCheckOutcomeCleanedRequired(TypedDict):
     dropped: int
     files: list[str]
@@ -530,6 +563,8 @@ class _DataCheckOutcomeCleanedRequired(TypedDict):
 
 class DataCheckOutcomeCleaned(_DataCheckOutcomeCleanedRequired, total=False):
     converted: bool | None
+    corrected: int | None
+    effects: list[DataCheckOutcomeCleanedEffectsItem] | None
     relabeled: int | None
 
 
@@ -569,6 +604,7 @@ class DataCheckSettings(TypedDict, total=False):
     divide: bool | None
     drop: list[str] | None
     drop_empty: bool | None
+    drop_unless_accepted: list[str] | None
     drop_violations: bool | None
     files: list[DataCheckSettingsFilesItem] | None
     group: str | None
@@ -971,6 +1007,30 @@ class _ImportPreviewRequired(TypedDict):
 
 class ImportPreview(_ImportPreviewRequired, total=False):
     form: ProposedForm | None
+
+
+class InboxItemChunk(TypedDict, total=False):
+    a: str | None
+    b: str | None
+    duration: float | None
+    end: float | None
+    fields: dict[str, Any] | None
+    start: float | None
+    text: str | None
+
+
+class _InboxItemRequired(TypedDict):
+    id: int
+    chunk: InboxItemChunk
+    filename: str
+    kind: InboxItemKind
+    number: int
+    task: int
+
+
+class InboxItem(_InboxItemRequired, total=False):
+    reason: FlagReason | None
+    tasks: int | None
 
 
 class _InvitationRequired(TypedDict):
@@ -1722,6 +1782,7 @@ class SampleStatusProposal(TypedDict):
 
 
 class SampleStatus(TypedDict):
+    others_per_task: int
     proposal: SampleStatusProposal | None
     sample: RandomSample | None
 
@@ -2021,12 +2082,21 @@ class TimelineFinish(TypedDict):
     latest: str | None
 
 
+class TimelineMomentsItem(TypedDict):
+    at: str
+    settled: int
+
+
 class Timeline(TypedDict):
     days: list[TimelineDaysItem]
     finish: TimelineFinish | None
     model_labels: int
+    moment_minutes: int | None
+    moments: list[TimelineMomentsItem] | None
+    now: str
     pace: float | None
     previous_pace: float | None
+    started_at: str | None
     stuck_tasks: int
     tasks: dict[str, int]
     today: str
@@ -2175,6 +2245,53 @@ class VersionDiff(TypedDict):
 class VersionModel(TypedDict):
     examples: int
     name: str
+
+
+class VersionPreviewComparisonMovedTasksItemChunk(TypedDict, total=False):
+    a: str | None
+    b: str | None
+    duration: float | None
+    end: float | None
+    fields: dict[str, Any] | None
+    start: float | None
+    text: str | None
+
+
+class VersionPreviewComparisonMovedTasksItem(TypedDict):
+    chunk: VersionPreviewComparisonMovedTasksItemChunk
+    new_split: SplitMoveAfter
+    number: int
+    old_split: SplitMoveAfter
+    task: int
+
+
+class VersionPreviewComparisonMovesItem(TypedDict):
+    examples: int
+    new_split: SplitMoveAfter
+    old_split: SplitMoveAfter
+
+
+class VersionPreviewComparison(TypedDict):
+    added: int
+    cause: Literal["settings", "copies", "ties"] | None
+    copies: list[int]
+    examples: int
+    is_exported: bool
+    moved: int
+    moved_tasks: list[VersionPreviewComparisonMovedTasksItem]
+    moves: list[VersionPreviewComparisonMovesItem]
+    removed: int
+    version: str
+
+
+class VersionPreview(TypedDict):
+    comparison: VersionPreviewComparison | None
+    examples: int
+    is_frozen: bool
+    name: str
+    omitted_model_labels: int
+    splits: dict[str, int]
+    withheld: int
 
 
 class _WebhookRequired(TypedDict):

@@ -21,6 +21,7 @@ from .schemas import (
     Version,
     VersionDiff,
     VersionModel,
+    VersionPreview,
 )
 
 
@@ -47,6 +48,21 @@ class CreateSplitTieRequest(_CreateSplitTieRequestRequired, total=False):
 
 class ListVersionJobsResponse(TypedDict):
     jobs: list[Job]
+
+
+class PreviewVersionRequestRatios(TypedDict):
+    test: float
+    train: float
+    validation: float
+
+
+class PreviewVersionRequest(TypedDict, total=False):
+    filter: TaskFilter | None
+    include_gold: bool | None
+    keep_splits: bool | None
+    ratios: PreviewVersionRequestRatios | None
+    seed: int | None
+    tie_rewordings: bool | None
 
 
 class ListVersionsResponse(TypedDict):
@@ -214,6 +230,17 @@ class VersionsAPI(Resource):
         """
         response = self._transport.request("GET", f"/api/v1/projects/{project}/version-jobs")
         return cast(ListVersionJobsResponse, response.body)
+
+    def preview_version(self, project: int, body: PreviewVersionRequest, *, since: str | None = None) -> VersionPreview:
+        """Count the rows and splits that freezing would give, and find the rows that would change their split.
+
+        `POST /api/v1/projects/{project}/version-preview`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "POST", f"/api/v1/projects/{project}/version-preview", body, query={"since": since}
+        )
+        return cast(VersionPreview, response.body)
 
     def list_versions(self, project: int, *, include: Literal["snapshots"] | None = None) -> ListVersionsResponse:
         """List a project's dataset versions.

@@ -14,11 +14,8 @@ extension ReviewStore {
         let expert = viewer.id
         return try await read(for: viewer) { (db) throws(StoreError) in
             let details = try db.details(
-                """
-                t.project = $1 AND t.state = 'contested' AND t.discarded = 0 AND t.id > $2 AND t.id <= $4
-                AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = $3
-                                AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.is_partial = 0)
-                """, [project, after?.value ?? 0, expert, last?.value ?? Int64.max], limit: limit)
+                "t.project = $1 AND t.id > $2 AND t.id <= $4 AND \(ContestedTask.awaits("$3"))",
+                [project, after?.value ?? 0, expert, last?.value ?? Int64.max], limit: limit)
             let isBlind = try db.project(project).adjudication.experts > 1
             var tasks: [ContestedTask] = []
             for detail in details {
@@ -55,6 +52,17 @@ extension ReviewStore {
             try db.adjudications(
                 "t.project = $1 AND d.expert = $2 ORDER BY d.id DESC LIMIT $3", [project, expert.id, limit])
         }
+    }
+}
+
+extension ContestedTask {
+    /// SQL condition: `task t` is contested, and this expert has not decided it.
+    static func awaits(_ expert: String) -> String {
+        """
+        t.state = 'contested' AND t.discarded = 0
+        AND NOT EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.expert = \(expert)
+                        AND o.undone_at IS NULL AND o.action <> 'more_votes' AND o.is_partial = 0)
+        """
     }
 }
 

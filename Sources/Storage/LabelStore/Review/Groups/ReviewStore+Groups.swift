@@ -74,11 +74,7 @@ extension ReviewStore.Transaction {
     }
 
     fileprivate func unlabeledCount(of group: TaskGroupID) throws(StoreError) -> Int {
-        try fetchOne(
-            """
-            SELECT COUNT(*) FROM task_group_member m JOIN task t ON t.id = m.task
-            WHERE m.task_group = $1 AND t.state IN ('open', 'contested') AND t.discarded = 0
-            """, group)
+        try fetchOne("SELECT COUNT(*) \(TaskGroup.unlabeledTasks(of: "$1"))", group)
     }
 
     func groupAction(
@@ -103,6 +99,16 @@ extension ReviewStore.Transaction {
         let tasks = try query(labeled) { "SELECT task FROM adjudication WHERE group_act IN \($0)" }
         try show(tasks.decodeAll(TaskID.self))
         return actions
+    }
+}
+
+extension TaskGroup {
+    /// SQL from `FROM` on for a group's tasks that have no label yet.
+    static func unlabeledTasks(of group: String) -> String {
+        """
+        FROM task_group_member m JOIN task t ON t.id = m.task
+        WHERE m.task_group = \(group) AND t.state IN ('open', 'contested') AND t.discarded = 0
+        """
     }
 }
 

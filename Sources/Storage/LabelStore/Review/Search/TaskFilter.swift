@@ -73,7 +73,7 @@ package struct TaskFilter: Sendable, Hashable {
 /// The filter of a version, with the JSON that the version keeps as its description.
 package struct VersionFilter: Sendable {
     package let filter: TaskFilter
-    let json: String
+    package let json: String
 
     package init(_ filter: TaskFilter, json: String) {
         self.filter = filter

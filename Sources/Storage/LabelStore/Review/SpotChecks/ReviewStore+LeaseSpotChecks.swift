@@ -18,7 +18,8 @@ extension ReviewStore {
         while true {
             // Search outside the write transaction, because a sample with few settled tasks takes long to scan.
             let candidates = try await read { (db) throws(StoreError) in
-                try db.spotCheckCandidates(in: project, for: reviewer, skipping: skipped, at: at)
+                try db.annotator(reviewer, in: project).requireAtWork()
+                return try db.spotCheckCandidates(in: project, for: reviewer, skipping: skipped, at: at)
             }
             let leased = try await write(by: reviewer, at: at) { (db) throws(StoreError) in
                 try db.lease(candidates, in: project, to: reviewer, until: until, at: at)
@@ -31,20 +32,13 @@ extension ReviewStore {
 
 extension ReviewStore.Transaction {
     /// The tasks that the reviewer holds, followed by the first free ones.
-    fileprivate func spotCheckCandidates(
+    func spotCheckCandidates(
         in project: ProjectID, for reviewer: UserID, skipping skipped: Set<TaskID>, at: Timestamp
     ) throws(StoreError) -> [TaskID] {
-        try annotator(reviewer, in: project).requireAtWork()
         let held = try leasedSpotChecks(of: reviewer, in: project)
-        let roles = ProjectRole.allCases.filter { $0.may(.adjudicate) }.map { "'\($0.rawValue)'" }
         let free: [TaskID] = try fetchAll(
-            """
-            SELECT k.task \(SpotCheck.waiting) AND (k.leased_until <= $3 OR k.reviewer = $2)
-                AND (\(isSuited("$2")) OR NOT EXISTS (
-                    SELECT 1 FROM membership m WHERE m.project = $1 AND m.role IN (\(roles.joined(separator: ", ")))
-                        AND NOT \(Membership.isPaused) AND \(isSuited("m.account"))))
-            ORDER BY k.draw LIMIT $4
-            """, project, reviewer, at, leaseCount + skipped.count)
+            "SELECT k.task \(availableSpotChecks) ORDER BY k.draw LIMIT $4", project, reviewer, at,
+            leaseCount + skipped.count)
         var stillWaiting: [TaskID] = []
         for task in held where try exists("SELECT 1 \(SpotCheck.waiting) AND k.task = $2", project, task) {
             stillWaiting.append(task)
@@ -52,6 +46,24 @@ extension ReviewStore.Transaction {
         let kept = stillWaiting.filter { !skipped.contains($0) }
         return kept
             + free.filter { !held.contains($0) && !skipped.contains($0) }.prefix(max(leaseCount - kept.count, 0))
+    }
+
+    /// The number of checks that the reviewer could get, up to `SpotCheckResults.maxWaiting`.
+    func spotCheckCount(in project: ProjectID, for reviewer: UserID, at: Timestamp) throws(StoreError) -> Int {
+        try fetchOne(
+            "SELECT COUNT(*) FROM (SELECT 1 \(availableSpotChecks) LIMIT \(SpotCheckResults.maxWaiting)) w", project,
+            reviewer, at)
+    }
+
+    /// SQL from `FROM` on for the checks `k` of project `$1` that reviewer `$2` may lease at time `$3`.
+    private var availableSpotChecks: String {
+        let roles = ProjectRole.allCases.filter { $0.may(.adjudicate) }.map { "'\($0.rawValue)'" }
+        return """
+            \(SpotCheck.waiting) AND (k.leased_until <= $3 OR k.reviewer = $2)
+                AND (\(isSuited("$2")) OR NOT EXISTS (
+                    SELECT 1 FROM membership m WHERE m.project = $1 AND m.role IN (\(roles.joined(separator: ", ")))
+                        AND NOT \(Membership.isPaused) AND \(isSuited("m.account"))))
+            """
     }
 
     /// Leases those of the tasks that are still free, and releases the reviewer's other checks.

@@ -1,0 +1,42 @@
+package import LabelStore
+package import QuorumCore
+
+extension VersionService {
+    /// The version that a preview is compared with.
+    package struct Baseline: Sendable {
+        package let version: DatasetVersion
+        package let isExported: Bool
+        /// Whether it was split with the ratios, the seed and the use of imported splits that the preview has.
+        package let hasSameSettings: Bool
+    }
+
+    /// What `freeze` would give, without tying rewordings.
+    ///
+    /// - Parameter name: The version to compare with. By default it is the latest exported one with the same filter, or
+    ///   else the latest one with that filter. Without either, the versions of all tasks are tried likewise.
+    package func preview(_ project: ProjectID, _ draft: VersionDraft, since name: String?, for user: User) async throws
+        -> (preview: VersionPreview, baseline: Baseline?)
+    {
+        let ratios = try Self.ratios(draft.ratios)
+        let filter = try draft.filter?.versionFilter()
+        let (seed, keepsSplits) = (draft.seed?.value ?? 0, draft.keepSplits == true)
+        let history = try await store.versions.versionHistory(of: project)
+        let exported = try await store.versions.exportedVersions(in: project)
+        func latest(withFilter json: String?) -> DatasetVersion? {
+            let versions = history.versions().filter { history.filter(of: $0) == json }
+            return versions.last { exported.contains($0.id) } ?? versions.last
+        }
+        let named = try name.map { try history.version(named: $0) }
+        let earlier = named ?? latest(withFilter: filter?.json) ?? latest(withFilter: nil)
+        let preview = try await store.versions.preview(
+            project: project, ratios: ratios, seed: seed, includingGold: draft.includeGold == true,
+            keepingSplits: keepsSplits, matching: filter, tying: findTies, since: earlier?.id, by: user.id, at: .now)
+        let baseline = earlier.map {
+            Baseline(
+                version: $0, isExported: exported.contains($0.id),
+                hasSameSettings: $0.ratios == ratios && history.seed(of: $0) == seed
+                    && history.keepsSplits($0) == keepsSplits)
+        }
+        return (preview, baseline)
+    }
+}
