@@ -114,9 +114,21 @@ def test_a_group_that_somebody_else_changed_is_shown_again_and_not_labeled(site,
     group = project.call("GET", "/groups")["groups"][0]["group"]
     removal = {"action": "remove", "revision": group["revision"], "tasks": [project.tasks()[2]["id"]]}
     project.call("POST", f"/groups/{group['id']}/acts", removal)
+    page.expected.append("409")
     page.keyboard.press("2")
     page.keyboard.press("Control+Enter")
     expect(page.get_by_role("alert")).to_contain_text("This group has changed")
     assert labels(project) == [None] * 6
     page.get_by_role("button", name="Label 2 tasks").click()
     expect(page.locator(".toast")).to_contain_text("labeled: b")
+
+
+def test_a_group_that_needs_a_second_reviewer_is_not_opened_again(site, new_page):
+    project = Project.create(site.lead, adjudication={"experts": 2})
+    project.import_answers(dict.fromkeys(TEXTS[:3], "ab"))
+    page = open_first_group(site, new_page, project)
+    page.keyboard.press("3")
+    page.keyboard.press("Control+Enter")
+    expect(page.locator(".toast")).to_contain_text("3 tasks of group")
+    expect(page.locator("#pane .empty")).to_be_visible()
+    assert labels(project) == [None] * 3

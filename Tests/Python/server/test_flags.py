@@ -79,7 +79,7 @@ def test_a_question_goes_from_the_desk_to_the_lead_and_back(site, new_page):
     log_in(lead, "lead", f"/projects/{project['id']}/review?show=flags")
     expect(lead.get_by_role("heading", name="An annotator has a question.")).to_be_visible()
     expect(lead.get_by_text(MARKUP)).to_be_visible()
-    lead.get_by_label("Reply to").fill("Write it as you hear it")
+    lead.get_by_label("Reply to ada").fill("Write it as you hear it")
     lead.get_by_role("button", name="More actions").click()
     lead.get_by_role("button", name="Only send the reply").click()
     expect(lead.get_by_role("listitem").filter(has_text="Write it as you hear it")).to_be_visible()

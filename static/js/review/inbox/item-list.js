@@ -167,11 +167,11 @@ export class ItemList {
         pages.push(await fetchItems(this.#page, this.filter, next));
       }
     } while (this.#isStale);
-    const index = this.#indexOf(this.#current);
+    const above = this.#items.slice(0, Math.max(this.#indexOf(this.#current), 0)).reverse();
     const isListed = (/** @type {Item} */ item) => !this.#sending.has(itemKey(item)) && !this.#dismissed.has(itemKey(item));
     this.#items = pages.flatMap(({ items }) => items).filter(isListed);
     ({ counts: this.counts, next: this.#next } = pages[pages.length - 1]);
-    if (this.#current) this.#insert(this.#current, index);
+    if (this.#current) this.#insert(this.#current, this.#indexOf(above.find((item) => this.find(item)) ?? null) + 1);
     this.#onChange();
   }
 
@@ -185,7 +185,7 @@ export class ItemList {
     const own = this.#indexOf(item);
     this.#dismissed.delete(itemKey(item));
     if (own >= 0) this.#items[own] = { ...this.#items[own], ...item };
-    else if (item.chunk) this.#items.splice(Math.max(index, 0), 0, item);
+    else if (item.chunk) this.#items.splice(index, 0, item);
   }
 
   /** @param {Item} item */
