@@ -22,10 +22,10 @@ from labeling import PORT, Server
 
 BASE = f"http://127.0.0.1:{PORT}"
 ACCOUNT = {"name": "lead", "password": "correct horse battery staple"}
-PROJECT_PAGES = ["", "/tasks", "/review", "/quality", "/sources", "/export", "/people",
+PROJECT_PAGES = ["", "/tasks", "/review?show=contested", "/quality", "/sources", "/export", "/people",
                  "/settings"]
 PAGES = ["/", *(f"/projects/1{page}" for page in PROJECT_PAGES),
-         *(f"/{page}/1" for page in ["annotate", "adjudicate", "webhooks"])]
+         *(f"/{page}/1" for page in ["annotate", "webhooks"])]
 SEARCHES: dict[str, dict[str, str]] = {
     "everything": {},
     "a frequent word": {"q": "refund"},

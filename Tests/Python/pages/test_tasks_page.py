@@ -246,11 +246,11 @@ def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
         expect(page.locator("main")).to_contain_text(text)
     page.get_by_role("link", name="Decide now").click()
     page.get_by_role("button", name="Discard the task").click()
-    expect(page.get_by_text("No open flags")).to_be_visible()
+    expect(page.get_by_text("Nobody is waiting for a reply.")).to_be_visible()
     assert tasks.row("a")["state"] == "discarded"
     page.locator(".toast").get_by_role("button", name="Undo").click()
     page.get_by_role("button", name="Release it for labeling").click()
-    expect(page.get_by_text("No open flags")).to_be_visible()
+    expect(page.get_by_text("Nobody is waiting for a reply.")).to_be_visible()
     assert tasks.served_texts() == {"My phone number"}
 
 

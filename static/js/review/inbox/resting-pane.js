@@ -66,7 +66,8 @@ export class RestingPane {
       return { title, text: t("groups.introduction"), step };
     }
     if (kind === "spot_check") {
-      return { title, step: link(`${pageURL(page.project, "quality")}#spot-checks`, t("inbox.to-spot-checks")) };
+      const text = counts[kind] > 0 && t("spot-checks.left-to-others", { count: counts[kind] });
+      return { title, text, step: link(`${pageURL(page.project, "quality")}#spot-checks`, t("inbox.to-spot-checks")) };
     }
     const hasOthers = kind && Object.entries(counts).some(([other, count]) => other !== kind && count > 0);
     const text = kind !== "flag" && page.project.adjudication.experts > 1 && t("inbox.second-reviewer");
