@@ -69,21 +69,23 @@ def test_scrolling_links_no_spans(site, new_page):
     press(page, "ArrowRight 1 ArrowRight 1 Enter Space ArrowDown Space")
     expect(links).to_have_count(0)
     press(page, "ArrowRight Space ArrowRight Space")
+    expect(links).to_have_count(0)
+    press(page, "1 ArrowLeft 1")
     expect(links).to_have_count(1)
 
 
-def test_arrows_select_spans_and_lines_and_undo_reaches_the_last_answer(site, new_page):
+def test_arrows_select_spans_and_their_words_and_undo_reaches_the_last_answer(site, new_page):
     question = {"name": "names", "kind": "span", "labels": ["person", "firm"]}
     team = FormTeam(site, [question], [{"text": "Jo Li Ltd hired\nAda today"}, {"text": "Next"}], policy="1/1")
     page = open_form(new_page(site.base), "ann", team.id)
     press(page, "ArrowRight Shift+ArrowRight Shift+ArrowRight 1 ArrowLeft 2")
-    send(page, "Control+ArrowLeft 1 ArrowLeft ArrowDown 1 Enter")
+    send(page, "Control+ArrowLeft 1 ArrowRight ArrowRight ArrowRight ArrowDown 1 Enter")
     spans = [(span["start"], span["end"], span["label"]) for span in answers(team)[0]["names"]]
     assert spans == [(0, 2, "person"), (0, 9, "firm"), (16, 19, "person")]
     send(page, "Control+z")
     assert answers(team) == []
     press(page, "F1")
-    expect(page.get_by_role("dialog")).to_contain_text("Move the selection by a line")
+    expect(page.get_by_role("dialog")).to_contain_text("Extend the selection by a word")
     expect(page.get_by_role("dialog")).not_to_contain_text("pause")
 
 

@@ -9,6 +9,7 @@ from support.browser import NARROW, log_in
 from support.form_imports import EmptyForm, fields_of, lines, zipped
 from support.form_pages import SELECT, answer_form, answers, check_look, fill_form, open_form, press, slot
 from support.forms import FormTeam, choice
+from support.marked_text import marks, remove_span
 from support.pictures import encoded, scene
 from support.recordings import recording
 
@@ -121,17 +122,17 @@ def test_relations_and_groups_follow_their_spans(site, new_page):
     form, page = team.project["form"], open_form(new_page(site.base), "ann", team.id)
     expect(page.locator(".form-slot")).to_have_count(1)
     fill_form(page, form, {"names": [span("Ada"), span("Oslo", "place"), span("she"), span("her")]})
-    press(page, "Enter Space ArrowRight 2")
+    press(page, "Enter ArrowRight 1 ArrowRight 2")
     fill_form(page, form, {"same": [link(3, 2), link(2, 0)], "capital": [None, "yes"]})
     expect(slot(page, "friends")).to_have_count(0)
 
-    names, links = slot(page, "names"), slot(page, "links")
-    names.get_by_role("button", name="Remove “Oslo”").click()
+    links = slot(page, "links")
+    remove_span(page, "Oslo")
     expect(links.locator("path")).to_have_count(0)
     press(page, "Control+z")
-    names.get_by_role("button", name="Remove “Ada”").click()
+    remove_span(page, "Ada")
     fill_form(page, form, {"names": [span("Ada Byron"), span("Bo"), span("her dog")]})
-    names.get_by_role("button", name="Remove “she”").click()
+    remove_span(page, "she")
     links.get_by_text("Bo", exact=True).drag_to(links.get_by_text("Ada Byron", exact=True))
     press(page, "Control+Enter")
     expect(page.locator("#answer-problem")).to_contain_text("Choose a label from")
@@ -181,7 +182,7 @@ def test_a_large_tree_and_the_turns_of_a_chat_take_keys(site, new_page):
     press(page, "3 0 Escape 1 0")
     expect(slot(page, "others").locator(".chip")).to_have_text(["Field c", "Field a"])
     page.keyboard.type("top cm7\n\n2")
-    press(page, "ArrowDown ArrowDown ArrowDown Space ArrowUp ArrowUp Space")
+    press(page, "ArrowRight ArrowRight ArrowRight 1 ArrowLeft ArrowLeft 1")
     check_look(page, "tree")
     page.reload()
     expect(slot(page, "threads")).to_be_visible()
@@ -201,8 +202,8 @@ def test_a_sole_label_marks_at_once_and_nested_spans_get_brackets(site, new_page
         page.locator(".marked-text").evaluate(SELECT, span(words))
     drawn = """(pieces) => pieces.map((piece) => ["::before", "::after"]
       .map((side) => getComputedStyle(piece, side).content.replace(/none|"/g, "")).join(piece.textContent))"""
-    for pieces in (".tagged", ".link-end"):
-        assert page.locator(pieces).evaluate_all(drawn) == ["Bo", "[[her]", " dog]"]
+    assert marks(page) == ["“Bo” person", "“her dog” person", "“her” person"]
+    assert page.locator(".link-end").evaluate_all(drawn) == ["Bo", "[[her]", " dog]"]
     check_look(page, "nested")
 
 
@@ -242,8 +243,9 @@ def test_an_expert_sees_undecided_pairs_and_votes_between_the_decided_spans(site
     log_in(page, "lead", f"{team.path}/review?show=contested")
     expect(page.locator(".undecided-pairs tbody tr > *")).to_have_text(["A – B", "1", "1", "0"])
     press(page, "0")
-    slot(page, "names").locator(".slot-votes").get_by_role("button", name="Ada").click()
-    slot(page, "links").locator(".slot-votes").get_by_role("button", name="Bo → she").click()
+    slot(page, "names").get_by_role("button", name="Ada").click()
+    for proposal in ("not linked", "Bo → she"):
+        slot(page, "links").get_by_role("group", name="Proposals").get_by_role("button", name=proposal).click()
     check_look(page, "pairs")
     with page.expect_response("**/tasks/*/adjudication"):
         press(page, "Control+Enter")

@@ -122,7 +122,7 @@ def test_a_picked_label_marks_many_spans_also_in_the_next_task(site, new_page):
         click_word(page, word)
     press(page, "Delete", "Enter")
     expect(page.locator(".marked-text")).to_have_text(texts[1])
-    press(page, "Control+ArrowRight", "Space", "Escape")
+    press(page, "Control+ArrowRight", "1", "Escape", "Escape")
     expect(page.get_by_role("button", pressed=True)).to_have_count(0)
     click_word(page, "Kurt")
     press(page, "Enter")

@@ -7,10 +7,11 @@ from playwright.sync_api import expect
 
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
 from support.forms import FormTeam
+from support.marked_text import choose_label
 
 # Selects code points of a text to mark, as dragging with Alt does.
 SELECT = """(text, { start, end }) => {
-  const pieces = [...text.children].reverse();
+  const pieces = [...text.querySelectorAll("[data-start]")].reverse();
   const point = (offset) => {
     const { dataset, firstChild: node } = pieces.find((piece) => piece.dataset.start <= offset);
     return [node, Array.from(node.data).slice(0, offset - dataset.start).join("").length];
@@ -80,7 +81,9 @@ def _fill(place, question: dict, value) -> None:
     expect(place).to_be_visible()
     inputs = place.locator("[type=radio], [type=checkbox]")
     values = inputs.evaluate_all("(inputs) => inputs.map(({ value }) => value)")
-    if question["kind"] == "pairwise":
+    if question["kind"] == "span":
+        _mark_spans(place, value)
+    elif question["kind"] == "pairwise":
         inputs.nth(values.index(_position_of(place.page, value))).click()
     elif question["kind"] == "segments" and value:
         for segment in value:
@@ -97,10 +100,6 @@ def _fill(place, question: dict, value) -> None:
         for label in value if isinstance(value, list) else [value]:
             place.get_by_role("combobox").fill(label)
             place.get_by_role("option").first.click()
-    elif question["kind"] == "span" and value:
-        for span in value:
-            place.locator(".marked-text").evaluate(SELECT, span)
-            place.get_by_role("button", name=span["label"], exact=True).click()
     elif question["kind"] in ("text", "transcription") and value not in values:
         place.locator("textarea").fill(value)
     else:
@@ -109,6 +108,14 @@ def _fill(place, question: dict, value) -> None:
             # A radio button may submit, and is then not checked any more.
             if control.get_attribute("type") == "radio" or not control.is_checked():
                 control.click()
+
+
+def _mark_spans(place, spans: list[dict]) -> None:
+    if not spans:
+        place.get_by_label("Nothing to mark").or_(place.page.locator(".dock").get_by_label("Nothing to mark")).check()
+    for span in spans:
+        place.locator(".marked-text").evaluate(SELECT, span)
+        choose_label(place.page, span["label"])
 
 
 def _mark_segment(place, segment: dict) -> None:

@@ -15,6 +15,7 @@ import {
 import { answerText, shapeOf } from "./question-shapes.js";
 import { showSide } from "./side-tabs.js";
 import { bringIntoSight } from "./sight.js";
+import { ToolPane } from "./spans/tool-pane.js";
 
 /**
  * @typedef {import("./forms.js").Part} Part
@@ -66,7 +67,8 @@ export class FormAnswer {
   #panes = element("div", { class: "form-panes" }, this.#fieldPane, this.#questionPane);
   /** In the dock, a column of questions for each compared text. */
   #sidePane = element("div", { class: "side-questions" });
-  dockedParts = [this.#sidePane, this.#questionPane];
+  #toolPane = new ToolPane();
+  dockedParts = [this.#toolPane.element, this.#sidePane, this.#questionPane];
   #isDocked = false;
   #showsWho = false;
   #cursor;
@@ -99,6 +101,7 @@ export class FormAnswer {
     this.#cursor.onMark = ({ part }) => {
       const side = this.#sideOf(part);
       if (side) showSide(side);
+      this.#showTools();
     };
     const changed = () => {
       this.#update();
@@ -428,6 +431,11 @@ export class FormAnswer {
       previous.set(place, node);
     }
     this.#cursor.slots = slots;
+    this.#showTools();
+  }
+
+  #showTools() {
+    this.#toolPane.show(this.#isDocked ? this.#cursor.slots : [], this.#cursor.current);
   }
 }
 

@@ -109,7 +109,7 @@ export class FormCursor {
 
   /** @param {Event} event */
   #follow({ target }) {
-    const slot = this.slots.find((each) => each.element.contains(target));
+    const slot = this.slots.find((each) => each.element.contains(target) || each.widget?.tools?.contains(target));
     if (slot) this.#mark(slot);
   }
 

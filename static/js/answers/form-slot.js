@@ -134,6 +134,7 @@ export class FormSlot {
     this.#task = { id, swapped, language, offered, chunk: { text, duration: chunk.duration } };
     Object.assign(this.#task, { fields, options: this.part.options, details: votes?.standing(this.part)?.details });
     if (votes) this.#task.annotations = votes.annotations(this.part);
+    this.#task.isSettled = !votes || votes.standing(this.part)?.state === "settled";
     this.#votes = votes;
     const isCommitted = Object.hasOwn(JSON.parse(committed ?? "{}"), question.name);
     if (isCommitted !== this.#isCommitted) this.#root.disabled = this.#isCommitted = isCommitted;
@@ -152,7 +153,7 @@ export class FormSlot {
   /** Tells relations about the spans or segments that there are now. */
   followEnds() {
     const [{ options }, votes] = [this.part, this.#votes];
-    if (!this.widget.followEnds?.(options, votes && (() => votes.given(this.part)))) return;
+    if (!this.widget.followEnds?.(options, votes && (() => votes.annotations(this.part)))) return;
     this.#task = { ...this.#task, options };
     this.#showValue();
   }

@@ -44,15 +44,6 @@ export function colorAt(index) {
   return (index + COLORS) % COLORS;
 }
 
-/** A button that gives a label to what is marked. */
-export function labelButton({ text, code, description = "" }, color, click) {
-  const { content, attributes } = labelText({ text, description });
-  // Keep the click from clearing the text selection.
-  const on = { pointerdown: (event) => event.preventDefault(), click };
-  const properties = { class: `label-choice span-label color-${color}`, type: "button", ...attributes, on };
-  return element("button", properties, content, digitBadge(code));
-}
-
 /** A label's text above its description, and the attributes that tell its control about both. */
 export function labelText({ text, fullText = text, description }) {
   const id = description ? uniqueID("label-description") : null;

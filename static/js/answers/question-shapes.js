@@ -8,7 +8,7 @@ import { PairAnswer } from "./pair-answer.js";
 import { RankingAnswer } from "./rankings/ranking-answer.js";
 import { RatingAnswer } from "./rating-answer.js";
 import { RelationAnswer } from "./relations/relation-answer.js";
-import { SpanAnswer } from "./span-answer.js";
+import { SpanAnswer } from "./spans/span-answer.js";
 import { TranscriptAnswer } from "./transcript-answer.js";
 import { TreeAnswer, TreeSetAnswer } from "./trees/tree-answer.js";
 import { WrittenAnswer } from "./written-answer.js";

@@ -111,7 +111,6 @@ export const FIXED_KEYS = {
   review: [[["A–I"], "keys.fixed.proposal"]],
   spans: [
     [sideways(""), "answers.spans.keys.move"],
-    [["ArrowUp", "ArrowDown"], "answers.spans.keys.line"],
     [sideways("Ctrl+"), "answers.spans.keys.inside"],
     [sideways("Shift+"), "answers.spans.keys.extend"],
     [sideways("Alt+"), "answers.spans.keys.start"],
@@ -121,7 +120,7 @@ export const FIXED_KEYS = {
   ],
   relations: [
     [sideways(""), "answers.relations.keys.move"],
-    [["Space"], "answers.relations.keys.pick"],
+    [["1–9"], "answers.relations.keys.pick"],
     [["Delete"], "answers.relations.keys.remove"],
   ],
   ranking: [

@@ -1,7 +1,5 @@
+import { marksNames } from "../answers/spans/names.js";
 import { t } from "../i18n/messages.js";
-
-/** What the disputes of a kind of question are called. Those of other kinds, and of several, are parts. */
-const SUBJECTS = /** @type {Record<string, string>} */ ({ span: "names", transcription: "words" });
 
 /**
  * Says what a contested task needs from the reviewer now.
@@ -29,9 +27,13 @@ function countedAnswers({ annotations }) {
   return annotations.filter((annotation) => !annotation.set_aside).length;
 }
 
-/** @param {{form: {questions: {kind: string, match?: string, retired?: boolean}[]}}} project */
+/**
+ * What the disputes of a project are called.
+ *
+ * @param {{form: {questions: {kind: string, labels?: string[], match?: string, retired?: boolean}[]}}} project
+ */
 function subjectOf({ form }) {
   const voted = form.questions.filter(({ retired, match }) => !retired && match !== "none");
-  const [kind, ...others] = new Set(voted.map((question) => question.kind));
-  return (others.length === 0 && SUBJECTS[kind]) || "parts";
+  if (voted.every(marksNames)) return "names";
+  return voted.every(({ kind }) => kind === "transcription") ? "words" : "parts";
 }

@@ -125,16 +125,6 @@ export class FormVotes {
   }
 
   /**
-   * Each answer to a part, with relations moved to the part's ends.
-   *
-   * @param {Part} part
-   * @returns {string[]}
-   */
-  given(part) {
-    return this.annotations(part).filter(({ set_aside }) => !set_aside).map(({ answer }) => answer);
-  }
-
-  /**
    * Those who have answered a part, each with only that answer, and with the `remarks` that explain it.
    *
    * @param {Part} part

@@ -1,8 +1,8 @@
 import { element, svgElement } from "../../dom.js";
 import { optionText } from "../../fields/options.js";
 import { t } from "../../i18n/messages.js";
-import { bracketsOf } from "../nesting.js";
 import { arc, curveBesideRows, curveInText } from "./arcs.js";
+import { bracketsOf } from "./nesting.js";
 
 /**
  * @typedef {import("./ends.js").End} End
@@ -24,6 +24,8 @@ export class Board {
   #ends = [];
   /** @type {Drawn[]} */
   #groups = [];
+  /** @type {number[][]} the pairs of ends about which a reviewer has to decide */
+  #disputed = [];
 
   /**
    * @param {import("./links.js").Rules} rules
@@ -54,14 +56,14 @@ export class Board {
     this.#isText = text !== "";
     this.element.classList.toggle("of-rows", !this.#isText);
     this.element.classList.toggle("of-groups", Boolean(this.#rules.transitive));
-    this.#groups = [];
+    [this.#groups, this.#disputed] = [[], []];
     this.#ends = ends.map((_, end) => ({ pieces: [], tag: element("span", { class: "end-tag", dataset: { end } }) }));
     this.#content.replaceChildren(...(this.#isText ? this.#pieces(ends, text) : ends.map((end) => this.#row(end))));
   }
 
-  /** @param {Drawn[]} groups */
-  draw(groups) {
-    this.#groups = groups;
+  /** @type {(groups: Drawn[], disputed: number[][]) => void} */
+  draw(groups, disputed) {
+    [this.#groups, this.#disputed] = [groups, disputed];
     if (!this.#rules.transitive) return this.#drawArcs();
     const numbers = this.#ends.map(() => /** @type {number[]} */ ([]));
     groups.forEach(({ members }, index) => members.forEach((member) => numbers[member].push(index + 1)));
@@ -72,7 +74,7 @@ export class Board {
     }
   }
 
-  /** @type {(state: "current" | "picked", positions: number[]) => void} */
+  /** @type {(state: "current" | "picked" | "disputed", positions: number[]) => void} */
   highlight(state, positions) {
     for (const node of this.#content.querySelectorAll(`.${state}`)) node.classList.remove(state);
     for (const { pieces, tag } of positions.flatMap((position) => this.#ends[position] ?? [])) {
@@ -125,12 +127,16 @@ export class Board {
       const label = [shared.get(String(group.members))?.label, group.label].filter(Boolean).join(", ");
       shared.set(String(group.members), { ...group, label });
     }
-    this.#arcs.replaceChildren(...[...shared.values()].map(({ members, label, color }) => {
+    const isDirected = !this.#rules.symmetric;
+    const arcs = [
+      ...[...shared.values()].map(({ color, ...group }) => ({ ...group, isDirected, className: `color-${color}` })),
+      ...this.#disputed.map((members) => ({ members, label: undefined, isDirected: false, className: "disputed" })),
+    ];
+    this.#arcs.replaceChildren(...arcs.map(({ members, label, ...look }) => {
       const [from, to] = members.map((member) => {
         const { x, y, width, height } = this.#ends[member].pieces[0]?.getClientRects()[0] ?? origin;
         return new DOMRect(x - origin.x, y - origin.y, width, height);
       });
-      const look = { isDirected: !this.#rules.symmetric, className: `color-${color}` };
       return this.#isText ? arc(curveInText(from, to), { ...look, label }) : arc(curveBesideRows(from, to), look);
     }));
   }

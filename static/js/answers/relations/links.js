@@ -33,21 +33,28 @@ export function renumbered(groups, number) {
     .filter(({ members }) => members.length > 1);
 }
 
+/** @type {(group: Group) => Group[]} a relation itself, or each two members of a group */
+export function pairsOf({ label, members }) {
+  return members.flatMap((end, index) => members.slice(index + 1).map((other) => ({ label, members: [end, other] })));
+}
+
+/** @type {(pair: Group) => string} */
+export function pairKey({ label, members }) {
+  return JSON.stringify({ label, members });
+}
+
 /**
  * The relations of these ends that enough answers have, as pairs.
  *
  * @type {(ends: number[], votes: {answers: string[], agree: number}, rules: Rules) => Group[]}
  */
 export function agreedPairs(ends, { answers, agree }, rules) {
-  const pairsOf = (/** @type {Group} */ { label, members }) => members.flatMap((end, index) => {
-    if (!ends.includes(end)) return [];
-    return members.flatMap((other, at) => at === index ? [] : [{ label, members: at < index ? [other, end] : [end, other] }]);
-  });
   /** @type {Map<string, number>} */
   const counts = new Map();
   for (const answer of answers) {
-    const pairs = new Set(readGroups(answer, rules).flatMap(pairsOf).map((pair) => JSON.stringify(pair)));
-    for (const pair of pairs) counts.set(pair, (counts.get(pair) ?? 0) + 1);
+    const pairs = readGroups(answer, rules).flatMap(pairsOf)
+      .filter(({ members }) => members.some((end) => ends.includes(end)));
+    for (const pair of pairs.map(pairKey)) counts.set(pair, (counts.get(pair) ?? 0) + 1);
   }
   return [...counts].filter(([, count]) => count >= agree).map(([pair]) => JSON.parse(pair));
 }

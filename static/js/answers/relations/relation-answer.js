@@ -3,11 +3,14 @@ import { t } from "../../i18n/messages.js";
 import { keyOf } from "../../keys/key-names.js";
 import { addToShortcuts } from "../../keys/keys.js";
 import { fixedKeyList } from "../../keys/shortcuts-dialog.js";
-import { LabelList } from "../label-list.js";
-import { colorAt, labelButton, option, question } from "../option.js";
+import { colorAt, option, question } from "../option.js";
+import { bringIntoSight } from "../sight.js";
+import { Palette } from "../spans/palette.js";
+import { counted } from "../votes/dispute-cursor.js";
 import { Board } from "./board.js";
 import { EndIDs, matchEnds } from "./ends.js";
 import { agreedPairs, readGroups, renumbered, tidied, writeGroups } from "./links.js";
+import { isAt, RelationReview } from "./relation-review.js";
 import { endNames, groupChips, groupText } from "./relation-text.js";
 
 /**
@@ -37,10 +40,12 @@ export class RelationAnswer {
   #project;
   #root;
   #onChange;
+  #onChosen;
+  #review;
   #board;
   #list;
   #none;
-  #status = element("p", { class: "muted span-status", role: "status" });
+  #status = element("p", { class: "muted link-status", role: "status" });
   #chips = element("div", { class: "chips", role: "group", "aria-label": t("answers.relations.list") });
   #text = "";
   /** @type {End[]} */
@@ -59,23 +64,22 @@ export class RelationAnswer {
 
   /**
    * @param {any} project
-   * @param {{root: HTMLFieldSetElement, onChange: () => void}} options
+   * @param {{root: HTMLFieldSetElement, onChange: () => void, onChosen?: () => void}} options
    */
-  constructor(project, { root, onChange }) {
+  constructor(project, { root, onChange, onChosen }) {
     this.#project = project;
     this.#root = root;
     this.#onChange = onChange;
+    this.#onChosen = onChosen;
+    this.#review = new RelationReview(project, (place, groups) => this.#decide(place, groups));
     this.#board = new Board(project, { onPick: (end) => this.#pick(end), onDrag: (from, to) => this.#pick(to, from) });
-    this.#list = new LabelList(project.labels, {
-      row: (item) => labelButton(item, colorAt(project.labels.indexOf(item.label)), () => this.#link(item.label)),
-      onChoose: (label) => this.#link(label),
-      descriptions: project.label_descriptions,
-    });
+    this.#list = new Palette(project, (label) => this.#link(label)).list;
     const none = option({ type: "checkbox", value: "", text: t("answers.relations.none"), code: "0" });
     this.#none = none.control;
     this.#none.addEventListener("change", () => this.#commit(this.#none.checked ? [] : null));
-    const labels = project.labels.length > 1 && this.#list.element;
-    this.parts = [question(project, "", this.#board.element, this.#status, labels, none, this.#chips)];
+    const labels = project.labels.length > 1 && element("div", { class: "palette" }, this.#list.element);
+    const { dispute, outvoted } = this.#review;
+    this.parts = [question(project, "", this.#board.element, dispute, this.#status, labels, none, this.#chips, outvoted)];
     root.addEventListener("keydown", (event) => this.#pressKey(event));
     addToShortcuts(root, relationKeys);
   }
@@ -93,17 +97,43 @@ export class RelationAnswer {
   }
 
   get missingMessage() {
-    return this.isUnfinished ? this.#hint : t("answers.missing.relations");
+    const { length: count } = this.#review.cursor.open;
+    if (this.isUnfinished) return this.#hint;
+    return count > 0 ? t("answers.missing.relation-disputes", { count }) : t("answers.missing.relations");
+  }
+
+  get disputes() {
+    return this.#review.hasVotes ? this.#review.counts(this.#groups) : null;
+  }
+
+  /** The form brings back the relations themselves. */
+  get undoState() {
+    return JSON.stringify([this.value, this.#review.cursor.decided]);
+  }
+
+  /** @param {boolean} showsWho */
+  set showsWho(showsWho) {
+    this.#review.showsWho = showsWho;
+    this.#draw();
+  }
+
+  /** @param {string} state an `undoState` */
+  restore(state) {
+    this.#review.cursor.decided = JSON.parse(state)[1];
+    this.#draw();
   }
 
   /** @type {(task: {chunk: {text: string}, options: End[]}, value: string) => void} */
-  show({ chunk, options }, value) {
+  show(task, value) {
+    const { chunk, options } = task;
     [this.#text, this.#tracker, this.#answer] = [chunk.text, new EndIDs(), null];
     this.#setEnds(options);
     this.#tracker.settle();
     if (value !== "" && (options.length > 1 || this.#project.optional)) {
       this.#answer = renumbered(readGroups(value, this.#project), (end) => this.#ids[end]);
     }
+    this.#review.show(task);
+    this.#review.noteDecisions(this.#groups);
     this.#list.reset();
     this.#draw();
   }
@@ -112,13 +142,16 @@ export class RelationAnswer {
    * Takes the ends as they are now. Returns whether they have changed.
    *
    * @param {End[]} ends
-   * @param {() => string[]} [votes] for a reviewer, the answers; a new end gets its relations that have a quorum
+   * @param {() => import("../votes/tally.js").Vote[]} [votes] for a reviewer, the answers; a new end gets its
+   *   relations that have a quorum
    */
   followEnds(ends, votes) {
     if (JSON.stringify(ends) === JSON.stringify(this.#ends)) return false;
     const before = this.#ids;
     this.#setEnds(ends);
-    if (votes) this.#addAgreed(new Set(before.map((id) => this.#tracker.latest(id))), votes());
+    const annotations = votes?.() ?? [];
+    this.#addAgreed(new Set(before.map((id) => this.#tracker.latest(id))), counted(annotations).map(({ answer }) => answer));
+    this.#review.count(annotations, ends);
     this.#draw();
     return true;
   }
@@ -127,10 +160,36 @@ export class RelationAnswer {
     this.#board.element.focus({ preventScroll: true });
   }
 
-  /** @param {string} digit */
+  /**
+   * A digit picks the selected end. On a second end, or in a dispute, it chooses the label.
+   *
+   * @param {string} digit
+   */
   press(digit) {
-    if (digit !== "0" || this.#list.awaitsDigit) return this.#list.press(digit);
-    this.#none.click();
+    const dispute = this.#review.cursor.current;
+    if (this.#list.awaitsDigit) return this.#list.press(digit);
+    if (digit === "0" && dispute) this.#decide(dispute, []);
+    else if (digit === "0") this.#none.click();
+    else if (this.#current >= 0 && this.#picked.length === 0) this.#pick(this.#current);
+    else if (this.#project.labels.length < 2) this.#link(this.#project.labels[0]);
+    else return this.#list.press(digit);
+    return true;
+  }
+
+  /** @param {number} index */
+  takeProposal(index) {
+    const { dispute, cursor: { current } } = this.#review;
+    if (!current?.proposals[index]) return false;
+    if (!bringIntoSight(dispute)) this.#decide(current, current.proposals[index].parts);
+    return true;
+  }
+
+  /** @param {1 | -1} step */
+  stepDispute(step) {
+    if (!this.#review.cursor.step(step)) return false;
+    this.#current = -1;
+    this.#draw();
+    this.#revealDispute();
     return true;
   }
 
@@ -170,29 +229,17 @@ export class RelationAnswer {
   /** @param {KeyboardEvent} event */
   #pressKey(event) {
     const isOnBoard = event.target === this.#board.element;
-    if (isOnBoard) this.#list.pressKey(event);
+    if (isOnBoard && !this.#review.cursor.current) this.#list.pressKey(event);
     if (event.defaultPrevented) return;
     const [key, forward] = [keyOf(event) ?? "", this.#board.isRightToLeft ? -1 : 1];
-    const step = { ArrowRight: forward, ArrowLeft: -forward, ArrowDown: 1, ArrowUp: -1 }[key];
+    const step = { ArrowRight: forward, ArrowLeft: -forward }[key];
     if (key === "Escape" && this.#picked.length > 0) this.#changed();
-    else if (!isOnBoard || this.#ends.length === 0 || this.#scrolls(key)) return;
+    else if (!isOnBoard || this.#ends.length === 0) return;
     else if (step) this.#move(step);
-    else if (key === "Space") this.#pick(this.#current < 0 ? this.#ends[0].position : this.#current);
     else if (key === "Delete" || key === "Backspace") {
       this.#remove(this.#groups.filter(({ members }) => members.includes(this.#current)).at(-1)?.source, this.#current);
     } else return;
     event.preventDefault();
-  }
-
-  /**
-   * In a text that does not fit the board, these keys scroll until the left or right arrow has gone to a part.
-   *
-   * @param {string} key
-   */
-  #scrolls(key) {
-    const { scrollHeight, clientHeight } = this.#board.element;
-    const isLong = scrollHeight > clientHeight;
-    return isLong && this.#current < 0 && ["Space", "ArrowDown", "ArrowUp"].includes(key);
   }
 
   /** @param {number} step */
@@ -215,11 +262,31 @@ export class RelationAnswer {
   /** @param {string} [label] */
   #link(label) {
     const [from, to = this.#current] = this.#picked;
+    const dispute = this.#review.cursor.current;
     this.focus();
+    if (from === undefined && dispute) return this.#decide(dispute, [{ ...dispute.proposals[0].parts[0], label }]);
     if (from === undefined || from === to) return this.#showPicks();
     const groups = [...this.#held, { label, members: [this.#ids[from], this.#ids[to]] }];
     const text = groupText({ label, members: [from, to] }, this.#names, this.#project);
     this.#commit(groups, t("answers.relations.added", { text }));
+  }
+
+  /** @type {(place: import("./relation-review.js").Place, links: Group[]) => void} */
+  #decide(place, links) {
+    if (this.#root.disabled) return;
+    const replaced = this.#groups.filter((group) => group.members.length === 2 && isAt(group, place));
+    const kept = this.#held.filter((_, source) => !replaced.some((group) => group.source === source));
+    const text = links.map((link) => groupText(link, this.#names, this.#project)).join(", ");
+    this.#current = -1;
+    this.focus();
+    const message = text ? t("answers.relations.added", { text }) : undefined;
+    this.#commit([...kept, ...renumbered(links, (end) => this.#ids[end])], message, place);
+    this.#revealDispute();
+  }
+
+  #revealDispute() {
+    for (const end of this.#review.cursor.current?.members.toReversed() ?? []) this.#board.reveal(end);
+    this.#review.dispute.scrollIntoView({ block: "nearest" });
   }
 
   /** @type {(source: number | undefined, end: number) => void} takes an end out of its relation or group */
@@ -231,11 +298,16 @@ export class RelationAnswer {
     this.focus();
   }
 
-  /** @type {(groups: Group[] | null, message?: string) => void} */
-  #commit(groups, message = undefined) {
+  /** @type {(groups: Group[] | null, message?: string, decided?: import("./relation-review.js").Place) => void} */
+  #commit(groups, message = undefined, decided = undefined) {
+    const { cursor } = this.#review;
+    const hadDisputes = cursor.open.length > 0;
     this.#answer = groups;
     this.#tracker.settle();
+    if (decided) cursor.decide(decided);
+    this.#review.noteDecisions(this.#groups);
     this.#changed(message);
+    if (hadDisputes && cursor.open.length === 0) this.#onChosen?.();
   }
 
   /** @param {string} [message] */
@@ -252,9 +324,15 @@ export class RelationAnswer {
     ));
     this.#picked = [];
     this.#none.checked = this.value === "[]";
-    this.#board.draw(groups);
+    const { open, current } = this.#review.cursor;
+    this.#board.draw(groups, open.map(({ members }) => members));
+    this.#board.highlight("disputed", current?.members ?? []);
+    this.#review.draw(groups, names);
     this.#chips.replaceChildren(...groups.map((group, index) =>
-      groupChips(group, { number: index + 1, names, rules, onRemove: (end) => this.#remove(group.source, end) }),
+      groupChips(group, {
+        number: index + 1, names, rules, votes: this.#review.votesOn(group),
+        onRemove: (end) => this.#remove(group.source, end),
+      }),
     ));
     this.#showPicks(message);
   }

@@ -37,13 +37,17 @@ export function groupText({ label, members }, names, { symmetric, transitive }) 
  * A relation as a button that removes it, or a group with one for each member.
  *
  * @param {import("./board.js").Drawn} group
- * @param {{number: number, names: string[], rules: Rules, onRemove: (member: number) => void}} options
+ * @param {{number: number, names: string[], rules: Rules, votes: Node | null, onRemove: (member: number) => void}} options
  */
-export function groupChips(group, { number, names, rules, onRemove }) {
+export function groupChips(group, { number, names, rules, votes, onRemove }) {
   const { label, members, color } = group;
   const className = `span-chip color-${color}`;
-  if (!rules.transitive) return chip(groupText(group, names, rules), () => onRemove(members[0]), className);
+  if (!rules.transitive) {
+    const button = chip(groupText(group, names, rules), () => onRemove(members[0]), className);
+    button.append(votes ?? "");
+    return button;
+  }
   const title = t("answers.relations.group", { number }) + (label ? ` (${label})` : "");
   const chips = members.map((member) => chip(names[member], () => onRemove(member), className));
-  return element("div", { class: "chips link-group" }, element("span", { class: "note" }, title), chips);
+  return element("div", { class: "chips link-group" }, element("span", { class: "note" }, title), chips, votes);
 }

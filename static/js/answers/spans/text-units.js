@@ -24,11 +24,6 @@ export class TextUnits {
     return this.#codePoints.slice(start, end).join("");
   }
 
-  wordAt(offset) {
-    const word = this.words.find(({ start, end }) => start <= offset && offset <= end);
-    return word ? { start: word.start, end: word.end } : null;
-  }
-
   /** Every range with the same text. Unless the given range cuts a word, those that do are left out. */
   occurrences(range) {
     const wanted = this.#codePoints.slice(range.start, range.end);

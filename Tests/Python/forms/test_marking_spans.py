@@ -1,0 +1,121 @@
+"""Marking spans with keys, a mouse and a finger."""
+
+import itertools
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import NARROW
+from support.form_pages import SELECT, answers, check_look, open_form, press, slot
+from support.forms import FormTeam, choice
+from support.marked_text import characters, choose_label, marks, point_at
+
+NAMES = {"name": "names", "kind": "span", "labels": ["person", "organisation", "place"]}
+LATIN = "The UN EU envoy of the Harbour Board of Upper Wendlemouth and its outlying offices met AVA Waverley’s staff. "
+ARABIC = "زارت ليلى وسامي مجلس ميناء القاهرة الكبرى والمكاتب التابعة له في صباح اليوم التالي ثم عادا إلى الإسكندرية. "
+CHINESE = "我住在北京市海淀区中关村大街，王小明在清华大学计算机科学与技术系的人工智能实验室工作了很多年以后回到上海。"
+
+
+def span(text: str, words: str, label: str) -> dict:
+    return {"start": text.index(words), "end": text.index(words) + len(words), "label": label}
+
+
+def submit(page) -> None:
+    with page.expect_response("**/annotation"):
+        press(page, "Control+Enter")
+
+
+@pytest.mark.parametrize(("text", "names"), [
+    (LATIN, ["UN", "EU", LATIN[23:82], "Harbour", "Upper", "Waverley"]),
+    pytest.param(ARABIC, ["ليلى", "سامي", ARABIC[16:62], "القاهرة"], marks=pytest.mark.slow),
+    pytest.param(CHINESE, ["北京", "北京市", "王小明", CHINESE[19:41]], marks=pytest.mark.slow),
+], ids=["latin", "arabic", "chinese"])
+def test_marks_move_no_word_and_their_names_do_not_collide(site, new_page, text, names):
+    page = open_form(new_page(site.base, viewport=NARROW), "ann", FormTeam(site, [NAMES], [{"text": text}]).id)
+    page.evaluate("document.fonts.ready")
+    before = characters(page)
+    for words in names:
+        page.locator(".marked-text").evaluate(SELECT, span(text, words, ""))
+        choose_label(page, "organisation")
+    # Browsers round the edges of an element to a 64th of a pixel, and its characters' rectangles outwards.
+    assert characters(page) == [pytest.approx(box, abs=0.25) for box in before]
+    assert page.locator(".span-line").count() > len(names), "a mark should cross a line break"
+    boxes = [name.bounding_box() for name in page.locator(".span-name").all()]
+    assert len(boxes) == len(names)
+    for a, b in itertools.combinations(boxes, 2):
+        assert abs(a["y"] - b["y"]) >= a["height"] or a["x"] + a["width"] <= b["x"] or b["x"] + b["width"] <= a["x"]
+    word, name = point_at(page, names[0]), page.get_by_role("listitem", name=f"“{names[0]}”").bounding_box()
+    assert 0 < name["y"] - word["y"] < 25
+    assert name["x"] <= word["x"] <= name["x"] + name["width"]
+    check_look(page, "marks")
+
+
+@pytest.mark.slow
+def test_the_selection_offers_its_other_occurrences_and_its_removal(site, new_page):
+    text = "Ada met Bo, and Ada met Ada."
+    team = FormTeam(site, [NAMES], [{"text": text}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    expect(page.locator(".field-title")).to_be_hidden()
+    press(page, "ArrowRight 3 1")
+    expect(page.locator(".dock").get_by_role("button", name="person", pressed=True)).to_be_visible()
+    expect(page.locator(".again")).to_have_text(["Ada", "Ada"])
+    page.get_by_role("button", name="Mark 2 more").click()
+    expect(page.locator(".again")).to_have_count(0)
+    page.get_by_role("button", name="Remove").click()
+    press(page, "ArrowRight ArrowRight ArrowDown Space ArrowUp 1 ArrowRight ArrowRight Delete")
+    submit(page)
+    assert answers(team) == [{"names": [span(text, "Bo", "person"), {"start": 24, "end": 27, "label": "person"}]}]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("labels", [["place"], NAMES["labels"]], ids=["one-label", "three-labels"])
+def test_taps_mark_several_words(site, new_page, labels):
+    team = FormTeam(site, [NAMES | {"labels": labels}], [{"text": LATIN}])
+    page = open_form(new_page(site.base, viewport=NARROW, has_touch=True, is_mobile=True), "ann", team.id)
+
+    def mark(*words: str) -> None:
+        for word in words:
+            page.touchscreen.tap(**point_at(page, word))
+        page.get_by_role("button", name="place", exact=True).tap()
+
+    page.touchscreen.tap(**point_at(page, "envoy"))
+    page.get_by_role("button", name="Clear").tap()
+    mark("Harbour", "offices", "Wendlemouth")
+    # The new span is still selected, so a tap goes to a word in it.
+    mark("Wendlemouth", "Upper")
+    mark("AVA")
+    assert marks(page) == ["“Harbour Board of Upper Wendlemouth” place", "“Upper Wendlemouth” place", "“AVA” place"]
+
+
+@pytest.mark.slow
+def test_the_dock_has_the_labels_of_the_current_turn(site, new_page):
+    chat = [{"role": "user", "content": "Who is **Ada**?"}, {"role": "assistant", "content": "She lives in Oslo."}]
+    chat.append({"role": "user", "content": "Thanks."})
+    questions = [NAMES | {"each": "chat", "on": "chat"}, choice("fine")]
+    team = FormTeam(site, questions, [{"chat": chat}], [{"name": "chat", "type": "chat"}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    page.mouse.click(**point_at(page, "Oslo", 1))
+    choose_label(page, "place")
+    page.get_by_role("radio", name="yes").check()
+    page.mouse.click(**point_at(page, "Ada"))
+    choose_label(page, "person")
+    expect(page.locator(".marked-text .chosen")).to_have_text(["Ada"])
+    slot(page, "names", 2).get_by_label("Nothing to mark").check()
+    check_look(page, "spans-of-turns")
+    submit(page)
+    names = [[span(chat[0]["content"], "Ada", "person")], [span(chat[1]["content"], "Oslo", "place")], []]
+    assert answers(team) == [{"names": names, "fine": "yes"}]
+
+
+@pytest.mark.slow
+def test_a_long_text_is_marked_where_it_is_read_with_one_of_many_labels(site, new_page):
+    labels = [f"kind {letter}" for letter in "abcdefghijklmnopqrst"] + ["vessel"]
+    team = FormTeam(site, [NAMES | {"labels": labels}], [{"text": LATIN * 80}])
+    page = open_form(new_page(site.base), "ann", team.id)
+    page.locator(".reading").evaluate("(pane) => pane.scrollTo(0, 1500)")
+    press(page, "ArrowRight")
+    page.keyboard.type("vess\n")
+    expect(page.locator(".span-name")).to_have_text(["vessel"])
+    expect(page.locator(".span-name")).to_be_in_viewport()
+    assert page.locator(".reading").evaluate("(pane) => pane.scrollTop") > 1400
+    check_look(page, "spans-many-labels")

@@ -1,0 +1,182 @@
+"""Review shows each dispute about spans and relations in the text, with its proposals."""
+
+import json
+
+import pytest
+from playwright.sync_api import expect
+
+from support.browser import NARROW, log_in
+from support.desk import Team
+from support.form_pages import check_look, press, slot
+from support.forms import PEOPLE, FormTeam, choice
+from support.marked_text import marks, point_at
+from support.omitted_marks import (
+    ADA,
+    LABELS,
+    LINKS,
+    NAMES,
+    ONE_STRAY,
+    OSLO,
+    TEXT,
+    THREE_LABELS,
+    import_answers,
+    link,
+    span,
+)
+
+
+def review(new_page, team: Team, **options):
+    page = new_page(team.site.base, **options)
+    log_in(page, "lead", f"{team.path}/review?show=contested")
+    expect(page.locator(".marked-text")).to_be_visible()
+    return page
+
+
+def decide(page, team: Team):
+    with page.expect_response("**/adjudication"):
+        press(page, "Control+Enter")
+    return json.loads(team.tasks()[0]["consensus"]["label"])
+
+
+def team_with(site, answers: list, is_form: bool, policy: str = "2/3") -> Team:
+    if is_form:
+        team = FormTeam(site, [NAMES], [{"text": TEXT}], policy=policy)
+    else:
+        team = Team(site, PEOPLE, 0, policy, kind="span", labels=LABELS)
+        team.import_table(f"text\n{TEXT}\n")
+    import_answers(team, [[{"names": own} if is_form else own for own in answers]])
+    return team
+
+
+def proposals(page) -> list[str]:
+    return page.locator(".span-dispute.current button").evaluate_all("(all) => all.map(({ ariaLabel }) => ariaLabel)")
+
+
+def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
+    team = FormTeam(site, [NAMES, choice("known", each="names"), LINKS], [{"text": TEXT}])
+    team.vote(*({"names": own, "known": ["yes", "yes", "no"], "links": [link(0, 2)]} for own in THREE_LABELS))
+    page = review(new_page, team)
+    expect(page.locator(".marked-text mark")).to_have_text(["Ada", "Oslo"])
+    expect(page.locator(".marked-text .disputed")).to_have_text(["Jordan Lake"])
+    check_look(page, "disputed-spans")
+    page.get_by_role("group", name="Disputed").get_by_role("button", name="firm").click()
+    expect(page.locator(".span-dispute")).to_have_count(0)
+    slot(page, "known", 1).get_by_role("radio", name="yes").check()
+    assert decide(page, team) == {"names": THREE_LABELS[1], "known": ["yes", "yes", "no"], "links": [link(0, 2)]}
+
+
+@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow)])
+def test_disputes_are_decided_and_undone_by_keys(site, new_page, is_form):
+    lake, jordan, kite = span("Jordan Lake", "place"), span("Jordan", "person"), span("kite", "firm")
+    answers = [[span("Ada", "firm"), lake, kite, OSLO], [ADA, jordan, span("Lake", "firm"), OSLO]]
+    team = team_with(site, answers, is_form, "2/2")
+    page = review(new_page, team)
+    assert proposals(page) == ["“Ada” firm, 1 answer", "“Ada” person, 1 answer"]
+    press(page, "Control+Enter")
+    expect(page.locator("#answer-problem")).to_contain_text("3 disputes")
+    press(page, "Alt+n")
+    bars = [bar.bounding_box() for bar in page.locator(".current > .extent").all()]
+    assert bars[0]["x"] == bars[1]["x"] < point_at(page, "Jordan")["x"] < bars[2]["x"] < point_at(page, "Lake")["x"]
+    press(page, "Space ArrowDown b")
+    assert proposals(page) == ["“kite” firm, 1 answer", "no name, 1 answer"]
+    press(page, "0")
+    expect(page.locator(".span-dispute")).to_have_count(1)
+    press(page, "Control+z")
+    expect(page.locator(".span-dispute.current .disputed")).to_have_text(["kite"])
+    page.get_by_label("Show who").check()
+    expect(page.locator(".current > .proposal-bar .voters")).to_have_text(["ann", "bob"])
+    press(page, "Alt+b 3 0 0")
+    label = [span("Ada", "place"), jordan, span("Lake", "firm"), OSLO]
+    assert decide(page, team) == ({"names": label} if is_form else label)
+
+
+@pytest.mark.slow
+def test_outvoted_spans_are_disputed_if_they_are_why_the_task_is_contested(site, new_page):
+    strays = [span("Ada", "person"), span("Jordan", "person"), span("Oslo", "place")]
+    team = team_with(site, [[stray] for stray in strays], is_form=True)
+    page = review(new_page, team)
+    expect(page.locator(".span-dispute .disputed")).to_have_text(["Ada", "Jordan", "Oslo"])
+    press(page, "0 0 0")
+    assert decide(page, team) == {"names": []}
+
+
+@pytest.mark.slow
+def test_proposals_that_do_not_fit_go_into_the_dock(site, new_page):
+    text = "The reply says that " + "the ferry left the harbour an hour late and " * 4 + "sank."
+    team = FormTeam(site, [NAMES | {"labels": ["unsupported", "false"]}], [{"text": text}], policy="2/2")
+    claim = {"start": 20, "end": len(text) - 1, "label": "false"}
+    team.vote({"names": [claim]}, {"names": []})
+    page = review(new_page, team)
+    rows = page.locator(".dock").get_by_role("group", name="Proposals").get_by_role("button")
+    expect(rows).to_contain_text(["the ferry", "not marked"])
+    expect(page.locator(".proposal-bar:visible")).to_have_count(0)
+    check_look(page, "disputed-claim")
+    rows.first.click()
+    assert decide(page, team) == {"names": [claim]}
+
+
+@pytest.mark.slow
+def test_a_phone_offers_the_proposals_and_then_the_labels(site, new_page):
+    team = team_with(site, [[ADA, span("Jordan Lake", label)] for label in LABELS[:2]], is_form=False, policy="2/2")
+    page = review(new_page, team, viewport=NARROW, has_touch=True, is_mobile=True)
+    expect(page.locator(".dock .proposal-row")).to_contain_text(LABELS[:2])
+    page.get_by_role("button", name="Other label").tap()
+    page.get_by_role("button", name="place", exact=True).tap()
+    assert decide(page, team) == [ADA, span("Jordan Lake", "place")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_form", [True, False])
+def test_a_spot_check_shows_the_votes_without_a_dispute(site, new_page, is_form):
+    team = team_with(site, ONE_STRAY, is_form)
+    team.call("lead", "PUT", f"{team.path}/spot-checks/share", {"share": 1})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/review?show=spot-checks")
+    page.get_by_role("link", name=TEXT).click()
+    expect(page.locator(".marked-text")).to_be_visible()
+    assert marks(page) == ["“Ada” person", "Outvoted: “Jordan Lake” person", "“Oslo” place"]
+    assert [name.locator(".dots i").count() for name in page.locator(".span-name").all()] == [3, 1, 3]
+    expect(page.locator(".span-dispute")).to_have_count(0)
+    check_look(page, "checked-spans")
+    press(page, "ArrowRight ArrowRight ArrowRight a")
+    expect(page.locator(".marked-text mark")).to_have_text(["Ada", "Jordan Lake", "Oslo"])
+
+
+def test_a_disputed_name_brings_its_relations_that_have_a_quorum(site, new_page):
+    team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}])
+    answers = [{"names": own, "links": [link(0, 1), link(0, 2)]} for own in THREE_LABELS]
+    answers[0]["links"].append(link(1, 2))
+    team.vote(*answers)
+    page = review(new_page, team)
+    press(page, "b")
+    expect(page.locator(".outvoted-link")).to_have_text(["Jordan Lake → Oslo (knows)"])
+    assert decide(page, team)["links"] == [link(0, 1), link(0, 2)]
+
+
+@pytest.mark.slow
+def test_disputed_relations_are_proposals_with_keys(site, new_page):
+    team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}], policy="2/2")
+    links = [[link(0, 1, "pays"), link(0, 2), link(1, 2)], [link(1, 0, "visits"), link(0, 2)]]
+    team.vote(*({"names": THREE_LABELS[0], "links": own} for own in links))
+    page = review(new_page, team)
+    rows = slot(page, "links").locator(".proposal-row")
+    expect(rows).to_contain_text(["Ada → Jordan Lakepays", "Jordan Lake → Adavisits"])
+    check_look(page, "disputed-relations")
+    press(page, "b")
+    expect(rows).to_contain_text(["Jordan Lake → Oslo", "not linked"])
+    press(page, "0 Control+z Control+Enter")
+    expect(page.locator("#answer-problem")).to_contain_text("Decide the disputed relation first.")
+    press(page, "3")
+    assert decide(page, team)["links"] == [link(0, 2), link(1, 0, "visits"), link(1, 2, "visits")]
+
+
+@pytest.mark.slow
+def test_joining_a_group_is_one_dispute(site, new_page):
+    same = {"name": "same", "kind": "relations", "transitive": True}
+    team = FormTeam(site, [NAMES, same], [{"text": TEXT}], policy="2/2")
+    pair, joined = {"from": 0, "to": 1}, {"from": 1, "to": 2}
+    team.vote(*({"names": THREE_LABELS[0], "same": own} for own in ([pair, joined], [pair])))
+    page = review(new_page, team)
+    expect(page.get_by_text("Dispute 1 of 1")).to_be_visible()
+    press(page, "a")
+    assert decide(page, team)["same"] == [pair, joined]
