@@ -207,6 +207,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
 @pytest.mark.slow
 def test_the_quorum_of_a_team_mentions_the_tolerance_of_ratings(page):
     page.get_by_text("Rate and compare replies").click()
+    page.get_by_role("radio", name="A team").check()
     expect(page.get_by_text("Ratings that differ by up to 1 can match")).to_be_visible()
 
 
