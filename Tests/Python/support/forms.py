@@ -1,8 +1,11 @@
 """Small projects with a form."""
 
+import io
 import json
+import zipfile
 
 from support.desk import Team
+from support.server import wait_for
 from support.site import Site
 
 PEOPLE = ["ann", "bob", "cy", "dee", "eve"]
@@ -26,6 +29,15 @@ class FormTeam(Team):
 
     def import_rows(self, rows, query: str = "") -> None:
         self.import_table("".join(json.dumps(row) + "\n" for row in rows), "filename=rows.jsonl" + query)
+
+    def upload(self, files):
+        packed = io.BytesIO()
+        with zipfile.ZipFile(packed, "w") as archive:
+            for name, content in files.items():
+                archive.writestr(name, content)
+        path = f"/api/v1{self.path}/sources?filename=rows.zip"
+        self.site.lead.call("POST", path, packed.getvalue(), "application/octet-stream")
+        wait_for(self.tasks, "the tasks")
 
     def vote(self, *answers) -> dict:
         """Lets the next people answer the first task, and returns it."""

@@ -1,15 +1,12 @@
 """Frozen versions of small forms."""
 
-import io
 import json
-import zipfile
 
 import datasets
 
 from support.exports import LabeledProject
 from support.forms import PEOPLE, FormTeam
 from support.measure import measure
-from support.server import wait_for
 
 
 class Frozen(FormTeam):
@@ -30,15 +27,6 @@ class Frozen(FormTeam):
         self.call("lead", "POST", f"{self.path}/versions", {"keep_splits": True})
         self.export = LabeledProject(site.data, str(self.id), "").export
         self.where = ["--data", site.data, "--project", str(self.id), "--version", "v1"]
-
-    def upload(self, files):
-        packed = io.BytesIO()
-        with zipfile.ZipFile(packed, "w") as archive:
-            for name, content in files.items():
-                archive.writestr(name, content)
-        path = f"/api/v1{self.path}/sources?filename=rows.zip"
-        self.site.lead.call("POST", path, packed.getvalue(), "application/octet-stream")
-        wait_for(self.tasks, "the tasks")
 
     def load(self, format, out, *options):
         result = self.export(format, out, *options)
