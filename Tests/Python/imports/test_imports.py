@@ -172,8 +172,8 @@ def test_other_columns_stay_with_their_item(site, new_page, tmp_path):
     assert first["chunk"]["metadata"] == {"year": "1897", "place": "Oslo"}
     assert (first["state"], second["state"]) == ("settled", "contested")
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{project['id']}")
-    expect(page.locator("#metadata")).to_have_text("place: <b>Rome</b>")
+    log_in(page, "lead", f"/projects/{project['id']}/review?show=contested")
+    expect(page.locator("#metadata")).to_have_text("letters.csv · place: <b>Rome</b>")
     site.lead.call("POST", f"/api/v1/projects/{project['id']}/versions",
                    {"ratios": {"train": 1, "validation": 0, "test": 0}, "seed": 1})
     for format, ending in (("parquet", "*.parquet"), ("jsonl", "*.jsonl")):

@@ -33,15 +33,24 @@ def open_page(site, new_page, address: str):
     return page
 
 
+def task_text(page, text: str):
+    return page.locator("#answer").get_by_text(text)
+
+
+def choose_more(page, name: str) -> None:
+    page.locator("#actions").get_by_role("button", name="More actions").click()
+    page.locator("#actions .menu").get_by_role("button", name=name).click()
+
+
 @pytest.mark.slow
 def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
     page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested")
+    expect(page.get_by_role("heading", name="2 words need your decision.")).to_be_visible()
     rows = page.locator(".proposal-list > .proposal")
     expect(rows).to_have_count(6)
     expect(rows.first.get_by_role("img", name="2 answers")).to_be_visible()
     expect(rows.first.locator("mark")).to_have_text(["stern", "quick"])
-    for part in (page.locator("#transcript"), page.get_by_role("button", name="Decide")):
-        expect(part).to_be_in_viewport(ratio=1)
+    expect(page.get_by_role("button", name="Decide")).to_be_in_viewport(ratio=1)
     expect(page.locator("audio[controls]")).to_have_count(0)
     expect(page.get_by_role("slider")).to_be_visible()
 
@@ -49,36 +58,38 @@ def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site
     page.get_by_label("Show who").check()
     page.reload()
     expect(rows.first).to_contain_text("sailor 0")
-    page.locator("#more-actions").click()
-    page.locator("#send-back").click()
+    choose_more(page, "Send an answer back")
     expect(page.get_by_role("dialog").get_by_role("button", name="Send back")).to_have_count(7)
 
 
 def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new_page):
     ids = [task["id"] for task in speech_project.tasks()]
-    page = open_page(site, new_page, f"/adjudicate/{speech_project.id}")
+    page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested")
     decision = page.locator("#transcript")
     expect(page.get_by_role("button", name="Pause")).to_be_visible()
     page.keyboard.press("Tab")
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Choose an answer or enter the right one first.")).to_be_visible()
+    expect(page.locator("#answer-problem")).to_contain_text("Choose the 2 disputed words")
 
     # The transcript is there once each contested word is chosen, and the answers are then marked against it.
-    words = page.locator("#words")
+    words = page.locator(".word-disputes")
     words.get_by_role("button", name="bow").click()
+    expect(page.get_by_role("heading", name="1 word needs your decision.")).to_be_visible()
     words.get_by_role("button", name="quickly").click()
     expect(decision).to_have_value(LONG.format("bow", "quickly"))
-    page.keyboard.press("2")
+    page.keyboard.press("Alt+n")
+    page.keyboard.press("b")
     expect(decision).to_have_value(ANSWERS[2])
-    expect(page.locator(".answer-groups > li").nth(1).locator("mark")).to_have_count(0)
+    expect(page.locator(".proposal-list > button").nth(1).locator("mark")).to_have_count(0)
+    choose_more(page, "Record kinds of error")
     page.get_by_label("Word misheard").check()
     page.keyboard.press("Enter")
     expect(page.get_by_text("Task 1 is settled.")).to_be_visible()
     assert speech_project.label(ids[0]) == (ANSWERS[2], "adjudicated")
 
     page.keyboard.press("Alt+z")
-    expect(page.locator("#origin")).to_contain_text("Task 1 ")
+    expect(page.locator("#origin")).to_have_text("Task 1")
     expect(decision).to_have_value(ANSWERS[2])
     expect(page.get_by_label("Word misheard")).to_be_checked()
     page.keyboard.press("/")
@@ -87,12 +98,12 @@ def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new
     expect(page.get_by_text("Task 1 is settled.")).to_be_visible()
     assert speech_project.label(ids[0]) == ("all stop", "adjudicated")
 
-    expect(page.locator("#origin")).to_contain_text("Task 2 ")
+    expect(page.locator("#origin")).to_have_text("Task 2")
     page.keyboard.press("Alt+m")
     expect(page.get_by_text("you will not get it yourself")).to_be_visible()
     page.keyboard.press("Enter")
     expect(page.get_by_text("is open for more answers")).to_be_visible()
-    expect(page.locator("#origin")).to_contain_text("Task 3 ")
+    expect(page.locator("#origin")).to_have_text("Task 3")
     page.keyboard.press("Alt+x")
     expect(page.get_by_text("is discarded.")).to_be_visible()
     assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
@@ -104,56 +115,57 @@ def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site
     project.import_answers({"first text": "ab", "second text": "ab"})
     page = new_page(site.base, viewport=WIDE)
     listings, decisions = [], []
-    page.route("**/adjudication?limit=1", lambda route: listings.append(route))  # noqa: PLW0108
+    first = f"**/adjudication?limit=1&task={project.tasks()[0]['id']}"
+    page.route(first, lambda route: listings.append(route))  # noqa: PLW0108
     page.route("**/tasks/*/adjudication", lambda route: decisions.append(route))  # noqa: PLW0108
-    log_in(page, "lead", f"/adjudicate/{project.id}?task={project.tasks()[1]['id']}")
-    expect(page.get_by_text("second text")).to_be_visible()
+    log_in(page, "lead", f"/projects/{project.id}/review?show=contested&task={project.tasks()[1]['id']}")
+    expect(task_text(page, "second text")).to_be_visible()
     page.keyboard.press("1")
     page.keyboard.press("Enter")
     wait_for(lambda: page.evaluate("true") and listings and decisions, "both requests to be sent")
     listings[0].continue_()
-    expect(page.get_by_text("first text")).to_be_visible()
+    expect(task_text(page, "first text")).to_be_visible()
     decisions[0].continue_()
-    expect(page.get_by_text("1 decided")).to_be_visible()
+    expect(page.get_by_text("Task 2 is settled.")).to_be_visible()
 
 
 def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab", "third text": "ab"})
     first, second, third = (task["id"] for task in project.tasks())
-    page = open_page(site, new_page, f"/adjudicate/{project.id}?task={third}")
+    page = open_page(site, new_page, f"/projects/{project.id}/review?show=contested&task={third}")
     page.expected.append("ERR_FAILED")
-    expect(page.get_by_text("third text")).to_be_visible()
+    expect(task_text(page, "third text")).to_be_visible()
     held = []
     page.route("**/tasks/*/adjudication", lambda route: route.continue_() if held else held.append(route))
     page.keyboard.press("3")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("first text")).to_be_visible()
+    expect(task_text(page, "first text")).to_be_visible()
     wait_for(lambda: page.evaluate("true") and held, "the decision to be sent")
     held[0].abort()
     expect(page.get_by_text("task 3 was not saved")).to_be_visible()
 
     page.keyboard.press("Escape")
-    expect(page.get_by_text("Your decision: c")).to_be_visible()
+    expect(page.get_by_role("radio", name="c")).to_be_checked()
     page.keyboard.press("Enter")
-    expect(page.get_by_text("second text")).to_be_visible()
+    expect(task_text(page, "second text")).to_be_visible()
     page.keyboard.press("1")
     page.keyboard.press("Enter")
     page.get_by_role("button", name="Go through them again").click()
-    expect(page.get_by_text("first text")).to_be_visible()
-    page.locator("#answers").get_by_role("button", name="b").click()
+    expect(task_text(page, "first text")).to_be_visible()
+    page.get_by_role("radio", name="b").click()
     page.keyboard.press("Enter")
-    expect(page.get_by_role("link", name="Go to the spot checks")).to_be_visible()
+    expect(page.locator("#pane > .empty")).to_be_visible()
     assert [project.label(task)[0] for task in (first, second, third)] == ["b", "a", "c"]
 
-    page.goto(f"/adjudicate/{project.id}?task={first}")
+    page.goto(f"/projects/{project.id}/review?show=contested&task={first}")
     expect(page.get_by_text("That task is not waiting for your decision.")).to_be_visible()
 
 
 def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "aa", "second text": "aa"})
-    page = open_page(site, new_page, f"/projects/{project.id}/spot-checks")
+    page = open_page(site, new_page, f"/projects/{project.id}/quality#spot-checks")
     page.get_by_label("Share of tasks to check").fill("100")
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Check labels").click()
@@ -161,17 +173,23 @@ def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_pag
     page.keyboard.press("Enter")
     expect(page.get_by_text("is confirmed.")).to_be_visible()
     page.keyboard.press("Enter")
-    expect(page.get_by_role("heading", level=1)).to_contain_text("That is 0 of 2.")
+    expect(page.locator("#pane > .empty")).to_be_visible()
+    assert project.call("GET", "/spot-checks")["total"]["checked"] == 2
 
     page.keyboard.press("Alt+z")
     expect(page.get_by_text("is undone.")).to_be_visible()
+    expect(page.get_by_role("radio", name="a")).to_be_checked()
+    expect(page.get_by_text("reader 0")).to_have_count(0)
+    page.get_by_label("Show who").check()
+    expect(page.get_by_text("reader 0")).to_be_visible()
     page.keyboard.press("2")
     page.get_by_role("button", name="Save the correction").click()
-    expect(page.get_by_role("heading", level=1)).to_contain_text("between 9.5% and 90.5%")
+    expect(page.get_by_text("is corrected.")).to_be_visible()
     assert sorted(task["consensus"]["label"] for task in project.tasks()) == ["a", "b"]
 
     page.goto(f"/projects/{project.id}/quality")
     expect(page.get_by_text("50.0% of the checked labels were wrong.")).to_be_visible()
+    expect(page.get_by_text("between 9.5% and 90.5%")).to_be_visible()
 
 
 def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
@@ -183,12 +201,15 @@ def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
     dialog = page.get_by_role("dialog", name="Correct the label of task 1")
     expect(dialog.get_by_role("radio", checked=True)).to_be_visible()
     page.keyboard.press("2")
-    dialog.get_by_label("Note").fill("It is plainly b.")
+    page.keyboard.type("/It is plainly b.")
+    page.keyboard.press("Escape")
+    expect(dialog.get_by_label("Note")).not_to_be_focused()
     page.keyboard.press("Enter")
     page.get_by_text("History of the label").click()
     history = page.get_by_role("list", name="History of the label")
     entries = ["lead corrected “a” to “b”.", "The quorum settled on “a”."]
     expect(history.get_by_role("listitem")).to_contain_text(entries)
+    expect(history).to_contain_text("It is plainly b.")
     assert project.label(task) == ("b", "adjudicated")
     history.get_by_role("button", name="Undo").click()
     expect(history).to_contain_text("Undone by lead")
@@ -201,16 +222,16 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
     project.import_answers({"first text": "ab"})
     draft = {"action": "decide", "label": "c", "note": "Neither."}
     site.visitor.log_in("rae").call("POST", f"/api/v1/tasks/{project.tasks()[0]['id']}/adjudication", draft)
-    page = open_page(site, new_page, f"/adjudicate/{project.id}")
+    page = open_page(site, new_page, f"/projects/{project.id}/review?show=contested")
     expect(page.get_by_text("Another reviewer has decided already.")).to_be_visible()
     expect(page.get_by_text("Neither.")).to_have_count(0)
     page.keyboard.press("1")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Ask another reviewer to open this page.")).to_be_visible()
+    expect(page.get_by_text("needs a second reviewer to agree.")).to_be_visible()
 
     page.get_by_role("button", name="Your decisions").click()
     page.get_by_role("dialog").get_by_role("button", name="Undo").click()
-    expect(page.get_by_text("first text")).to_be_visible()
+    expect(task_text(page, "first text")).to_be_visible()
 
 
 @pytest.mark.slow
@@ -230,6 +251,55 @@ def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
         expect(part).to_be_in_viewport(ratio=1)
     assert page.locator("#more-actions").bounding_box()["y"] == page.locator("#submit").bounding_box()["y"]
     assert faults_of(page) == []
+
+
+def test_on_a_phone_the_note_and_the_rarer_actions_are_in_the_menu(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "ab"})
+    page = new_page(site.base, viewport=NARROW)
+    log_in(page, "lead", f"/projects/{project.id}/review?show=contested")
+    page.get_by_role("radio", name="b").click()
+    assert page.locator("#actions").bounding_box()["height"] < 70
+    choose_more(page, "Write a note")
+    page.keyboard.type("Unsure")
+    assert faults_of(page) == []
+    choose_more(page, "Ask more people")
+    page.get_by_role("button", name="Ask them").click()
+    expect(page.get_by_text("is open for more answers")).to_be_visible()
+    assert [decision["note"] for decision in project.call("GET", "/adjudications")["adjudications"]] == ["Unsure"]
+
+
+def test_what_was_entered_survives_later_and_a_reload_and_a_faster_reviewer_wins(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({"first text": "ab", "second text": "ab"})
+    first = project.tasks()[0]["id"]
+    page = open_page(site, new_page, f"/projects/{project.id}/review?show=contested")
+    page.expected.append("409")
+    expect(task_text(page, "first text")).to_be_visible()
+    page.keyboard.type("3/Neither")
+    page.get_by_role("button", name="Later", exact=True).click()
+    expect(task_text(page, "second text")).to_be_visible()
+    expect(page.get_by_label("Note")).to_have_value("")
+    page.goto(f"/projects/{project.id}/review?task={first}")
+    expect(page.get_by_label("Note")).to_have_value("Neither")
+    expect(page.get_by_role("radio", name="c")).to_be_checked()
+
+    site.lead.call("POST", f"/api/v1/tasks/{first}/adjudication", {"action": "decide", "label": "a"})
+    page.keyboard.press("Control+Enter")
+    expect(page.get_by_text("Task 1 was no longer waiting")).to_be_visible()
+    assert project.label(first) == ("a", "adjudicated")
+
+
+def test_an_answer_is_sent_back_from_the_menu(site, new_page):
+    team = FormTeam(site, [choice("safe")], policy="2/2")
+    team.vote({"safe": "yes"}, {"safe": "no"})
+    page = open_page(site, new_page, f"{team.path}/review?show=contested")
+    choose_more(page, "Send an answer back")
+    page.get_by_title("Send this answer back to bob").click()
+    page.get_by_role("dialog").get_by_role("textbox").fill("Read it again.")
+    page.get_by_role("dialog").locator(".primary").click()
+    expect(page.locator("#pane > .empty")).to_be_visible()
+    assert team.take("bob")[0]["returned"]["remark"] == "Read it again."
 
 
 def test_the_filters_of_review_reach_beyond_its_first_hundred_tasks(site, new_page):

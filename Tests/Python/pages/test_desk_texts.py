@@ -75,7 +75,7 @@ def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_th
         expect(question.get_by_role("radio", name="b", exact=True)).to_have_accessible_description("The second one")
         expect(question.get_by_text("The second one")).to_be_visible()
 
-    for address in ("/annotate/{}", "/adjudicate/{}", "/projects/{}/spot-checks?check=1"):
+    for address in ("/annotate/{}", "/projects/{}/review?show=contested", "/projects/{}/review?check=1"):
         page.goto(address.format(project.id))
         expect_wording()
     page.goto(f"/projects/{project.id}/tasks?task={project.tasks()[0]['id']}")
@@ -152,6 +152,14 @@ def test_the_desk_says_how_many_tasks_are_left(site, new_page):
     for key, count in (("1", 29), ("Escape", 28), ("Alt+z", 29), ("Alt+z", 30)):
         press(page, key)
         expect(left).to_have_text(f"{count} tasks left")
+
+
+def test_a_lead_is_told_the_open_tasks_where_their_own_are_too_many_to_count(site, new_page):
+    project = text_project(site, "Countless", [f"Text {number}" for number in range(7)], **MOODS)
+    for name, text in (("lead", "7 tasks are open"), ("ann", "At least 5 tasks left")):
+        page = new_page(site.base)
+        page.route("**/tasks-left", lambda route: route.fulfill(json={"min": 5, "max": None}))
+        expect(open_desk(page, project, name).locator("#tasks-left")).to_have_text(text)
 
 
 @pytest.mark.parametrize("viewport", [LAPTOP, NARROW], ids=["laptop", "phone"])

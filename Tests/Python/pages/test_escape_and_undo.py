@@ -111,8 +111,8 @@ def test_a_decision_that_was_corrected_since_has_no_undo(site, new_page):
     site.lead.call("POST", f"{path}/adjudication", {"action": "decide", "label": "a"})
     site.lead.call("POST", f"{path}/corrections", {"label": "b", "replaces": "a"})
     page = new_page(site.base)
-    log_in(page, "lead", f"/adjudicate/{project.id}")
-    page.locator("#own-decisions").click()
+    log_in(page, "lead", f"/projects/{project.id}/review?show=contested")
+    page.get_by_role("button", name="Your decisions").click()
     entries = page.get_by_role("dialog").get_by_role("listitem")
     expect(entries).to_have_count(2)
     assert [entry.get_by_role("button", name="Undo").count() for entry in entries.all()] == [1, 0]
@@ -126,7 +126,8 @@ def test_the_page_of_contested_tasks_marks_only_what_it_shows_as_seen(site, new_
     project.import_answers({"open text": "a"} | {f"text {number}": "ab" for number in range(4)})
     ids = [task["id"] for task in project.tasks()]
     page = new_page(site.base)
-    log_in(page, name, f"/adjudicate/{project.id}" + (f"?task={ids[0]}" if links_to_open_task else ""))
+    link = f"&task={ids[0]}" if links_to_open_task else ""
+    log_in(page, name, f"/projects/{project.id}/review?show=contested{link}")
     expect(page.locator(".passage")).to_have_text("text 0")
     page.wait_for_load_state("networkidle")
     for task in ids[1:]:

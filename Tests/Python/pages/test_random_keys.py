@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 from support.browser import log_in
 from support.desk import Team
 from support.forms import FormTeam
-from support.question_types import TYPES, noise
+from support.question_types import LEAVES, TYPES, noise
 from support.run_size import quick_or_whole
 from support.server import wait_for
 from support.shown_answers import WATCH_CANVASES, Sight
@@ -25,6 +25,8 @@ SHAPES = [name for name in TYPES if name != "opinion"] + [f"plain {name}" for na
 SAMPLE = [
     ("labeling", "pairwise", 1), ("contested", "span", 1), ("spot check", "ranking", 1),
     ("similar tasks", "plain multilabel", 1), ("dialog of Tasks", "short text", 1)]
+# Their small errors still leave a result.
+OPPOSITES = {"tree": [lambda path: LEAVES[LEAVES.index(path) - 2]], "ranking": [lambda order: order[::-1]]}
 COMMENT = {"name": "comment", "kind": "text", "match": "none", "optional": True}
 
 SCROLLING = ["Space", "Shift+Space", "ArrowDown", "ArrowUp", "PageDown", "PageUp"]
@@ -64,6 +66,7 @@ class Project(FormTeam):
 
     def __init__(self, site, shape: str):
         self.type = TYPES[shape.removeprefix("plain ")]
+        self.errors = OPPOSITES.get(shape, self.type.errors)
         self.question, self.is_plain = self.type.settings, shape.startswith("plain ")
         if self.is_plain:
             settings = {"kind": self.question["kind"], "labels": self.question.get("labels", [])}
@@ -98,7 +101,7 @@ class Project(FormTeam):
             self.call("lead", "POST", f"{self.path}/groups", {"basis": "answer"})
             [entry] = self.call("lead", "GET", f"{self.path}/groups")["groups"]
             return "lead", f"{self.path}/review?show=similar&group={entry['group']['id']}"
-        self.add_votes(truth, chance.choice(self.type.errors)(truth))
+        self.add_votes(truth, chance.choice(self.errors)(truth))
         return "lead", f"{self.path}/review?show=contested" if screen == "contested" else f"{self.path}/tasks#review"
 
     def stored(self, screen: str, task_id: int) -> tuple[dict, str] | None:

@@ -27,11 +27,11 @@ const NO_TASK = { id: 0, chunk: { text: "", a: "", b: "", fields: {} } };
  *   input: { isLabel: true },
  *   note: t("screen.note"),
  *   commands: [
- *     { id: "submit", action: "submit", look: "primary", label: t("…"), run: () => save(screen.requireAnswer()) },
+ *     { id: "submit", action: "submit", look: "primary", label, run: () => save(screen.requireAnswer()) },
  *     { id: "skip", action: "skip", look: "quiet", label: t("review.later"), run: () => inbox.later(item) },
  *   ],
  * });
- * screen.show(task, { heading: { title: t("…"), task } });
+ * screen.show(task, { heading: { title, task } });
  * ```
  */
 export class TaskScreen {
