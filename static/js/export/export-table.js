@@ -1,3 +1,4 @@
+import { nullOn } from "../api.js";
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatBytes, formatCount, formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -37,7 +38,7 @@ export class ExportTable {
   #state = null;
   /** @type {VersionDialog | null} */
   #dialog = null;
-  /** @type {Map<number, Promise<number | null>>} the rows that each finished job has written */
+  /** @type {Map<number, number | null>} the rows that each finished job has written, or null if its files are gone */
   #written = new Map();
 
   /**
@@ -67,28 +68,37 @@ export class ExportTable {
 
     const all = entriesOf(state);
     const entries = all.slice(0, this.#limit);
-    const written = await Promise.all(entries.map(({ done }) => done && this.#rowsWritten(done)));
+    const written = await Promise.all(entries.map(({ done }) =>
+      done && bytesOf(state, done) !== undefined ? this.#rowsWritten(done) : null));
     if (state !== this.#state) return;
     // A model can be traced through the snapshot of its training.
     byId("exports").hidden = all.length + state.snapshots.length === 0;
     byId("more-exports").hidden = entries.length === all.length;
-    const total = state.stored.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0);
-    const isKnown = state.stored.length > 0 && state.stored.every(({ bytes }) => bytes !== null);
-    const notes = [isKnown && t("exports.size", { size: formatBytes(total) }), isKnown && mayExport(this.#page) && t("exports.deleting")];
-    // Whoever has the card reads this there.
-    if (!mayExport(this.#page) && this.#page.may("label")) notes.push(t("versions.blindness"));
-    byId("exports-size").textContent = notes.filter(Boolean).join(" ");
+    byId("exports-size").textContent = this.#caption(state);
     const headers = ["version", "made", "purpose", "rows", "report", "size"].map((name) => t(`exports.column.${name}`));
     const rows = () => entries.map((entry, index) => this.#row(state, entry, written[index]));
     renderIfChanged(byId("export-table"), [entries.map(appearance), written, state.stored], () =>
       entries.length > 0 && table(t("exports.title"), [...headers, actionsHeader()], rows(), [3, 5, 6]));
   }
 
+  /** @param {State} state */
+  #caption({ stored }) {
+    const total = stored.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0);
+    const isMeasured = stored.length > 0 && stored.every(({ bytes }) => bytes !== null);
+    const size = isMeasured && t("exports.size", { size: formatBytes(total) });
+    // Whoever may export reads the warning on the card.
+    const remark = mayExport(this.#page)
+      ? stored.length > 0 && t("exports.deleting")
+      : this.#page.may("label") && t("versions.blindness");
+    return [size, remark].filter(Boolean).join(" ");
+  }
+
   /** @param {Job} job a finished one, whose format or options may have left out rows of the version */
-  #rowsWritten({ id, version, export_name: name }) {
+  async #rowsWritten({ id, version, export_name: name }) {
     const { api, path } = this.#page;
-    const load = () => api.get(`${path}/versions/${version}/exports/${name}`).then((/** @type {any} */ { rows }) => rows, () => null);
-    if (!this.#written.has(id)) this.#written.set(id, load());
+    const manifest = `${path}/versions/${version}/exports/${name}`;
+    const load = () => api.get(manifest).then((/** @type {any} */ { rows }) => rows, nullOn(404));
+    if (!this.#written.has(id)) this.#written.set(id, await load());
     return this.#written.get(id);
   }
 
@@ -100,7 +110,7 @@ export class ExportTable {
     const marks = version.filter ? [t("versions.filtered"), ...version.tags] : version.tags;
     const bytes = done && bytesOf(state, done);
     // An erasure deletes the files, but not the record of the job.
-    const hasFiles = done && written !== null;
+    const hasFiles = done && bytes !== undefined;
     const [title, options] = latest ? describeExport(project, state.options, latest) : ["", ""];
     const label = latest ? t("jobs.export", { version: name, format: title }) : t("versions.named", { name });
     return [
@@ -109,7 +119,7 @@ export class ExportTable {
       latest ? [title, options !== "" && element("span", { class: "muted" }, ` · ${options}`)] : muted(t("exports.none")),
       formatCount(written ?? version.examples - version.erased),
       reportCell(reportURL(project, name), fitness, latest),
-      hasFiles && bytes ? formatBytes(bytes) : "",
+      bytes ? formatBytes(bytes) : "",
       element("div", { class: "export-actions" }, hasFiles && this.#fileActions(done, title, label), this.#menu(name, label)),
     ];
   }
@@ -129,10 +139,11 @@ export class ExportTable {
     /** @type {(text: string, part?: "diff" | "tags") => HTMLElement} */
     const opens = (text, part) => actionButton("", text, () => this.#openDialog(name, part));
     const button = { class: "button icon quiet small", "aria-label": `${t("tasks.more")}: ${label}` };
+    const changes = this.#page.may("label") ? `${t("diff.title")} ${t("diff.shows-labels")}` : t("diff.title");
     return menu(button, icon("more"), () => [
       element("a", { href: reportURL(this.#page.project, name) }, t("report.name")),
       opens(t("exports.details")),
-      Number(this.#state?.versions.length) > 1 && opens(this.#page.may("label") ? `${t("diff.title")} ${t("diff.shows-labels")}` : t("diff.title"), "diff"),
+      Number(this.#state?.versions.length) > 1 && opens(changes, "diff"),
       mayExport(this.#page) && opens(t("tags.title"), "tags"),
       mayExport(this.#page) && actionButton("", t("exports.again", { name }), () => this.#exportAgain(name)),
     ]);

@@ -1,20 +1,18 @@
 // The headline of the Export page: how many rows are ready, or what became of the export that was started here.
 
-import { element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { MIN_EXAMPLES } from "../report/checks.js";
-import { verdict } from "../ui/status.js";
+import { showHeadlineOf } from "../report/headline.js";
+import { showHeadline } from "../ui/headline.js";
 import { lookOf } from "../versions/verdict.js";
 import { isAskingAgain } from "./added-questions.js";
 
-/** @typedef {{answer: string, sequel?: string, fitness?: string}} Headline `fitness` gives it the mark of that verdict */
+/** @typedef {{answer: string, sequel?: string, look?: "pass" | "warn" | "fail" | "skipped"}} Headline a verdict has a look */
 
 /** @type {(heading: HTMLElement, headline: Headline) => void} */
-export function showExportHeadline(heading, headline) {
-  renderIfChanged(heading, headline, ({ answer, sequel, fitness }) => [
-    fitness ? verdict(lookOf(fitness), answer) : answer,
-    Boolean(sequel) && [" ", element("span", {}, sequel)],
-  ]);
+export function showExportHeadline(heading, { answer, sequel = "", look }) {
+  if (look) showHeadlineOf(heading, [look, answer, sequel]);
+  else showHeadline(heading, answer, /** @type {any} */ (sequel));
 }
 
 /**
@@ -50,14 +48,14 @@ export function deliveryHeadline({ phase, version: name, fitness }, ofReport) {
   if (name === null) return null;
   if (phase === "running") return { answer: t("export.running", { name }), sequel: t("export.running.sequel") };
   if (phase === "stopped") {
-    const found = ofReport?.fitness ? ofReport.sequel : "";
-    return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), fitness: "fail" };
+    const found = ofReport?.look ? ofReport.sequel : "";
+    return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), look: "fail" };
   }
   if (phase !== "done") return null;
   const found = t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });
   return {
     answer: t(`fitness.${fitness}`, { name }),
     sequel: fitness === "fail" ? t("download.started-flawed") : `${found} ${t("download.started")}`,
-    fitness: fitness === "measuring" ? undefined : fitness,
+    look: fitness === "measuring" ? undefined : lookOf(fitness),
   };
 }

@@ -34,9 +34,9 @@ export function jobsOf({ jobs }, version) {
   return jobs.filter((job) => job.version === version);
 }
 
-/** @type {(state: State, job: Job) => number | null} the size of all of an export's files, if it is known */
+/** @type {(state: State, job: Job) => number | null | undefined} null until it is measured, undefined if its files are gone */
 export function bytesOf({ stored }, job) {
-  return stored.find(({ version, name }) => version === job.version && name === job.export_name)?.bytes ?? null;
+  return stored.find(({ version, name }) => version === job.version && name === job.export_name)?.bytes;
 }
 
 /** @type {(page: ProjectPage) => boolean} whether the user may freeze, check and export */

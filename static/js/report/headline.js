@@ -47,19 +47,10 @@ export function showVerdict(heading, report) {
   showHeadlineOf(heading, headlineOf(report));
 }
 
-/**
- * The verdict of a project's version, as the headline of the Export page.
- *
- * @type {(report: Report, name: string) => import("../export/headline.js").Headline}
- */
+/** @type {(report: Report, name: string) => Headline} names the version, instead of calling it "this" */
 export function versionHeadline(report, name) {
-  const fitness = fitnessOf(report);
-  const problems = problemsOf(report);
-  const defect = problems.find(isDefect);
-  const isPartial = fitness === "pass" && incompleteSearches(report).length > 0;
-  const tally = tallyKey(problems, report.checks.some(hasAccepted), isPartial ? "partial" : fitness);
-  const sequel = withObservationCount(defect ? headingOf(defect, report) : t(tally), problems);
-  return { answer: isPartial ? t("report.verdict.partial") : t(`fitness.${fitness}`, { name }), sequel, fitness };
+  const [look, answer, sequel] = headlineOf(report);
+  return [look, answer === t("report.verdict.partial") ? answer : t(`fitness.${fitnessOf(report)}`, { name }), sequel];
 }
 
 /**

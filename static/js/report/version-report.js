@@ -181,7 +181,8 @@ export class VersionReport {
       save("report.html", t("report.save-page")),
       save("report.json", t("report.save-json")),
     ]);
-    return versionHeadline(shown.report, version.name);
+    const [look, answer, sequel] = versionHeadline(shown.report, version.name);
+    return { look, answer, sequel };
   }
 
   /**
