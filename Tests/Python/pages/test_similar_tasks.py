@@ -1,10 +1,13 @@
 """A reviewer settles similar tasks in a real browser."""
 
+import json
 import re
 
+import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import faults_of, log_in
+from support.forms import FormTeam, choice
 from support.review import Project
 
 TEXTS = ["The food was cold and the waiter rude.", "The food was cold and the waiter rude!",
@@ -132,3 +135,38 @@ def test_a_group_that_needs_a_second_reviewer_is_not_opened_again(site, new_page
     expect(page.locator(".toast")).to_contain_text("3 tasks of group")
     expect(page.locator("#pane .empty")).to_be_visible()
     assert labels(project) == [None] * 3
+
+
+def test_a_group_gets_an_answer_to_every_question_of_a_form(site, new_page):
+    rows = [{"id": number, "text": text} for number, text in enumerate(TEXTS[:3])]
+    team = FormTeam(site, [choice("safe"), choice("kind")], rows, [{"name": "text"}])
+    page = open_first_group(site, new_page, Project(site.lead, team.project["id"], team.project["name"]))
+    members = page.locator(".member")
+    members.last.get_by_role("checkbox").uncheck()
+    for key in ("1", "2", "Control+Enter"):
+        page.keyboard.press(key)
+    expect(page.locator(".toast")).to_contain_text("2 tasks of group")
+    answers = [task["consensus"] and json.loads(task["consensus"]["label"]) for task in team.tasks()]
+    assert answers == [{"safe": "yes", "kind": "no"}] * 2 + [None]
+
+
+@pytest.mark.slow
+def test_recordings_with_the_same_answer_are_heard_and_get_one_transcript(site, new_page):
+    created = site.create_project("Same words", policy="2/2")
+    site.upload_speech(created)
+    project = Project(site.lead, created["id"], created["name"])
+    tasks = [task["id"] for task in project.tasks()[:2]]
+    project.import_rows("annotations", [{"task": task, "annotator": "mate", "label": "hold on"} for task in tasks])
+    project.call("POST", "/groups", {"basis": "answer"})
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{project.id}/review?show=similar")
+    expect(page.locator("#inbox a")).to_contain_text("2 similar tasks")
+    expect(page.get_by_text("hold on")).to_have_count(0)
+    page.locator("#inbox a").click()
+    with page.expect_request(f"**/tasks/{tasks[1]}/audio*"):
+        page.get_by_role("button", name="Listen").last.click()
+    assert faults_of(page) == []
+    page.locator("#transcript").fill("hold her")
+    page.get_by_role("button", name="Label 2 tasks").click()
+    expect(page.locator(".toast")).to_contain_text("labeled: hold her")
+    assert labels(project)[:2] == ["hold her"] * 2

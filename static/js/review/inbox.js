@@ -2,6 +2,7 @@ import { byId, element } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
+import { noteNewTask } from "../keys/repeats.js";
 import { showToast } from "../ui/toast.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
 import { readAddress, writeAddress } from "./inbox/address.js";
@@ -231,6 +232,8 @@ export class Inbox {
       this.#list.dismiss(item);
       return false;
     }
+    // Flags and groups may have no task in their input, which otherwise guards against a doubled key.
+    noteNewTask();
     this.#openView = view;
     this.#list.current = { ...item, ...shown };
     writeAddress(this.#page.project, this.#list.filter, this.#list.current);
