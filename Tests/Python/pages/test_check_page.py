@@ -133,7 +133,7 @@ def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
     files = cleaned(page)
     assert (files["train.csv"], files["test.csv"]) == (train, table(range(200, 230)))
     accept(page, page.get_by_role("article", name="Copies across splits"), "Known.")
-    expect(headline).to_contain_text("Every problem is accepted.")
+    expect(headline).to_contain_text("Every defect is accepted.")
 
 
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
@@ -213,7 +213,7 @@ def test_conflicting_and_wrong_labels_share_one_button_and_one_count(site, new_p
     expect(page.get_by_role("article").filter(has_text="these labels together with those under")).to_have_count(2)
     count = site.lead.call("GET", f"/api/v1/data-checks/{page.url.split('=')[1]}")["outcome"]["doubted_rows"]
     send = page.get_by_role("button", name="Send them to people")
-    expect(page.get_by_role("article").filter(has=send)).to_contain_text(f"{count} rows in all")
+    expect(page.get_by_role("article").filter(has=send)).to_contain_text(f"{count} different rows in all")
     send.click()
     expect(page.get_by_role("dialog")).to_contain_text(
         f"{count} rows. Equal rows share a task, so that makes {count - 1}")

@@ -50,7 +50,9 @@ export function planLine(plan, problem, isStuck) {
   if (!isDefect(problem) || !plan.remaining) return changes ? line("changed", changes) : undefined;
   const count = plan.leftOf(problem)?.rows;
   const rest = count && t("check.plan.left", { count });
-  if (plan.fixes(problem)) return line("fixed", changes || (plan.cleaned.effects && t("check.plan.by-other-changes")), rest);
+  const isCorrected = plan.cleaned.corrected !== undefined && problem.id.startsWith("labels.");
+  const cause = isCorrected ? t("check.plan.by-corrections") : plan.cleaned.effects && t("check.plan.by-other-changes");
+  if (plan.fixes(problem)) return line("fixed", changes || cause, rest);
   const advice = isStuck && t("check.plan.no-remedy");
   return changes ? line("reduced", changes, rest, advice) : line("stays", advice);
 }
