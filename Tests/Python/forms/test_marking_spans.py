@@ -1,11 +1,12 @@
 """Marking spans with keys, a mouse and a finger."""
 
 import itertools
+import re
 
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW
+from support.browser import NARROW, log_in
 from support.form_pages import SELECT, answers, check_look, open_form, press, slot
 from support.forms import FormTeam, choice
 from support.marked_text import characters, choose_label, marks, point_at
@@ -119,3 +120,17 @@ def test_a_long_text_is_marked_where_it_is_read_with_one_of_many_labels(site, ne
     expect(page.locator(".span-name")).to_be_in_viewport()
     assert page.locator(".reading").evaluate("(pane) => pane.scrollTop") > 1400
     check_look(page, "spans-many-labels")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("labels", "row", "offered"), [
+    (["person"], {"text": "Ada did."}, "Named-entity recognition"),
+    (["answer"], {"text": "Ada did.", "question": "Who did?"}, "Question answering"),
+], ids=["names", "answers"])
+def test_export_takes_names_for_entities_and_answers_for_answers(site, new_page, labels, row, offered):
+    team = FormTeam(site, [NAMES | {"labels": labels, "on": "text"}], [row], policy="1/1")
+    team.vote({"names": [span(row["text"], "Ada", labels[0])]})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/export")
+    purposes = page.get_by_role("radio", name=re.compile("Named-entity|Question answering"))
+    expect(purposes).to_have_accessible_name(re.compile(offered))

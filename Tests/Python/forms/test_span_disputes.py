@@ -166,7 +166,7 @@ def test_disputed_relations_are_proposals_with_keys(site, new_page):
     expect(rows).to_contain_text(["Jordan Lake → Oslo", "not linked"])
     press(page, "0 Control+z Control+Enter")
     expect(page.locator("#answer-problem")).to_contain_text("Decide the disputed relation first.")
-    press(page, "3")
+    press(page, "3 0")
     assert decide(page, team)["links"] == [link(0, 2), link(1, 0, "visits"), link(1, 2, "visits")]
 
 

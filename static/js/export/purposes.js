@@ -1,5 +1,6 @@
 // What people train, and the export that suits each.
 
+import { marksNames } from "../answers/spans/names.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 
@@ -55,12 +56,13 @@ export function purposesFor({ kind, form }, { formats, features }) {
     if (!request || !format) return [];
     // A trainer would learn to write or say a tag such as [silence].
     const tags = kinds.includes("transcription") ? format.tags : undefined;
-    if (kinds.includes(kind)) return [{ name, request: { tags, ...request } }];
+    const suits = (/** @type {any} */ question) => suitsSpans(name, question, form);
+    if (kinds.includes(kind) && form.questions.every(suits)) return [{ name, request: { tags, ...request } }];
     if (kind !== "form") return [];
     // A form offers a chat model only for what people wrote or ranked, which keeps the list short.
     const wanted = name === "chat" ? ["text", "ranking"] : kinds;
     return form.questions
-      .filter((question) => wanted.includes(question.kind) && format.questions?.includes(question.name))
+      .filter((question) => wanted.includes(question.kind) && suits(question) && format.questions?.includes(question.name))
       .map(({ name: question }) =>
         ({ name, subject: questionTitle({ kind, form }, question), request: { tags, ...request, question } }));
   });
@@ -69,6 +71,16 @@ export function purposesFor({ kind, form }, { formats, features }) {
   const listed = suited.filter(({ name }) => !isCrowded || name !== "classifier");
   const fitsCells = kind !== "form" || form.fields.every(({ type, list }) => !list && (type === "text" || type === "markdown"));
   return fitsCells && features.length === 0 ? [SPREADSHEET, ...listed] : [...listed, SPREADSHEET];
+}
+
+/**
+ * Names are no answers, and what is marked for a task's own question is no entity.
+ *
+ * @type {(purpose: string, question: any, form: {fields: {name: string}[]}) => boolean}
+ */
+function suitsSpans(purpose, question, { fields }) {
+  if (marksNames(question)) return purpose !== "answers";
+  return purpose !== "tagger" || !fields.some(({ name }) => name === "question");
 }
 
 /**

@@ -169,7 +169,7 @@ export class RelationAnswer {
     const dispute = this.#review.cursor.current;
     if (this.#list.awaitsDigit) return this.#list.press(digit);
     if (digit === "0" && dispute) this.#decide(dispute, []);
-    else if (digit === "0") this.#none.click();
+    else if (digit === "0") this.#chooseNone();
     else if (this.#current >= 0 && this.#picked.length === 0) this.#pick(this.#current);
     else if (this.#project.labels.length < 2) this.#link(this.#project.labels[0]);
     else return this.#list.press(digit);
@@ -191,6 +191,15 @@ export class RelationAnswer {
     this.#draw();
     this.#revealDispute();
     return true;
+  }
+
+  /** For a reviewer, 0 decides a dispute, so one press too many must not take away the agreed relations. */
+  get #isZeroFree() {
+    return !this.#review.hasVotes || (this.#groups.length === 0 && !this.#review.cursor.current);
+  }
+
+  #chooseNone() {
+    if (this.#isZeroFree) this.#none.click();
   }
 
   /** The groups of ids, also those that have lost an end. */
@@ -230,6 +239,8 @@ export class RelationAnswer {
   #pressKey(event) {
     const isOnBoard = event.target === this.#board.element;
     if (isOnBoard && !this.#review.cursor.current) this.#list.pressKey(event);
+    // Otherwise the letter that has just started the search would be taken for a proposal's.
+    if (isOnBoard && document.activeElement !== event.target) event.stopPropagation();
     if (event.defaultPrevented) return;
     const [key, forward] = [keyOf(event) ?? "", this.#board.isRightToLeft ? -1 : 1];
     const step = { ArrowRight: forward, ArrowLeft: -forward }[key];
@@ -285,7 +296,7 @@ export class RelationAnswer {
   }
 
   #revealDispute() {
-    for (const end of this.#review.cursor.current?.members.toReversed() ?? []) this.#board.reveal(end);
+    for (const end of [...this.#review.cursor.current?.members ?? []].reverse()) this.#board.reveal(end);
     this.#review.dispute.scrollIntoView({ block: "nearest" });
   }
 
@@ -324,6 +335,7 @@ export class RelationAnswer {
     ));
     this.#picked = [];
     this.#none.checked = this.value === "[]";
+    this.#none.parentElement.querySelector("kbd").hidden = !this.#isZeroFree;
     const { open, current } = this.#review.cursor;
     this.#board.draw(groups, open.map(({ members }) => members));
     this.#board.highlight("disputed", current?.members ?? []);

@@ -84,7 +84,7 @@ export class MarkedText {
   offsetOf(node, offset) {
     const before = new Range();
     before.setStart(node, offset);
-    const piece = this.#pieces.findLast((each) => before.comparePoint(each.node, 0) <= 0);
+    const piece = this.#pieces.filter((each) => before.comparePoint(each.node, 0) <= 0).at(-1);
     if (!piece) return 0;
     if (!piece.node.contains(node)) return piece.end;
     before.setStart(piece.node, 0);
@@ -93,7 +93,7 @@ export class MarkedText {
 
   /** @type {(offset: number) => DOMRect} where a character is drawn */
   rectAt(offset) {
-    const { start, node } = this.#pieces.findLast((piece) => piece.start <= offset) ?? this.#pieces[0];
+    const { start, node } = this.#pieces.find((piece) => offset < piece.end) ?? this.#pieces[0];
     const [text, index] = [node.childNodes[0], this.units.slice({ start, end: offset }).length];
     const range = new Range();
     range.setStart(text, index);

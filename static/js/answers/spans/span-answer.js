@@ -59,6 +59,7 @@ export class SpanAnswer {
   showsText = true;
   #options;
   #text;
+  /** @type {WordSelection} */
   #selection;
   #tools;
   #review;
@@ -208,7 +209,7 @@ export class SpanAnswer {
   /** The selected span, or without a selection the latest one. */
   get #subject() {
     const { range } = this.#selection;
-    return this.#spans.findLast((span) => (range ? isSameRange(span, range) : span === this.#latest));
+    return this.#spans.filter((span) => (range ? isSameRange(span, range) : span === this.#latest)).at(-1);
   }
 
   /** The other occurrences of the subject's words that have no span yet. */
@@ -344,7 +345,7 @@ export class SpanAnswer {
   /** Takes the span from the selected words, or decides that the disputed ones get none. */
   #unmark() {
     const [{ range }, { current }] = [this.#selection, this.#review.cursor];
-    const span = range && (this.#subject ?? this.#spans.findLast((each) => overlaps(each, range)));
+    const span = range && (this.#subject ?? this.#spans.filter((each) => overlaps(each, range)).at(-1));
     const isOnDispute = current && (!range || (overlaps(current, range) && (!span || isSameRange(current, range))));
     if (isOnDispute) this.#decide(current, []);
     else if (span) this.#remove(span);

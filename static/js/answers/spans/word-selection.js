@@ -54,7 +54,7 @@ export class WordSelection {
     this.#replace(range);
     if (!range) return;
     this.#anchor = this.#words.findIndex((word) => word.end > range.start);
-    this.#head = this.#words.findLastIndex((word) => word.start < range.end);
+    this.#head = this.#words.filter((word) => word.start < range.end).length - 1;
   }
 
   /** Keeps the range, but ends the gesture that made it. */
@@ -227,7 +227,7 @@ function isOnButton({ target }) {
 
 /** @type {(x: number, y: number) => {node: Node, offset: number} | null} */
 function caretAt(x, y) {
-  const position = document.caretPositionFromPoint?.(x, y);
+  const position = /** @type {any} */ (document).caretPositionFromPoint?.(x, y);
   if (position) return { node: position.offsetNode, offset: position.offset };
   // Safari has only this older function.
   const range = document.caretRangeFromPoint?.(x, y);
