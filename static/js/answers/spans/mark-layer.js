@@ -1,6 +1,6 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { outerFirst, overlaps } from "./ranges.js";
+import { outerFirst, overlaps, spanKey } from "./ranges.js";
 
 /**
  * @typedef {object} Note what stands under a span
@@ -9,7 +9,7 @@ import { outerFirst, overlaps } from "./ranges.js";
  * @property {string} label
  * @property {string} description for screen readers
  * @property {string} className
- * @property {Node | null} [votes]
+ * @property {Element | null} [votes]
  *
  * @typedef {{start: number, end: number, bottom: number}} Box in pixels, from the side where the lines start
  * @typedef {Box & {level: number, note: Note, name?: HTMLElement}} Stretch the part of a span in one line
@@ -27,6 +27,8 @@ export class MarkLayer {
   element = element("div", { class: "mark-layer" }, this.#lines, this.#names);
   /** @type {{note: Note, level: number, name: HTMLElement}[]} */
   #notes = [];
+  #shown = "";
+  #chosen = "";
   #onPick;
 
   /** @param {(note: Note) => void} onPick called for a click on a name */
@@ -35,19 +37,18 @@ export class MarkLayer {
     this.element.addEventListener("mousedown", (/** @type {Event} */ event) => event.preventDefault());
   }
 
-  /** @param {Note[]} notes */
-  show(notes) {
-    /** @type {Note[]} the last one at each level */
-    const levels = [];
-    this.#notes = [...notes].sort(outerFirst).map((note) => {
-      const free = levels.findIndex((other) => !overlaps(other, note));
-      const level = free < 0 ? levels.length : free;
-      levels[level] = note;
-      return { note, level, name: this.#name(note) };
-    });
-    this.#lines.replaceChildren();
-    this.#names.replaceChildren(...this.#notes.map(({ name }) => name));
-    this.#names.hidden = notes.length === 0;
+  /**
+   * Returns whether the notes are new, and so have to be placed. Moving the selection leaves them where they are.
+   *
+   * @type {(notes: Note[], chosen: string) => boolean} `chosen` is the `spanKey` of the selected one, or ""
+   */
+  show(notes, chosen) {
+    const shown = JSON.stringify(notes.map((note) => ({ ...note, votes: note.votes?.outerHTML })));
+    const isNew = shown !== this.#shown;
+    [this.#shown, this.#chosen] = [shown, chosen];
+    if (isNew) this.#fill(notes);
+    this.#showChosen();
+    return isNew;
   }
 
   /**
@@ -72,20 +73,43 @@ export class MarkLayer {
       Object.assign(name.style, { insetInlineStart: `${start}px`, maxWidth: `${width}px`, top: `${top}px` });
     }
     this.#lines.replaceChildren(...stretches.map(underline));
+    this.#showChosen();
+  }
+
+  /** @param {Note[]} notes */
+  #fill(notes) {
+    /** @type {Note[]} the last one at each level */
+    const levels = [];
+    this.#notes = [...notes].sort(outerFirst).map((note) => {
+      const free = levels.findIndex((other) => !overlaps(other, note));
+      const level = free < 0 ? levels.length : free;
+      levels[level] = note;
+      return { note, level, name: this.#name(note) };
+    });
+    this.#lines.replaceChildren();
+    this.#names.replaceChildren(...this.#notes.map(({ name }) => name));
+    this.#names.hidden = notes.length === 0;
+  }
+
+  #showChosen() {
+    for (const node of this.element.querySelectorAll("[data-span]")) {
+      node.classList.toggle("chosen", node.dataset.span === this.#chosen);
+    }
   }
 
   /** @param {Note} note */
   #name(note) {
     const { className, description, label, votes } = note;
     const properties = { class: `span-name ${className}`, "aria-label": description, title: description };
-    return element("li", { ...properties, on: { click: () => this.#onPick(note) } }, element("bdi", {}, label), votes);
+    const on = { click: () => this.#onPick(note) };
+    return element("li", { ...properties, dataset: { span: spanKey(note) }, on }, element("bdi", {}, label), votes);
   }
 }
 
 /** @param {Stretch} stretch */
 function underline({ start, end, bottom, level, note }) {
   const style = { "inset-inline-start": `${start}px`, width: `${end - start}px`, top: `${bottom + level * LEVEL_HEIGHT}px` };
-  return element("i", { class: `span-line ${note.className}`, style });
+  return element("i", { class: `span-line ${note.className}`, dataset: { span: spanKey(note) }, style });
 }
 
 /** @type {(boxes: Box[]) => Box[]} makes one of the neighbours that touch */

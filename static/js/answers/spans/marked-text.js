@@ -28,6 +28,7 @@ export class MarkedText {
   #pieces = [];
   /** @type {HTMLElement[]} */
   #insets = [];
+  #isNewText = false;
   /** Called when it is known which insets fit into a line. */
   onLayout = () => {};
 
@@ -46,6 +47,7 @@ export class MarkedText {
   /** @type {(text: string, language?: string) => void} */
   show(text, language) {
     this.units = new TextUnits(text);
+    this.#isNewText = true;
     this.frame.classList.toggle("brief", this.units.length <= MAX_BRIEF_LENGTH);
     this.element.lang = languageTag(language);
   }
@@ -54,9 +56,10 @@ export class MarkedText {
    * @param {object} content
    * @param {Tint[]} content.tints where several marks overlap, the outermost one gives the colour
    * @param {import("./mark-layer.js").Note[]} content.notes
+   * @param {string} content.chosen the `spanKey` of the selected note, or ""
    * @param {Inset[]} content.insets which do not overlap
    */
-  draw({ tints, notes, insets }) {
+  draw({ tints, notes, chosen, insets }) {
     const cuts = insets.flatMap(({ edges }) => edges.map((edge) => ({ start: edge, end: edge })));
     const edges = edgesOf([{ start: 0, end: this.units.length }, ...tints, ...notes, ...cuts]);
     const waiting = [...tints].sort(outerFirst).reverse();
@@ -69,10 +72,12 @@ export class MarkedText {
       return { start, end, node: this.#piece({ start, end }, open) };
     });
     this.element.replaceChildren(...this.#pieces.map(({ node }) => node));
+    const hadInsets = this.#insets.length > 0;
     this.#insets = insets.map((inset) => this.#wrap(inset));
-    this.#layer.show(notes);
+    const hasMoved = this.#layer.show(notes, chosen) || this.#isNewText || hadInsets || insets.length > 0;
+    this.#isNewText = false;
     // The caller may yet put the text on the page, or change its size.
-    queueMicrotask(() => this.#layOut());
+    if (hasMoved) queueMicrotask(() => this.#layOut());
   }
 
   /** @type {(range: TextRange) => HTMLElement[]} */

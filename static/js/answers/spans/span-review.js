@@ -76,7 +76,7 @@ export class SpanReview {
     return this.cursor.open.some((place) => isProposed(place, span));
   }
 
-  /** @type {(span: Span) => Node | null} beside disputes, a span that everybody marked needs no dots */
+  /** @type {(span: Span) => Element | null} beside disputes, a span that everybody marked needs no dots */
   votesOn(span) {
     const voters = this.#votes.voters(span);
     const isUnanimous = voters.length === this.#votes.count;

@@ -1,6 +1,7 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
 import { colorAt, question } from "../option.js";
+import { spanKey } from "./ranges.js";
 
 /**
  * @typedef {import("./ranges.js").Span} Span
@@ -78,9 +79,10 @@ export class SpanView {
         ...(selection ? [{ ...selection, className: chosen ? "chosen" : "selected" }] : []),
       ],
       notes: [
-        ...spans.map((span) => this.#note(span, span === chosen ? "chosen" : "", this.describe(span))),
+        ...spans.map((span) => this.#note(span, "", this.describe(span))),
         ...outvoted.map((span) => this.#note(span, "outvoted", t("answers.spans.outvoted", { span: this.describe(span) }))),
       ],
+      chosen: chosen ? spanKey(chosen) : "",
       insets: this.#review.insets(spans, selection),
     });
     this.drawTools(state);
