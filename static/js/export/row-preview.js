@@ -1,12 +1,12 @@
 /**
- * @typedef {{task: number, number: number, chunk: any, from: string, to: string}} MovedTask
+ * @typedef {{task: number, number: number, chunk: any, old_split: string, new_split: string}} MovedTask
  *
  * @typedef {object} Comparison with the last export, or else the last version
  * @property {string} version
  * @property {boolean} is_exported
  * @property {number} examples that version's
  * @property {number} moved
- * @property {{from: string, to: string, examples: number}[]} moves
+ * @property {{old_split: string, new_split: string, examples: number}[]} moves
  * @property {MovedTask[]} moved_tasks the first of them
  * @property {"settings" | "copies" | "ties" | null} cause
  * @property {number[]} copies the new tasks that connect rows of different splits

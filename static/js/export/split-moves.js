@@ -13,6 +13,8 @@ import { table } from "../ui/table.js";
 
 /** @typedef {import("./row-preview.js").Comparison} Comparison */
 
+const MAX_NAMED_MOVES = 2;
+
 /**
  * @param {import("./state.js").ProjectPage} page
  * @param {Comparison} comparison
@@ -25,7 +27,8 @@ export function movesNotice(page, comparison, restore, onDiscard) {
   const ways = moves.map(({ old_split: from, new_split: to, examples }) =>
     t("splits.move", { number: examples, from: t(`split.${from}`), to: t(`split.${to}`) }));
   const title = t("splits.moved", { count, name });
-  const sentences = [t(`splits.cause.${cause}`, { name }), t("splits.moves", { moves: formatList(ways), name })];
+  const consequence = t(ways.length > MAX_NAMED_MOVES ? "splits.incomparable" : "splits.moves", { moves: formatList(ways), name });
+  const sentences = [t(`splits.cause.${cause}`, { name }), consequence];
   const see = actionButton("text-button", t("splits.see-rows"), () => showMovedRows(page.project, title, comparison));
   const discard = () => actOnTasks(page, { action: "discard", tasks: copies }, onDiscard);
   return element(
