@@ -34,7 +34,7 @@ function trainingProgress({ is_training: isTraining, progress, model, labels, mi
     element("p", { id: "training-state" }, text),
     element("progress", { ...amount, "aria-labelledby": "training-state" }),
   ];
-  if (isTraining && progress !== null) return bar(t("learning.reading", { share: formatPercent(progress) }), { value: progress });
+  if (isTraining && progress !== null && progress < 1) return bar(t("learning.reading", { share: formatPercent(progress) }), { value: progress });
   if (isTraining) return bar(t("learning.running"), {});
   const needed = labels + missing;
   return model === null && missing > 0 ? bar(t("learning.collecting", { labels, needed }), { value: labels, max: needed }) : [];

@@ -84,6 +84,7 @@ export class ModelView {
     this.#runs.show(runs, model?.prices.currency ?? null);
     const isFolded = classifier !== null || this.#learning.hasAmounts || this.#learning.invitesFirst;
     renderIfChanged(byId("connect"), [model === null, isFolded], () => (model === null ? this.#connectSection(isFolded) : []));
+    byId("accuracy-link").hidden = status.predictions === 0 && this.#candidates.length === 0 && !classifier?.model;
     renderIfChanged(byId("cost"), status, costSection);
     renderIfChanged(byId("connection"), model, () => connectionSection(model, this.#actions));
     this.#drafts ??= status.predictions;
@@ -96,8 +97,9 @@ export class ModelView {
 
   #connectSection(isFolded) {
     if (!this.#actions) return [];
-    const parts = [element(isFolded ? "summary" : "h2", { id: "connect-title" }, t("model.connect-title")), this.#actions.connectForm()];
-    return isFolded ? element("details", {}, parts) : parts;
+    const title = element("h2", { id: "connect-title" }, t("model.connect-title"));
+    const form = element("div", { class: "readable" }, this.#actions.connectForm());
+    return isFolded ? element("details", { class: "folded-section" }, element("summary", {}, title), form) : [title, form];
   }
 
   #pollSoon() {
