@@ -1,6 +1,7 @@
 """The frame of a project, the manual, and the ways through a team's work."""
 
 import re
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from playwright.sync_api import expect
@@ -10,6 +11,20 @@ from support.desk import Team
 from support.form_pages import check_look
 from support.forms import FormTeam, choice
 from support.server import PASSWORD
+
+FORMER_ADDRESSES = {
+    "/adjudicate/{}": "review?show=contested",
+    "/projects/{}/flags": "review?show=flags",
+    "/groups/{}": "review?show=similar",
+    "/projects/{}/spot-checks": "review?show=spot-checks",
+    "/projects/{}/download": "export",
+    "/projects/{}/versions": "export",
+    "/projects/{}/report": "export?show=report",
+    "/storage/{}": "sources#storage",
+    "/projects/{}/labels?question=safe": "settings?question=safe#labels",
+    "/projects/{}/allocations": "people#allocations",
+    "/projects/{}/evaluation": "model#compare",
+}
 
 
 def test_team_matters_show_once_there_is_a_team(site, new_page):
@@ -26,6 +41,51 @@ def test_team_matters_show_once_there_is_a_team(site, new_page):
     page.get_by_role("link", name=team.project["name"]).click()
     expect(places).to_have_text(["Overview", "Tasks4", "Review", "Quality", "Model", "Export", "Settings"])
     go_to(page, "Quality")
+
+
+def test_a_lead_of_a_text_project_has_ten_pages(site, new_page):
+    team = Team(site, ["ann", "bob"], 2)
+    page = new_page(site.base)
+    log_in(page, "lead", team.path)
+    places = page.get_by_role("navigation", name="Project").get_by_role("link")
+    expect(places).to_have_count(7)
+    addresses = "links => links.map(link => link.href)"
+    pages = set(places.evaluate_all(addresses))
+    for place in list(pages):
+        page.goto(place)
+        expect(page.locator("#help")).to_be_visible()
+        pages |= set(page.locator("main > .subnav a, [data-takes-tabs] > .subnav a").evaluate_all(addresses))
+    own = ["", "/tasks", "/sources", "/review", "/quality", "/model", "/export", "/settings", "/people"]
+    expected = {team.path + name for name in own} | {f"/webhooks/{team.project['id']}"}
+    assert {urlsplit(address).path for address in pages} == expected
+
+
+def test_each_former_address_leads_to_its_new_place(site, new_page):
+    team = Team(site, ["ann", "bob"], 2)
+    page = new_page(site.base)
+    log_in(page, "lead", team.path)
+    for former, present in FORMER_ADDRESSES.items():
+        page.goto(former.format(team.project["id"]))
+        expect(page.get_by_role("heading", level=1)).to_be_visible()
+        actual, expected = urlsplit(page.url), urlsplit(f"{team.path}/{present}")
+        assert (actual.path, actual.fragment) == (expected.path, expected.fragment), former
+        assert parse_qs(expected.query).items() <= parse_qs(actual.query).items(), former
+        if expected.fragment:
+            expect(page.locator(f"details#{expected.fragment}[open] > summary")).to_be_in_viewport()
+
+
+def test_a_folded_section_asks_for_nothing_until_it_is_opened(site, new_page):
+    team = Team(site, ["ann"], 2)
+    page = new_page(site.base)
+    requests = []
+    page.on("request", lambda request: requests.append(request.url))
+    log_in(page, "lead", f"{team.path}/people")
+    expect(page.locator("#members")).to_contain_text("ann")
+    assert not [url for url in requests if url.endswith(("/skills", "/allocations"))]
+    page.get_by_role("heading", name="Who does what").click()
+    expect(page.get_by_label("Skills of ann")).to_be_visible()
+    page.reload()
+    expect(page.get_by_label("Skills of ann")).to_be_in_viewport()
 
 
 def test_help_leads_into_the_manual(site, new_page):

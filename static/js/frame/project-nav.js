@@ -25,14 +25,12 @@ export const PAGES = {
 const PLACES = [
   { name: "overview", pages: ["progress"] },
   { name: "tasks", pages: ["tasks", "sources"], count: ({ tasks }) => totalOf(tasks) },
-  { name: "review", pages: ["review"], count: toReview },
-  { name: "quality", pages: ["quality"] },
+  { name: "review", pages: ["review"], count: toReview, isForTeams: true },
+  { name: "quality", pages: ["quality"], isForTeams: true },
   { name: "model", pages: ["speech", "model"] },
   { name: "export", pages: ["export"] },
   { name: "settings", pages: ["settings", "people", "webhooks"] },
 ];
-
-const TEAM_PAGES = ["review", "quality"];
 
 /** The address of one of a project's pages, such as `pageURL(project, "tasks", { state: "open" })`. */
 export function pageURL(project, page, query = {}) {
@@ -77,8 +75,9 @@ export class ProjectNav {
     const current = this.#current;
     const isAlone = project.policy === ALONE && counts.members <= 1 && toReview(counts) === 0;
     document.body.classList.toggle("alone", isAlone);
-    const isShown = (page) => page === current || (mayOpen(project, page) && !(isAlone && TEAM_PAGES.includes(page)));
-    const places = PLACES.map((place) => ({ ...place, pages: place.pages.filter(isShown) }))
+    const shownPages = ({ pages, isForTeams }) =>
+      pages.filter((page) => page === current || (mayOpen(project, page) && !(isAlone && isForTeams)));
+    const places = PLACES.map((place) => ({ ...place, pages: shownPages(place) }))
       .filter(({ pages }) => pages.length > 0);
     const own = places.find(({ pages }) => pages.includes(current));
     const link = (page, isCurrent, ...content) =>
