@@ -276,7 +276,7 @@ def test_team(tmp_path, new_page):
         expect(page.get_by_role("link", name="Review them")).to_be_visible()
         tutorial.picture(page, "team-progress", height=400)
         tutorial.press(page, "Review them")
-        expect(page.get_by_text("crushed")).to_be_visible()
+        expect(page.get_by_role("main").get_by_text("crushed")).to_be_visible()
         page.keyboard.press("2")
         tutorial.picture(page, "team-settle")
         tutorial.press(page, "Decide")
