@@ -109,7 +109,7 @@ export class FormAnswer {
     };
     this.#options = {
       api, player, isLabel, showsVotes, onChange: changed, onChosen: () => this.#cursor.moveOn(),
-      onSubmit: showsVotes ? undefined : onSubmit, isWholeAnswer: () => this.#isSingle,
+      onSubmit, isWholeAnswer: () => this.#isSingle,
     };
     this.parts = [element("div", { class: "form-answer" }, this.#panes, this.#cursor.status)];
   }

@@ -20,13 +20,3 @@ export function voteDots(count, names = null) {
     element("span", { class: "dots", role: "img", "aria-label": t("tasks.answer-count", { count }) }, dots),
   );
 }
-
-/**
- * A number of votes as in "2 ×".
- *
- * @param {number} count
- */
-export function voteCount(count) {
-  const name = { role: "img", "aria-label": t("tasks.answer-count", { count }) };
-  return element("span", { class: "vote-count number", ...name }, `${formatCount(count)} ×`);
-}

@@ -40,7 +40,7 @@ export function withLabelDisputes(Base) {
       };
       super(project, { ...options, onChange });
       this.#options = { ...options, onChange };
-      this.#missingMessage = this.missingMessage;
+      this.#missingMessage = this.missingMessage ?? "";
     }
 
     get disputes() {

@@ -44,7 +44,7 @@ export function withWordDisputes(Base) {
       };
       super(project, { ...options, onChange });
       this.#onChange = options.onChange;
-      this.#missingMessage = this.missingMessage;
+      this.#missingMessage = this.missingMessage ?? "";
       controlsOf(this).querySelector(".transcript-field")?.before(this.#sentence);
     }
 
