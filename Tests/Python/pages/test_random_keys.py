@@ -35,7 +35,7 @@ CORRECTING = ["ArrowLeft", "Shift+ArrowRight", "Delete", "Control+z", "Alt+b"]
 OWN_KEYS = {
     "ranking": ["Shift+ArrowDown", "Shift+ArrowUp", "="],
     "span": ["ArrowRight"] * 4,
-    "relations": ["ArrowRight", "Space"] * 3,
+    "relations": ["ArrowRight"] * 6,
     "segments": ["i", "o", "o", *["Shift+ArrowRight"] * 6],
 }
 TYPING = [*"abce120/'?", "Space", "ArrowLeft", "Escape", "Escape"]
@@ -158,8 +158,10 @@ def press_until_submitted(page, chance: random.Random, project: Project, shown: 
 
 def as_shown(question: dict, answers: dict, chunk: dict):
     """A stored answer, as far as the screen can show it."""
-    value = answers[question["name"]]
+    value = answers.get(question["name"], [])
     match question["kind"]:
+        case "span":
+            return sorted((span["start"], span["end"], span["label"]) for span in value)
         case "multilabel":
             return sorted(value)
         case "ranking":

@@ -42,9 +42,9 @@ LOOK = """async () => {
     chips: visible(root, ".chip").map((chip) => chip.innerText),
     text: visible(root, "textarea")[0]?.value,
     ranks: visible(root, ".ranking > li").map((row) => [textOf(row, ".rank-place"), textOf(row, ".rank-option bdi")]),
-    spans: visible(root, ".span-line").map((line, index) => ({
+    spans: visible(root, ".span-line:not(.outvoted)").map((line, index) => ({
       ...lettersAbove(root.querySelector(".marked-text"), line),
-      label: textOf(visible(root, ".span-name")[index], "bdi"),
+      label: textOf(visible(root, ".span-name:not(.outvoted)")[index], "bdi"),
     })),
     segments: visible(root, "canvas[data-track]").flatMap((lane) => (lane.frames ?? []).map(
       (frame) => [textOf(lane.parentElement, "bdi"), ...frame.map((x) => x / lane.clientWidth)])),
@@ -75,6 +75,9 @@ class Sight:
         """The answer to a question about this chunk. It is None, or empty, if there is none."""
         parts = [part for part in self.parts if part["question"] == question["name"]]
         values = chunk.get("fields") or chunk
+        # Relations are asked for once there are spans to relate.
+        if not parts:
+            return []
         if not question.get("each"):
             return self._value(parts[0], question, values, chunk)
         answers = {self.texts[part["about"].rstrip(": ")]: self._value(part, question, values, chunk) for part in parts}
@@ -86,7 +89,7 @@ class Sight:
             case "text" | "transcription":
                 return part["text"]
             case "span":
-                return part["spans"]
+                return sorted((span["start"], span["end"], span["label"]) for span in part["spans"])
             case "segments":
                 return sorted(
                     [track, start * chunk["duration"], end * chunk["duration"]] for track, start, end in part["segments"])
@@ -108,7 +111,7 @@ class Sight:
         if question["kind"] == "pairwise":
             if text.startswith("Neither"):
                 return "tie"
-            [title] = [title for title in self.texts if title and title.split()[-1] == text.split()[0] or title == text]
+            [title] = [title for title in self.texts if title == text or title.endswith(f" {text.split()[0]}")]
             return next(side for side in "ab" if values[side] == self.texts[title])
         if question.get("options"):
             return next(position for position, item in enumerate(values[question["options"]]) if item in text)

@@ -99,6 +99,11 @@ export class AnswerInput {
     this.#columnNames.draw();
   }
 
+  /** Whether it has a text field, which the key for writing opens. */
+  get hasText() {
+    return Boolean(this.#widget.constructor.isTyped || this.#widget.textToWrite);
+  }
+
   /** The panes in which the task is shown, or null if it is not docked. */
   get dock() {
     return this.#root.classList.contains("docked") ? this.#dock : null;
@@ -176,7 +181,7 @@ export class AnswerInput {
       const when = () => !this.isLocked && this.#history.canTravel(step);
       bindKey(action, () => this.#travel(step), { within, when, repeats: true });
     }
-    const hasText = () => isTyped || Boolean(this.#widget.textToWrite);
+    const hasText = () => this.hasText;
     // A slash on the lanes of segments has just gone to the words, and is typed there.
     const canWrite = () => hasText() && !this.isLocked && !document.activeElement.matches("textarea");
     const write = () => (this.#widget.startWriting ? this.#widget.startWriting() : this.#widget.focus());

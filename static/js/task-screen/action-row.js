@@ -22,10 +22,12 @@ export class ActionRow {
   element = element("div", { class: "stack tight desk-actions", id: "actions", "data-stays-in-view": true });
   /** @type {HTMLTextAreaElement} is only on the screen if it has a label */
   note = element("textarea", { class: "input", id: "note", rows: 1, maxlength: 2000, dir: "auto" });
+  /** Names the key that opens the note, unless that goes to a text among the questions. */
+  noteKey = element("span", {}, keyHint("comment"));
   /** Holds the note and the buttons. */
   row = element("div", { class: "row" });
   #problem = element("p", { class: "error", id: "answer-problem", role: "alert", hidden: true });
-  #write = element("div", { class: "write" }, this.note, keyHint("comment"));
+  #write = element("div", { class: "write" }, this.note, this.noteKey);
   /** @type {Map<string, HTMLElement>} */
   #buttons = new Map();
 

@@ -126,6 +126,7 @@ export class TaskScreen {
     this.#body.show(shown, value);
     this.#body.isLocked = isLocked;
     this.#arrange(isLocked);
+    this.actions.noteKey.hidden = Boolean(this.input?.hasText);
     const { dock } = this.#body;
     for (const pane of [this.element, dock?.reading, dock?.questions]) pane?.scrollTo({ top: 0 });
     if (!this.element.closest("dialog")) scrollTo({ top: 0 });

@@ -34,7 +34,7 @@ export class ReviewDialog {
     const command = (id, look, step) => ({ id, action: id, look, label: t(`keys.action.${id}`), run: () => this.#run(step) });
     this.#dialog = dialog;
     this.#screen = new TaskScreen(page, container, {
-      input: { isLabel: true, showsVotes: true },
+      input: { isLabel: true, showsVotes: true, onChange: () => this.#showProgress() },
       commands: [
         command("submit", "primary", () => this.#save()),
         command("previous-task", "outlined", () => this.#skip(-1)),
@@ -102,5 +102,10 @@ export class ReviewDialog {
       below: [element("p", { class: "hint" }, t("tasks.review.hint"))],
     });
     this.#initial = this.#screen.input.draft;
+    this.#showProgress();
+  }
+
+  #showProgress() {
+    this.#screen.actions.setWaiting("submit", this.#screen.input.value === "");
   }
 }
