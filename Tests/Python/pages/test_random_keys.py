@@ -126,7 +126,8 @@ def next_key(chance: random.Random, state: dict, kind: str, step: int) -> str:
         return chance.choice(SEARCHING)
     if state["field"]:
         return chance.choice(TYPING + (SUBMITTING if step >= FREE_STEPS else []))
-    return chance.choice(ANSWERING + OWN_KEYS.get(kind, []) + (SCROLLING + CORRECTING if step < FREE_STEPS else SUBMITTING))
+    others = SCROLLING + CORRECTING if step < FREE_STEPS else SUBMITTING
+    return chance.choice(ANSWERING + OWN_KEYS.get(kind, []) + others)
 
 
 def press_until_submitted(page, chance: random.Random, project: Project, shown: int, chunk: dict) -> Sight:

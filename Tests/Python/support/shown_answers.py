@@ -91,8 +91,8 @@ class Sight:
             case "span":
                 return sorted((span["start"], span["end"], span["label"]) for span in part["spans"])
             case "segments":
-                return sorted(
-                    [track, start * chunk["duration"], end * chunk["duration"]] for track, start, end in part["segments"])
+                length = chunk["duration"]
+                return sorted([track, start * length, end * length] for track, start, end in part["segments"])
             case "relations":
                 return sorted(re.fullmatch(r"(.+) → (.+) \((.+)\)", chip).groups() for chip in part["chips"])
             case "ranking":

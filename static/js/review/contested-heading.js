@@ -19,7 +19,8 @@ export function contestedSentences(project, task, first, open) {
   }
   if (open === 0) return [t("adjudicate.question.none-left")];
   const title = t(`adjudicate.question.${subject}`, { count: open });
-  return first.agreed > 0 && open === first.open ? [title, t("adjudicate.question.agreed", { count: first.agreed })] : [title];
+  if (first.agreed === 0 || open < first.open) return [title];
+  return [title, t("adjudicate.question.agreed", { count: first.agreed })];
 }
 
 /** @param {{annotations: {set_aside: boolean}[]}} task */

@@ -7,6 +7,7 @@ import { KeptDrafts } from "./kept-drafts.js";
 import { sendBackCommand } from "./send-back.js";
 import { earlierDecisions, neighbourLabels, sourceLine } from "./task-background.js";
 
+/** @typedef {import("../task-screen/action-row.js").Command} Command */
 /** @typedef {import("./inbox/source.js").Item} Item */
 /** @typedef {import("./inbox.js").Outcome} Outcome */
 
@@ -17,6 +18,7 @@ import { earlierDecisions, neighbourLabels, sourceLine } from "./task-background
 export class ContestedView {
   #page;
   #inbox;
+  /** @type {DecisionScreen} */
   #screen;
   /** @type {Item} the one that is open, or was last */
   #item = { kind: "contested", id: 0 };
@@ -35,7 +37,7 @@ export class ContestedView {
   constructor(page, container, inbox) {
     this.#page = page;
     this.#inbox = inbox;
-    /** @type {(id: string, look: any, label: string, run: () => unknown) => import("../task-screen/action-row.js").Command} */
+    /** @type {(id: string, look: Command["look"], label: string, run: () => unknown) => Command} */
     const command = (id, look, label, run) => ({ id, action: id, look, label, keyName: label, run });
     this.#screen = new DecisionScreen(page, container, {
       input: { showsVotes: true },

@@ -13,13 +13,14 @@ import { DecisionScreen } from "./decision-screen.js";
  * @param {import("../api.js").API} api
  * @param {any} project
  * @param {any} task an item of `GET /projects/:project/tasks`
- * @param {{onUndo?: () => void}} [options] with `onUndo`, the toast offers to undo the correction
+ * @param {{onUndo?: () => void}} options with `onUndo`, the toast offers to undo the correction
  * @returns {Promise<boolean>} whether the label was changed
  */
 export function correctLabel(api, project, task, { onUndo } = {}) {
   const [replaces, values] = [task.consensus.label, { task: String(task.number) }];
-  const texts = { title: t("review.correct.title", values), hint: t("review.correct.hint"), action: t("review.correct.submit") };
-  return askForLabel({ api, project }, task, { ...texts, asksWhy: true }, async (label, reasons) => {
+  const title = t("review.correct.title", values);
+  const parts = { title, hint: t("review.correct.hint"), action: t("review.correct.submit"), asksWhy: true };
+  return askForLabel({ api, project }, task, parts, async (label, reasons) => {
     const { adjudication } = await api.post(`/tasks/${task.id}/corrections`, { label, replaces, ...reasons });
     const undo = onUndo && (() => api.delete(`/adjudications/${adjudication.id}`).then(onUndo));
     return () => showToast(t("review.correct.done", values), { undo });
@@ -47,7 +48,7 @@ export function askForLabel(page, task, { title, hint, action, asksWhy = false }
       const report = await save(label, screen.reasons);
       dialog.close("saved");
       report?.();
-    } catch (error) {
+    } catch (/** @type {any} */ error) {
       screen.actions.showProblem(error.message);
     }
     isSaving = false;

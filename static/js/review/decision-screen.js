@@ -65,11 +65,10 @@ export class DecisionScreen extends TaskScreen {
 
   /** @param {Draft | null} draft what was entered when the task was last shown */
   restore(draft) {
-    const { label, errors = [], note = "" } = draft ?? {};
-    this.#errorKinds.value = errors;
-    this.actions.note.value = note;
-    if (label === undefined) return;
-    this.input.take(label);
+    this.#errorKinds.value = draft?.errors ?? [];
+    this.actions.note.value = draft?.note ?? "";
+    if (draft?.label === undefined) return;
+    this.input.take(draft.label);
     this.focus();
   }
 }

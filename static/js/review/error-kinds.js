@@ -22,7 +22,8 @@ export class ErrorKinds {
 
   /** @param {{adjudication: {error_kinds: string[]}}} project */
   constructor(project) {
-    this.#boxes = project.adjudication.error_kinds.map((value) => element("input", { type: "checkbox", name: "error", value }));
+    const kinds = project.adjudication.error_kinds;
+    this.#boxes = kinds.map((value) => element("input", { type: "checkbox", name: "error", value }));
     const checks = this.#boxes.map((box) => element("label", { class: "check" }, box, errorKindName(box.value)));
     this.element.append(element("legend", {}, t("review.what-went-wrong")), ...checks);
   }

@@ -26,5 +26,6 @@ export function sendBackCommand({ api, project }, currentTask, onSent) {
     const answers = answerGroups(project, currentTask(), { describe: answerText, showNames: true, actions });
     const dialog = openDialog(t("review.return-one"), answers, closeButton());
   };
-  return { id: "send-back", look: "menu", label: t("review.return-one"), run, when: () => currentTask().annotations.length > 0 };
+  const when = () => currentTask().annotations.length > 0;
+  return { id: "send-back", look: "menu", label: t("review.return-one"), run, when };
 }

@@ -13,6 +13,7 @@ import { sourceLine } from "./task-background.js";
 export class SpotCheckView {
   #page;
   #inbox;
+  /** @type {DecisionScreen} */
   #screen;
   /** @type {Item} the one that is open, or was last */
   #item = { kind: "spot_check", id: 0 };
@@ -103,7 +104,7 @@ export class SpotCheckView {
       notice.clear();
       const text = t(isChanged ? "review.correct.done" : "spot-checks.confirmed", { task: String(task.number) });
       await this.#inbox.done(item, { text, undo: () => api.delete(path).then(() => t("spot-checks.undone")) });
-    } catch (error) {
+    } catch (/** @type {any} */ error) {
       if (error.status !== 409) return this.#screen.actions.showProblem(error.message);
       notice.show("warn", error.message);
       await this.#inbox.open(item);

@@ -20,7 +20,8 @@ export function neighbourLabels(project, { label_before: before, label_after: af
   const { hasQuestions, isTranscript } = shapeOf(project);
   if (hasQuestions || !(before || after)) return null;
   /** @type {(label: string | undefined, name: string) => unknown} */
-  const row = (label, name) => Boolean(label) && [element("dt", {}, name), said(answerText(project, label, {}, { swapped: false }), { tag: "dd" })];
+  const row = (label, name) =>
+    Boolean(label) && [element("dt", {}, name), said(answerText(project, label, {}, { swapped: false }), { tag: "dd" })];
   return element(
     "dl",
     { class: "neighbour-labels" },
@@ -33,5 +34,5 @@ export function neighbourLabels(project, { label_before: before, label_after: af
 export function earlierDecisions(project, task, decisions) {
   if (decisions.length === 0) return null;
   const entries = decisions.map((decision) => recordEntry(project, describeDecision(project, decision, { ...task, swapped: false }), decision));
-  return element("ol", { class: "decisions", id: "decisions", "aria-label": t("review.history.title") }, entries.reverse());
+  return element("ol", { class: "decisions", "aria-label": t("review.history.title") }, entries.reverse());
 }

@@ -98,7 +98,7 @@ export class ActionRow {
   #addMenu(commands) {
     const properties = { class: "button quiet more", id: "more-actions", "aria-label": t("screen.more") };
     // The style sheet leaves out what a narrow window has no room for.
-    const isDisplaced = (/** @type {HTMLElement} */ part) => part.isConnected && !part.hidden && !part.checkVisibility();
+    const isDisplaced = (/** @type {HTMLElement} */ part) => part.isConnected && !part.hidden && part.offsetWidth === 0;
     const isListed = (/** @type {Command} */ { id, look, when = () => true }) =>
       look === "menu" ? when() : isDisplaced(this.button(id));
     const entries = () => [

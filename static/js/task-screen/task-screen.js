@@ -36,8 +36,6 @@ const NO_TASK = { id: 0, chunk: { text: "", a: "", b: "", fields: {} } };
  */
 export class TaskScreen {
   element = element("div", { class: "desk", id: "desk" });
-  /** @type {AnswerInput} is only there with the option `input` */
-  input;
   /** The note, the buttons and the line for problems. */
   actions;
   heading;
@@ -91,18 +89,24 @@ export class TaskScreen {
       input?.onChange?.(draft);
     };
     const parts = { api, player: this.player, container: this.#answer, docks: true };
-    if (input) this.input = new AnswerInput(project, { ...input, ...parts, onChange });
-    this.#body = this.input ?? new TaskReader(api, project, this.#answer);
+    this.#body = input
+      ? new AnswerInput(project, { ...input, ...parts, onChange })
+      : new TaskReader(api, project, this.#answer);
     this.#form.append(...notices, this.#answer, this.actions.element);
     this.element.append(this.heading.element, this.#tape, this.#controls, this.#form);
     this.#bindKeys(commands, dialog);
+  }
+
+  /** Only a screen with the option `input` has one. */
+  get input() {
+    return /** @type {AnswerInput} */ (this.#body instanceof AnswerInput ? this.#body : undefined);
   }
 
   /**
    * Shows a task from its top, gives it the focus, and empties the note.
    *
    * @param {any} task as the API gives it; null shows only the questions, for an answer that is for several tasks
-   * @param {object} [options]
+   * @param {object} options
    * @param {string} [options.value] the answer to start from
    * @param {import("./task-heading.js").Heading} [options.heading]
    * @param {(HTMLElement | false | null)[]} [options.above] scroll with the task's text, as `below` do
@@ -181,7 +185,8 @@ export class TaskScreen {
     const isOpen = () => this.element.isConnected;
     const hasTask = () => isOpen() && this.task !== null;
     for (const { action, keyName: name, run, when = () => true } of commands) {
-      if (action) bindKey(action, ({ key }) => run(key), { within, name, when: () => hasTask() && when(), isListed: isOpen });
+      const options = { within, name, when: () => hasTask() && when(), isListed: isOpen };
+      if (action) bindKey(action, ({ key }) => run(key), options);
     }
     const { actions } = this;
     if (!actions.hasNote) return;

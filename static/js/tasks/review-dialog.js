@@ -31,7 +31,8 @@ export class ReviewDialog {
     this.#query = query;
     const { dialog, container } = openTaskDialog(t("tasks.review.open"));
     /** @type {(id: string, look: "primary" | "outlined", step: () => Promise<void>) => Command} */
-    const command = (id, look, step) => ({ id, action: id, look, label: t(`keys.action.${id}`), run: () => this.#run(step) });
+    const command = (id, look, step) =>
+      ({ id, action: id, look, label: t(`keys.action.${id}`), run: () => this.#run(step) });
     this.#dialog = dialog;
     this.#screen = new TaskScreen(page, container, {
       input: { isLabel: true, showsVotes: true, onChange: () => this.#showProgress() },
@@ -80,7 +81,10 @@ export class ReviewDialog {
     if (!this.#isEdited || (await confirmedDiscard())) await this.#show(Math.max(this.#index + step, 0));
   }
 
-  /** @type {(index: number, result?: string) => Promise<void>} `result` says what became of the task before */
+  /**
+   * @param {number} index
+   * @param {string} [result] says what became of the task before
+   */
   async #show(index, result) {
     const { api, path } = this.#page;
     while (index >= this.#rows.length && this.#after !== null) {
