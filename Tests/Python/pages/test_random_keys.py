@@ -106,11 +106,11 @@ class Project(FormTeam):
 
     def stored(self, screen: str, task_id: int) -> tuple[dict, str] | None:
         """The task's answers by question, and the comment or note that came with them, once they have arrived."""
+        if screen == "spot check" and self.call("lead", "GET", f"{self.path}/spot-checks")["total"]["checked"] == 0:
+            return None
         task = self.call("lead", "GET", f"/tasks/{task_id}")
         if screen == "labeling":
             return task["annotations"] and self._read(task["annotations"][0]["answer"], None)
-        if screen == "spot check" and self.call("lead", "GET", f"{self.path}/spot-checks")["total"]["checked"] == 0:
-            return None
         decisions = self.call("lead", "GET", f"{self.path}/adjudications")["adjudications"]
         return task["consensus"] and self._read(task["consensus"]["label"], decisions[0]["note"] if decisions else "")
 

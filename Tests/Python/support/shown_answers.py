@@ -37,7 +37,7 @@ LOOK = """async () => {
   const look = (root) => ({
     question: root.dataset.question ?? "q",
     about: textOf(root.closest(".task-item") ?? root, ".field-title, .slot-side"),
-    options: visible(root, "label:has(> input)").map((row) => (
+    options: visible(root, ".question label:has(> input)").map((row) => (
       { text: textOf(row, "bdi"), key: row.querySelector("kbd")?.textContent, isChecked: row.control.checked })),
     chips: visible(root, ".chip").map((chip) => chip.innerText),
     text: visible(root, "textarea")[0]?.value,
