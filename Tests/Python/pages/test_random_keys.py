@@ -106,7 +106,7 @@ class Project(FormTeam):
 
     def stored(self, screen: str, task_id: int) -> tuple[dict, str] | None:
         """The task's answers by question, and the comment or note that came with them, once they have arrived."""
-        if screen == "spot check" and self.call("lead", "GET", f"{self.path}/spot-checks")["total"]["checked"] == 0:
+        if screen == "spot check" and self.call("lead", "GET", f"{self.path}/spot-checks")["total"] is None:
             return None
         task = self.call("lead", "GET", f"/tasks/{task_id}")
         if screen == "labeling":
