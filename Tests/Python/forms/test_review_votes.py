@@ -219,3 +219,18 @@ def test_an_answer_that_is_set_aside_is_marked_as_such(site, new_page):
     page = review(new_page, team)
     expect(page.locator(".label-choice", has_text="Set aside").get_by_role("radio")).to_have_value("c")
     check_look(page, "votes-set-aside")
+
+
+@pytest.mark.slow
+def test_a_picked_word_outlasts_a_reload_while_the_votes_are_the_same(site, new_page):
+    team = Team(site, PEOPLE, 0, "2/2", kind="transcription", labels=[], match="word")
+    site.upload_speech(team.project)
+    heard = ["hold the bow line until noon", "hold the stern line until soon"]
+    import_answers(team, [heard] + [[]] * (len(team.tasks()) - 1))
+    page = review(new_page, team)
+    press(page, "b")
+    page.once("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    expect(page.locator(".word-dispute.decided [aria-pressed='true']")).to_contain_text("stern")
+    press(page, "a")
+    assert decide(page, team) == "hold the stern line until noon"

@@ -180,3 +180,15 @@ def test_joining_a_group_is_one_dispute(site, new_page):
     expect(page.get_by_text("Dispute 1 of 1")).to_be_visible()
     press(page, "a")
     assert decide(page, team)["same"] == [pair, joined]
+
+
+@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow)])
+def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
+    team = team_with(site, [[ADA, span("kite", "firm"), OSLO], [ADA]], is_form, "2/2")
+    page = review(new_page, team)
+    press(page, "0")
+    page.get_by_role("button", name="Later").click()
+    page.get_by_role("button", name="Go through them again").click()
+    expect(page.locator(".span-dispute .disputed")).to_have_text(["Oslo"])
+    press(page, "a")
+    assert decide(page, team) == ({"names": [ADA, OSLO]} if is_form else [ADA, OSLO])

@@ -83,6 +83,11 @@ export class AnswerInput {
     return this.#widget.draft ?? this.#widget.value;
   }
 
+  /** What `draft` lacks, such as that disputed words get no span, or "" if the input has no such state. */
+  get decisions() {
+    return this.#widget.undoState ?? "";
+  }
+
   /** What to tell somebody who submits without an answer. */
   get missingMessage() {
     return this.#widget.missingMessage;
@@ -146,9 +151,10 @@ export class AnswerInput {
     this.#root.dataset.length = Object.entries(SIZES).find(([, max]) => length <= max)?.[0] ?? "long";
   }
 
-  /** Replaces the answer with one that the person has chosen, as a step that can be undone. */
-  take(value) {
-    this.#widget.show(this.#task, value);
+  /** Brings back an earlier `draft` of this task, with its `decisions`, as a step that can be undone. */
+  take(draft, decisions = "") {
+    this.#widget.show(this.#task, draft);
+    if (decisions) this.#widget.restore(decisions);
     this.#history.push(this.#undoState);
     this.#onChange();
   }

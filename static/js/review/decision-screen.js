@@ -2,13 +2,17 @@ import { t } from "../i18n/messages.js";
 import { TaskScreen } from "../task-screen/task-screen.js";
 import { ErrorKinds } from "./error-kinds.js";
 
-/** @typedef {{label?: string, errors?: string[], note?: string}} Draft what a reviewer has entered */
+/**
+ * @typedef {object} Draft what a reviewer has entered
+ * @property {string} [label]
+ * @property {{state: string, votes: string}} [decisions] on the disputes, and the votes that these came from
+ * @property {string[]} [errors]
+ * @property {string} [note]
+ */
 
 /** The task screen on which a reviewer writes a label, and may say why: with a note, and with kinds of error from ⋯. */
 export class DecisionScreen extends TaskScreen {
   #errorKinds;
-  /** What the input holds before the reviewer does anything. It may differ from the stored label in white space or order. */
-  #untouched = "";
 
   /**
    * @param {ConstructorParameters<typeof TaskScreen>[0]} page
@@ -37,18 +41,10 @@ export class DecisionScreen extends TaskScreen {
 
   /** @returns {Draft | null} null while nothing is entered */
   get draft() {
-    if (!this.isChanged && !this.hasReasons) return null;
-    return { label: this.isChanged ? this.input.draft : undefined, ...this.reasons };
-  }
-
-  /** Whether the label differs from the one that the task opened with. */
-  get isChanged() {
-    return this.input.draft !== this.#untouched;
-  }
-
-  get hasReasons() {
-    const { errors, note } = this.reasons;
-    return errors.length > 0 || note !== "";
+    const { input, reasons, isChanged, hasDecisions } = this;
+    if (!isChanged && !hasDecisions) return reasons.errors.length > 0 || reasons.note !== "" ? reasons : null;
+    const decisions = hasDecisions ? { state: input.decisions, votes: votesOf(this.task) } : undefined;
+    return { label: input.draft, decisions, ...reasons };
   }
 
   /** @param {boolean} asksWhy whether reasons would be kept with what the filled button does */
@@ -59,7 +55,6 @@ export class DecisionScreen extends TaskScreen {
   /** @type {TaskScreen["show"]} */
   show(task, options) {
     super.show(task, options);
-    this.#untouched = this.input.draft;
     this.#errorKinds.value = [];
   }
 
@@ -68,7 +63,14 @@ export class DecisionScreen extends TaskScreen {
     this.#errorKinds.value = draft?.errors ?? [];
     this.actions.note.value = draft?.note ?? "";
     if (draft?.label === undefined) return;
-    this.input.take(draft.label);
+    // Other votes make other disputes.
+    const { label, decisions } = draft;
+    this.input.take(label, decisions?.votes === votesOf(this.task) ? decisions.state : "");
     this.focus();
   }
+}
+
+/** @param {{annotations?: {answer: string, set_aside: boolean}[]}} task */
+function votesOf({ annotations = [] }) {
+  return JSON.stringify(annotations.map((each) => [each.answer, each.set_aside]));
 }

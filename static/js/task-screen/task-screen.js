@@ -55,6 +55,8 @@ export class TaskScreen {
   #neighbours = element("details", { id: "text-context" });
   #form = element("div", { class: "stack", id: "answer-form", hidden: true });
   #hasOwnRow;
+  /** The input before anybody has touched it. Its draft may differ from the stored label in white space or order. */
+  #untouched = { draft: "", decisions: "", hasDisputes: false };
 
   /**
    * @param {{api: import("../api.js").API, project: any}} page
@@ -102,6 +104,16 @@ export class TaskScreen {
     return /** @type {AnswerInput} */ (this.#body instanceof AnswerInput ? this.#body : undefined);
   }
 
+  /** Whether the answer differs from the one that the task opened with. */
+  get isChanged() {
+    return this.task !== null && this.input.draft !== this.#untouched.draft;
+  }
+
+  /** Whether a dispute was decided, which need not change the answer. */
+  get hasDecisions() {
+    return this.task !== null && this.#untouched.hasDisputes && this.input.decisions !== this.#untouched.decisions;
+  }
+
   /**
    * Shows a task from its top, gives it the focus, and empties the note.
    *
@@ -137,6 +149,9 @@ export class TaskScreen {
     this.focus();
     this.player.load(shown);
     this.textContext.show(task && shown);
+    if (!this.input) return;
+    const { draft, decisions, disputes } = this.input;
+    this.#untouched = { draft, decisions, hasDisputes: Boolean(disputes?.open) };
   }
 
   /** Shows no task. What the page has added to `element` stays in view. */

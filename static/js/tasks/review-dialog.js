@@ -17,7 +17,6 @@ export class ReviewDialog {
   #after = "";
   #index = -1;
   #isBusy = false;
-  #initial = "";
   #dialog;
   #screen;
 
@@ -50,7 +49,7 @@ export class ReviewDialog {
   }
 
   get #isEdited() {
-    return this.#screen.task !== null && this.#screen.input.draft !== this.#initial;
+    return this.#screen.isChanged || this.#screen.hasDecisions;
   }
 
   /** @param {() => Promise<unknown>} step is ignored during another, because its task would not have been seen */
@@ -105,7 +104,6 @@ export class ReviewDialog {
       heading: { title, sequel: result, offersWho: task.annotations.length > 0 },
       below: [element("p", { class: "hint" }, t("tasks.review.hint"))],
     });
-    this.#initial = this.#screen.input.draft;
     this.#showProgress();
   }
 
