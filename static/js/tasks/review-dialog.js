@@ -33,10 +33,11 @@ export class ReviewDialog {
     const command = (id, look, step) =>
       ({ id, action: id, look, label: t(`keys.action.${id}`), run: () => this.#run(step) });
     this.#dialog = dialog;
+    const submit = command("submit", "primary", () => this.#save());
     this.#screen = new TaskScreen(page, container, {
-      input: { isLabel: true, showsVotes: true, onChange: () => this.#showProgress() },
+      input: { isLabel: true, showsVotes: true, onChange: () => this.#showProgress(), onSubmit: submit.run },
       commands: [
-        command("submit", "primary", () => this.#save()),
+        submit,
         command("previous-task", "outlined", () => this.#skip(-1)),
         command("next-task", "outlined", () => this.#skip(1)),
         { id: "close", look: "quiet", label: t("common.close"), run: () => close() },
