@@ -9,6 +9,16 @@ from support.browser import NARROW, WIDE, faults_of, go_to, log_in
 from support.review import Project
 from support.server import PASSWORD
 
+PRESS_WHEN_SHOWN = """([text, key]) => new MutationObserver((_, observer) => {
+  if (!document.querySelector("#answer")?.textContent.includes(text)) return;
+  observer.disconnect();
+  const event = new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true });
+  setTimeout(() => {
+    document.activeElement.dispatchEvent(event);
+    window.hasPressed = true;
+  });
+}).observe(document.body, { childList: true, subtree: true })"""
+
 
 def open_inbox(site, new_page, project: Project, query: str = "", viewport=WIDE):
     page = new_page(site.base, viewport=viewport)
@@ -36,6 +46,14 @@ def choose_filter(page, name: str) -> None:
     button = page.get_by_role("group", name="What to review").get_by_role("button", name=name)
     button.click()
     expect(button).to_have_attribute("aria-pressed", "true")
+
+
+def press_twice(page, key: str, event: dict, next_text: str) -> None:
+    """The page itself presses the key again, so that this comes right after the next item on a busy machine too."""
+    page.evaluate(PRESS_WHEN_SHOWN, [next_text, event])
+    page.keyboard.press(key)
+    page.wait_for_function("() => window.hasPressed")
+    page.wait_for_timeout(300)
 
 
 def test_the_list_shows_no_answer_and_counts_none_as_seen(site, new_page):
@@ -196,3 +214,75 @@ def test_a_private_task_is_released_only_by_its_own_button(site, new_page):
     page.get_by_role("button", name="Release it for labeling").click()
     expect(page.locator(".toast")).to_contain_text("The flag is resolved.")
     assert standing() == "served"
+
+
+def test_a_doubled_enter_or_click_resolves_one_flag(site, new_page):
+    project = Project.create(site.lead)
+    project.import_answers({f"Text {number}.": "a" for number in range(3)})
+    for index in range(3):
+        flag(project, index, "question", "Which?")
+    page = open_inbox(site, new_page, project, "?show=flags")
+    rows, task = page.locator("#inbox a"), page.locator("#answer")
+    expect(rows).to_have_count(3)
+    texts = rows.locator(".said").all_inner_texts()
+    expect(task).to_contain_text(texts[0])
+
+    press_twice(page, "Enter", {"key": "Enter", "code": "Enter"}, texts[1])
+    expect(task).to_contain_text(texts[1])
+    page.locator("#submit").hover()
+    page.mouse.down()
+    page.mouse.up()
+    expect(task).to_contain_text(texts[2])
+    with page.expect_request("**/resolution") as first:
+        page.mouse.down(click_count=2)
+        page.mouse.up(click_count=2)
+        page.keyboard.press("Control+z")
+    assert first.value.method == "DELETE"
+    expect(task).to_contain_text(texts[1])
+    assert len(project.call("GET", "/flags?state=resolved")["flags"]) == 1
+
+
+def test_a_doubled_key_discards_one_task(site, new_page):
+    page = open_inbox(site, new_page, contested(site, 3), "?show=contested")
+    expect(page.locator("#answer")).to_contain_text("Text 0.")
+    press_twice(page, "Alt+x", {"key": "x", "code": "KeyX", "altKey": True}, "Text 1.")
+    expect(page.locator("#answer")).to_contain_text("Text 1.")
+    expect(page.locator("#inbox a")).to_have_count(2)
+
+
+def test_undoing_a_decision_that_fails_leaves_the_one_before_it(site, new_page):
+    project = contested(site, 3)
+    page = open_inbox(site, new_page, project, "?show=contested")
+    task, held = page.locator("#answer"), []
+    page.route(f"**/tasks/{project.tasks()[1]['id']}/adjudication", lambda route: held.append(route))
+    for number in range(2):
+        expect(task).to_contain_text(f"Text {number}.")
+        page.keyboard.press("1")
+        page.keyboard.press("Control+Enter")
+    expect(task).to_contain_text("Text 2.")
+    page.keyboard.press("Control+z")
+    page.expected.append("422")
+    held[0].fulfill(status=422, json={"detail": "Not this time."})
+    expect(page.get_by_text("Not this time.")).to_be_visible()
+    page.keyboard.press("2")
+    page.keyboard.press("Control+Enter")
+    expect(task).to_contain_text("Text 1.")
+    assert project.tasks()[0]["consensus"]["label"] == "a"
+
+
+def test_a_spot_check_that_fails_late_says_so_and_leaves_the_open_item(site, new_page):
+    project = contested(site, 1)
+    project.import_answers({"Settled": "aa"})
+    project.call("PUT", "/spot-checks/share", {"share": 1})
+    page = open_inbox(site, new_page, project)
+    task, held = page.locator("#answer"), []
+    page.route("**/spot-check", lambda route: held.append(route))
+    page.locator("#inbox [data-kind='spot_check']").click()
+    expect(task).to_contain_text("Settled")
+    page.locator("#submit").click()
+    page.locator("#inbox [data-kind='contested']").click()
+    expect(task).to_contain_text("Text 0.")
+    page.expected.append("422")
+    held[0].fulfill(status=422, json={"detail": "Not this time."})
+    expect(page.get_by_text("Not this time.")).to_be_visible()
+    expect(task).to_contain_text("Text 0.")

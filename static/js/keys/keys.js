@@ -3,7 +3,7 @@
 import { element } from "../dom.js";
 import { ACTIONS, UNDO_KEYS } from "./actions.js";
 import { digitOf, isComposing, isTypingKey, keyLabel, keyOf } from "./key-names.js";
-import { keysOf } from "./keymap.js";
+import { isKeyFor, keysOf } from "./keymap.js";
 import { onPreferencesChange } from "./preferences.js";
 import { isRepeat, isSecondEscape } from "./repeats.js";
 import { showShortcutsDialog } from "./shortcuts-dialog.js";
@@ -106,9 +106,9 @@ function fillHint(hint) {
   return hint;
 }
 
-/** Keeps a doubled digit or submit key from every listener, because it would answer a task that nobody has seen. */
+/** Keeps a doubled digit, submit or discard key from every listener, because it would decide a task that nobody has seen. */
 function dropRepeat(event) {
-  if (!isRepeat(event) || (digitOf(event) === null && !keysOf("submit").includes(keyOf(event)))) return;
+  if (!isRepeat(event) || !(digitOf(event) !== null || isKeyFor("submit", event) || isKeyFor("discard", event))) return;
   event.preventDefault();
   event.stopImmediatePropagation();
 }

@@ -38,6 +38,6 @@ export function isSecondEscape({ key, timeStamp }) {
 /** @param {KeyboardEvent} event */
 function notePress(event) {
   escapes = [escapes[1], event.key === "Escape" ? event.timeStamp : -Infinity];
-  if (["Control", "Shift"].includes(event.key) || isRepeat(event)) return;
+  if (["Alt", "Control", "Shift"].includes(event.key) || isRepeat(event)) return;
   [lastPress, taskShownAt] = [event, -Infinity];
 }

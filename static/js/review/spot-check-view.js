@@ -105,6 +105,8 @@ export class SpotCheckView {
       const text = t(isChanged ? "review.correct.done" : "spot-checks.confirmed", { task: String(task.number) });
       await this.#inbox.done(item, { text, undo: () => api.delete(path).then(() => t("spot-checks.undone")) });
     } catch (/** @type {any} */ error) {
+      // The reviewer may have opened another item by now.
+      if (this.#screen.task?.id !== task.id) return notice.showError(error);
       if (error.status !== 409) return this.#screen.actions.showProblem(error.message);
       notice.show("warn", error.message);
       await this.#inbox.open(item);

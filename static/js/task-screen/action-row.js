@@ -5,6 +5,8 @@ import { keyHint } from "../keys/keys.js";
 import { menu } from "../ui/menu.js";
 
 const LOOKS = { primary: "button primary", outlined: "button", quiet: "button quiet" };
+/** Only these run twice on a double click. Any other would act on the next task, which nobody has seen. */
+const REPEATING_COMMANDS = ["next-task", "previous-task"];
 
 /**
  * @typedef {object} Command something that can be done with the task on the screen
@@ -89,7 +91,8 @@ export class ActionRow {
   /** @type {(command: Command, avoidedKeys: string) => void} */
   #addButton({ id, label, look, run, action }, avoidedKeys) {
     const content = [element("span", {}, label), action && keyHint(action, avoidedKeys)];
-    const button = actionButton(LOOKS[/** @type {keyof LOOKS} */ (look)], content, () => run(), { id, "data-look": look });
+    const click = (/** @type {MouseEvent} */ { detail }) => (detail < 2 || REPEATING_COMMANDS.includes(id)) && run();
+    const button = actionButton(LOOKS[/** @type {keyof LOOKS} */ (look)], content, click, { id, "data-look": look });
     this.#buttons.set(id, button);
     this.row.append(button);
   }

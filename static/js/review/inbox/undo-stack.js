@@ -12,6 +12,8 @@ export class UndoStack {
   #steps = [];
   /** Outcomes and undos take turns, so that an undo always finds the latest step. */
   #turn = Promise.resolve();
+  /** @type {Outcome | Promise<Outcome | null> | null} the latest outcome, until it is announced */
+  #unannounced = null;
 
   /** @param {(item: Item) => Promise<void>} onUndone */
   constructor(onUndone) {
@@ -20,8 +22,10 @@ export class UndoStack {
 
   /** @type {(item: Item, outcome: Outcome | Promise<Outcome | null>) => void} */
   record(item, outcome) {
+    this.#unannounced = outcome;
     this.#takeTurn(async () => {
       const { text, undo } = (await outcome) ?? {};
+      if (this.#unannounced === outcome) this.#unannounced = null;
       const step = undo && { item, undo };
       if (step) this.#steps.push(step);
       if (text) showToast(text, { undo: step && (() => this.#takeTurn(() => this.#undo(step))) });
@@ -29,7 +33,10 @@ export class UndoStack {
   }
 
   undoLast() {
+    const meant = this.#unannounced;
     return this.#takeTurn(async () => {
+      // If that was not saved, the step before it must stay.
+      if (meant && !(await meant)) return;
       const last = this.#steps.at(-1);
       if (last) await this.#undo(last);
       else showToast(t("review.nothing-to-undo"));
