@@ -3,7 +3,6 @@ import { FieldLoader } from "../fields/field-loader.js";
 import { FieldsView } from "../fields/fields-view.js";
 import { fieldValues, formAsShown, itemOrder, questionTitle, sideOrder } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { FormVotes } from "../review/form-votes.js";
 import { SegmentQuestions } from "../segments/segment-questions.js";
 import { DraftGate } from "./draft-gate.js";
 import { FormCursor } from "./form-cursor.js";
@@ -16,6 +15,7 @@ import { answerText, shapeOf } from "./question-shapes.js";
 import { showSide } from "./side-tabs.js";
 import { bringIntoSight } from "./sight.js";
 import { ToolPane } from "./spans/tool-pane.js";
+import { FormVotes } from "./votes/form-votes.js";
 
 /**
  * @typedef {import("./forms.js").Part} Part

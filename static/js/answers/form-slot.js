@@ -29,7 +29,7 @@ export class FormSlot {
   #isCommitted = false;
   /** @type {Record<string, any>} */
   #task = {};
-  /** @type {import("../review/form-votes.js").FormVotes | null} */
+  /** @type {import("./votes/form-votes.js").FormVotes | null} */
   #votes = null;
   #onChange;
   #showsWho = false;
@@ -125,7 +125,7 @@ export class FormSlot {
   /**
    * @param {any} task
    * @param {string} value
-   * @param {{prefill: string, votes: import("../review/form-votes.js").FormVotes | null, fields: unknown,
+   * @param {{prefill: string, votes: import("./votes/form-votes.js").FormVotes | null, fields: unknown,
    *   suggested?: object}} options
    */
   show({ id, swapped, language, chunk, drafts, committed }, value, { prefill, votes, fields, suggested }) {

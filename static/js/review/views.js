@@ -1,9 +1,9 @@
 // The view that opens each kind of item in the inbox. `inbox.js` defines what a view must do.
 
-import { ContestedView } from "./contested-view.js";
-import { FlagView } from "./flag-view.js";
-import { SimilarView } from "./similar-view.js";
-import { SpotCheckView } from "./spot-check-view.js";
+import { ContestedView } from "./views/contested-view.js";
+import { FlagView } from "./views/flag-view.js";
+import { SimilarView } from "./views/similar-view.js";
+import { SpotCheckView } from "./views/spot-check-view.js";
 
 /** @type {Record<string, import("./inbox.js").ViewClass>} by the kinds `flag`, `contested`, `group` and `spot_check` */
 export const VIEWS = {

@@ -33,7 +33,7 @@ export class SegmentQuestions {
   #task;
   /** @type {unknown} */
   #fields;
-  /** @type {import("../review/form-votes.js").FormVotes | null} */
+  /** @type {import("../answers/votes/form-votes.js").FormVotes | null} */
   #votes = null;
   #showsWho = false;
 

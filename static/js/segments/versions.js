@@ -12,7 +12,7 @@ export function answersAt(values, questions, position) {
 /**
  * What an expert can start from: the segments that have a quorum, and then each answer.
  *
- * @param {import("../review/form-votes.js").FormVotes} votes
+ * @param {import("../answers/votes/form-votes.js").FormVotes} votes
  * @param {import("../answers/forms.js").Part} part the question that asks for segments
  * @param {any[]} questions those about each segment
  * @returns {import("./answer-lanes.js").Version[]}

@@ -1,6 +1,6 @@
 import { readValues, valueAt } from "../answers/forms.js";
+import { groupAnswers } from "../answers/votes/answer-groups.js";
 import { t } from "../i18n/messages.js";
-import { groupAnswers } from "../review/answer-groups.js";
 import { winnerName } from "./data-names.js";
 
 /** The methods by which a task gets its label without a vote. */

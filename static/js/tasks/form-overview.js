@@ -2,16 +2,16 @@
 
 import { isComment, partsOf, partTitle, questionAsProject, valueAt } from "../answers/forms.js";
 import { answerText } from "../answers/question-shapes.js";
+import { answerGroups } from "../answers/votes/answer-groups.js";
 import { actionButton, element } from "../dom.js";
 import { fieldValues } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { answerGroups } from "../review/answer-groups.js";
 import { said } from "../ui/said.js";
 import { taskState } from "../ui/status.js";
 
 /**
  * @typedef {import("../answers/forms.js").Part} Part
- * @typedef {import("../review/form-votes.js").FormVotes} FormVotes
+ * @typedef {import("../answers/votes/form-votes.js").FormVotes} FormVotes
  */
 
 /** A question can be about thousands of segments. */

@@ -3,11 +3,11 @@
 import { returnAnswer } from "../annotate/return-answer.js";
 import { uncountedAnswers } from "../annotate/uncounted-answers.js";
 import { shapeOf } from "../answers/shapes.js";
+import { answerGroups } from "../answers/votes/answer-groups.js";
 import { actionButton, element, flexRow, stack, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
-import { answerGroups } from "../review/answer-groups.js";
 import { correctLabel } from "../review/correct-label.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
@@ -15,8 +15,8 @@ import { actionButtons } from "./action-buttons.js";
 import { shortText } from "./columns.js";
 import { contestedWords } from "./contested-words.js";
 import { explanation } from "./explanation.js";
-import { isSkipped } from "./selection.js";
 import { ownName } from "./own-names.js";
+import { isSkipped } from "./selection.js";
 import { formAnswers } from "./vote-table.js";
 
 export const section = (title, ...content) => tightStack(element("h3", {}, title), content);

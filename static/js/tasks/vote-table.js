@@ -2,10 +2,10 @@
 
 import { isComment, partsOf, valueAt } from "../answers/forms.js";
 import { SHORT_KINDS } from "../answers/votes/form-remarks.js";
+import { FormVotes } from "../answers/votes/form-votes.js";
 import { element } from "../dom.js";
 import { fieldValues, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
-import { FormVotes } from "../review/form-votes.js";
 import { said } from "../ui/said.js";
 import { questionHeading, valueText } from "./columns.js";
 import { columnName } from "./data-names.js";

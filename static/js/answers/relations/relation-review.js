@@ -1,10 +1,10 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { voteDots } from "../../review/vote-count.js";
 import { said } from "../../ui/said.js";
 import { colorAt } from "../option.js";
 import { proposalRows } from "../spans/proposals.js";
 import { counted, DisputeCursor, groupVotes } from "../votes/dispute-cursor.js";
+import { voteDots } from "../votes/vote-count.js";
 import { pairKey, pairsOf, readGroups, tidied } from "./links.js";
 import { groupText } from "./relation-text.js";
 

@@ -2,9 +2,9 @@
 
 import { element, toolButton } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { voteDots } from "../../review/vote-count.js";
 import { said } from "../../ui/said.js";
 import { proposalKey } from "../votes/tally.js";
+import { voteDots } from "../votes/vote-count.js";
 import { edgesOf } from "./ranges.js";
 
 /**

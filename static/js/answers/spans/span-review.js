@@ -1,7 +1,7 @@
 import { t } from "../../i18n/messages.js";
-import { voteDots } from "../../review/vote-count.js";
 import { colorAt } from "../option.js";
 import { DisputeCursor } from "../votes/dispute-cursor.js";
+import { voteDots } from "../votes/vote-count.js";
 import { marksNames } from "./names.js";
 import { disputeInset, proposalRows } from "./proposals.js";
 import { overlaps, spanKey } from "./ranges.js";

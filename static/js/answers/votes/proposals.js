@@ -1,10 +1,10 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { groupAnswers } from "../../review/answer-groups.js";
 import { isMostlyMarked, markAgainst, markDisagreements } from "../../review/differences.js";
 import { said } from "../../ui/said.js";
 import { shapeOf } from "../question-shapes.js";
 import { markedRankings } from "../rankings/ranking-text.js";
+import { groupAnswers } from "./answer-groups.js";
 import { controlsOf, proposalButton, proposalKey, redraw, tally } from "./tally.js";
 
 /**

@@ -3,8 +3,8 @@
 import { element, toolButton } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
 import { PROPOSAL_KEYS } from "../../keys/actions.js";
-import { voteDots } from "../../review/vote-count.js";
 import { digitBadge } from "../option.js";
+import { voteDots } from "./vote-count.js";
 
 /**
  * @typedef {object} Vote an item of a task's `annotations`

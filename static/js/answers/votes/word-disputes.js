@@ -1,8 +1,8 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
-import { voteDots } from "../../review/vote-count.js";
 import { languageTag } from "../../ui/said.js";
 import { controlsOf, proposalButton, proposalKey, redraw } from "./tally.js";
+import { voteDots } from "./vote-count.js";
 
 /** @typedef {{settled: boolean, candidates: {text: string, votes: number}[]}} Word */
 

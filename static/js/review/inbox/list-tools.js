@@ -1,11 +1,11 @@
 import { actionButton, byId, element, renderIfChanged } from "../../dom.js";
 import { questionTitle } from "../../fields/values.js";
 import { pageURL } from "../../frame/project-nav.js";
-import { openGroupHistory } from "../../groups/group-history.js";
-import { openGroupSearch } from "../../groups/group-search.js";
 import { t } from "../../i18n/messages.js";
 import { votedQuestions } from "../../tasks/questions.js";
 import { select } from "../../ui/field.js";
+import { openGroupHistory } from "../groups/group-history.js";
+import { openGroupSearch } from "../groups/group-search.js";
 import { KINDS } from "./kinds.js";
 
 /** @typedef {import("./source.js").Filter} Filter */

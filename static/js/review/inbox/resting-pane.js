@@ -1,8 +1,8 @@
 import { actionButton, element, renderIfChanged } from "../../dom.js";
 import { homeURL, pageURL } from "../../frame/project-nav.js";
-import { openGroupSearch } from "../../groups/group-search.js";
 import { t } from "../../i18n/messages.js";
 import { bindKey, keyHint } from "../../keys/keys.js";
+import { openGroupSearch } from "../groups/group-search.js";
 import { KINDS } from "./kinds.js";
 
 /** @typedef {{title: string, text?: string | false, step: HTMLElement}} Summary */

@@ -1,14 +1,14 @@
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { fetchItems, itemTitle } from "../review/inbox/source.js";
-import { closeButton, openDialog } from "../ui/dialog.js";
-import { openFormDialog } from "../ui/form-dialog.js";
-import { saidInOneLine } from "../ui/said.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { closeButton, openDialog } from "../../ui/dialog.js";
+import { openFormDialog } from "../../ui/form-dialog.js";
+import { saidInOneLine } from "../../ui/said.js";
+import { fetchItems, itemTitle } from "../inbox/source.js";
 
 /**
  * Lets the reviewer choose other groups to merge into this one. Like the inbox, it shows none of their answers.
  *
- * @param {import("../frame/project-page.js").ProjectPage} page
+ * @param {import("../../frame/project-page.js").ProjectPage} page
  * @param {number} id
  * @returns {Promise<number[] | null>} their ids, or null if there are none or the reviewer went back
  */
@@ -18,7 +18,7 @@ export async function askForMerge(page, id) {
     openDialog(t("groups.merge"), element("p", {}, t("groups.merge-none")), closeButton());
     return null;
   }
-  const option = (/** @type {import("../review/inbox/source.js").Item} */ item) =>
+  const option = (/** @type {import("../inbox/source.js").Item} */ item) =>
     element(
       "label",
       { class: "merge-option" },

@@ -1,13 +1,13 @@
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { recordEntry } from "../review/history-entry.js";
-import { closeButton, openDialog } from "../ui/dialog.js";
-import { Notice } from "../ui/notice.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { closeButton, openDialog } from "../../ui/dialog.js";
+import { Notice } from "../../ui/notice.js";
+import { recordEntry } from "../history-entry.js";
 import { describeAct, undoAct } from "./group-acts.js";
 
-/** @typedef {import("../frame/project-page.js").ProjectPage} Page */
+/** @typedef {import("../../frame/project-page.js").ProjectPage} Page */
 
-/** @type {(page: Page, inbox: import("../review/inbox.js").Inbox) => Promise<void>} lists everybody's latest actions */
+/** @type {(page: Page, inbox: import("../inbox.js").Inbox) => Promise<void>} lists everybody's latest actions */
 export async function openGroupHistory(page, inbox) {
   const { api, path, project } = page;
   const notice = new Notice();

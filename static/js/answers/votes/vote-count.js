@@ -1,6 +1,6 @@
-import { element } from "../dom.js";
-import { formatCount } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
+import { element } from "../../dom.js";
+import { formatCount } from "../../i18n/format.js";
+import { t } from "../../i18n/messages.js";
 
 /** More dots than this cannot be counted at a glance, and become a number. */
 const MAX_DOTS = 7;

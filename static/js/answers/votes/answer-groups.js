@@ -1,8 +1,8 @@
-import { answerText, shapeOf } from "../answers/question-shapes.js";
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { said } from "../ui/said.js";
-import { markAgainst, markDisagreements } from "./differences.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { markAgainst, markDisagreements } from "../../review/differences.js";
+import { said } from "../../ui/said.js";
+import { answerText, shapeOf } from "../question-shapes.js";
 import { voteDots } from "./vote-count.js";
 
 /**

@@ -1,17 +1,17 @@
-import { actionButton, element, tightStack } from "../dom.js";
-import { commentList } from "../flags/conversation.js";
-import { formatDateTime } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
-import { editCut } from "../player/cut-editor.js";
-import { TaskScreen } from "../task-screen/task-screen.js";
-import { canUndo, describeResult, describeUnchanged } from "../tasks/task-actions.js";
-import { labeledBox } from "../ui/field.js";
-import { askForLabel } from "./correct-label.js";
-import { flagItem } from "./inbox/source.js";
+import { actionButton, element, tightStack } from "../../dom.js";
+import { commentList } from "../../flags/conversation.js";
+import { formatDateTime } from "../../i18n/format.js";
+import { t } from "../../i18n/messages.js";
+import { editCut } from "../../player/cut-editor.js";
+import { TaskScreen } from "../../task-screen/task-screen.js";
+import { canUndo, describeResult, describeUnchanged } from "../../tasks/task-actions.js";
+import { labeledBox } from "../../ui/field.js";
+import { askForLabel } from "../correct-label.js";
+import { flagItem } from "../inbox/source.js";
 import { KeptDrafts } from "./kept-drafts.js";
 
-/** @typedef {import("./inbox.js").Outcome} Outcome */
-/** @typedef {import("../tasks/task-actions.js").TaskAction} TaskAction */
+/** @typedef {import("../inbox.js").Outcome} Outcome */
+/** @typedef {import("../../tasks/task-actions.js").TaskAction} TaskAction */
 
 /** A flag or a question: the task without anybody's answer, the conversation, and what can be done about it. */
 export class FlagView {
@@ -29,9 +29,9 @@ export class FlagView {
   #isSending = false;
 
   /**
-   * @param {import("./inbox.js").Page} page
+   * @param {import("../inbox.js").Page} page
    * @param {HTMLElement} container
-   * @param {import("./inbox.js").Inbox} inbox
+   * @param {import("../inbox.js").Inbox} inbox
    */
   constructor(page, container, inbox) {
     this.#page = page;
@@ -63,7 +63,7 @@ export class FlagView {
     return this.#drafts.isEdited;
   }
 
-  /** @param {import("./inbox.js").Item} item */
+  /** @param {import("../inbox.js").Item} item */
   async open({ id }) {
     const flag = await this.#page.api.get(this.#address({ id })).catch((/** @type {any} */ error) => {
       if (error.status !== 404) throw error;

@@ -1,9 +1,9 @@
-import { returnAnswer } from "../annotate/return-answer.js";
-import { answerText } from "../answers/shapes.js";
-import { actionButton } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { closeButton, openDialog } from "../ui/dialog.js";
-import { answerGroups } from "./answer-groups.js";
+import { returnAnswer } from "../../annotate/return-answer.js";
+import { answerText } from "../../answers/shapes.js";
+import { answerGroups } from "../../answers/votes/answer-groups.js";
+import { actionButton } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { closeButton, openDialog } from "../../ui/dialog.js";
 
 /**
  * The entry of ⋯ that lists a task's answers with their authors, to send one of them back.
@@ -11,7 +11,7 @@ import { answerGroups } from "./answer-groups.js";
  * @param {{api: any, project: any}} page
  * @param {() => any} currentTask
  * @param {() => void} onSent
- * @returns {import("../task-screen/action-row.js").Command}
+ * @returns {import("../../task-screen/action-row.js").Command}
  */
 export function sendBackCommand({ api, project }, currentTask, onSent) {
   const run = () => {

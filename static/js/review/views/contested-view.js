@@ -1,15 +1,15 @@
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { askForMoreAnswers } from "./ask-more.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { askForMoreAnswers } from "../ask-more.js";
+import { DecisionScreen } from "../decision-screen.js";
 import { contestedSentences } from "./contested-heading.js";
-import { DecisionScreen } from "./decision-screen.js";
 import { KeptDrafts } from "./kept-drafts.js";
 import { sendBackCommand } from "./send-back.js";
 import { earlierDecisions, neighbourLabels, sourceLine } from "./task-background.js";
 
-/** @typedef {import("../task-screen/action-row.js").Command} Command */
-/** @typedef {import("./inbox/source.js").Item} Item */
-/** @typedef {import("./inbox.js").Outcome} Outcome */
+/** @typedef {import("../../task-screen/action-row.js").Command} Command */
+/** @typedef {import("../inbox/source.js").Item} Item */
+/** @typedef {import("../inbox.js").Outcome} Outcome */
 
 /**
  * A contested task with its votes. A task is fetched only to be shown, because the server then counts its answers as
@@ -24,15 +24,15 @@ export class ContestedView {
   #item = { kind: "contested", id: 0 };
   /** @type {{open: number, agreed: number} | null} the disputes that the task opened with */
   #disputes = null;
-  /** @type {KeptDrafts<import("./decision-screen.js").Draft>} */
+  /** @type {KeptDrafts<import("../decision-screen.js").Draft>} */
   #drafts = new KeptDrafts("contested");
   /** The ids of the tasks whose decisions could not be saved. */
   #unsaved = new Set();
 
   /**
-   * @param {import("../frame/project-page.js").ProjectPage} page
+   * @param {import("../../frame/project-page.js").ProjectPage} page
    * @param {HTMLElement} container
-   * @param {import("./inbox.js").Inbox} inbox
+   * @param {import("../inbox.js").Inbox} inbox
    */
   constructor(page, container, inbox) {
     this.#page = page;

@@ -1,10 +1,10 @@
-import { shapeOf } from "../answers/shapes.js";
+import { shapeOf } from "../../answers/shapes.js";
+import { t } from "../../i18n/messages.js";
+import { playable } from "../../task-screen/playable.js";
+import { DecisionScreen } from "../decision-screen.js";
 import { applyActs } from "../groups/group-acts.js";
 import { MemberList } from "../groups/member-list.js";
 import { askForMerge } from "../groups/merge-dialog.js";
-import { t } from "../i18n/messages.js";
-import { playable } from "../task-screen/playable.js";
-import { DecisionScreen } from "./decision-screen.js";
 import { KeptDrafts } from "./kept-drafts.js";
 
 /** Each listed task counts as seen, so a large group is loaded on request. */
@@ -16,9 +16,9 @@ export class SimilarView {
   #inbox;
   #screen;
   #members;
-  /** @type {KeptDrafts<import("./decision-screen.js").Draft & {leftOut: number[]}>} */
+  /** @type {KeptDrafts<import("../decision-screen.js").Draft & {leftOut: number[]}>} */
   #drafts = new KeptDrafts("group");
-  /** @type {import("./inbox.js").Item} */
+  /** @type {import("../inbox.js").Item} */
   #item = { kind: "group", id: 0 };
   /** @type {any} as it is on display */
   #group = null;
@@ -27,9 +27,9 @@ export class SimilarView {
   #isSending = false;
 
   /**
-   * @param {import("./inbox.js").Page} page
+   * @param {import("../inbox.js").Page} page
    * @param {HTMLElement} container
-   * @param {import("./inbox.js").Inbox} inbox
+   * @param {import("../inbox.js").Inbox} inbox
    */
   constructor(page, container, inbox) {
     this.#page = page;
@@ -50,7 +50,7 @@ export class SimilarView {
     return this.#drafts.isEdited;
   }
 
-  /** @param {import("./inbox.js").Item} item */
+  /** @param {import("../inbox.js").Item} item */
   async open({ id }) {
     const page = await this.#fetch(id, null).catch((error) => {
       if (error.status !== 404) throw error;
@@ -81,7 +81,7 @@ export class SimilarView {
     this.#screen.close();
   }
 
-  /** @returns {import("../task-screen/action-row.js").Command[]} */
+  /** @returns {import("../../task-screen/action-row.js").Command[]} */
   #commands() {
     const isEditable = () => this.#group.state !== "settled";
     const leavesSomeOut = () => this.#members.leftOut.size > 0 && this.#tickedCount > 0;

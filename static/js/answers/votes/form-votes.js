@@ -1,15 +1,15 @@
+import { fieldValues, formAsShown } from "../../fields/values.js";
+import { t } from "../../i18n/messages.js";
 import {
   isAsked, isComment, linkedQuestion, partOptions, partsOf, partTitle, questionAsProject, readValues, regionQuestion,
   valueAt, writeValues,
-} from "../answers/forms.js";
-import { answerText, shapeOf } from "../answers/question-shapes.js";
-import { explainedQuestion, orderNote, SHORT_KINDS } from "../answers/votes/form-remarks.js";
-import { fieldValues, formAsShown } from "../fields/values.js";
-import { t } from "../i18n/messages.js";
+} from "../forms.js";
+import { answerText, shapeOf } from "../question-shapes.js";
+import { explainedQuestion, orderNote, SHORT_KINDS } from "./form-remarks.js";
 
 /**
- * @typedef {import("../answers/forms.js").Part} Part
- * @typedef {import("../answers/forms.js").Values} Values
+ * @typedef {import("../forms.js").Part} Part
+ * @typedef {import("../forms.js").Values} Values
  */
 
 /** The answers to a task with a form, question by question. */
@@ -105,7 +105,7 @@ export class FormVotes {
     });
   }
 
-  /** @type {(annotation: any, text: string, vote?: string) => import("../answers/votes/remarks.js").Remark} */
+  /** @type {(annotation: any, text: string, vote?: string) => import("./remarks.js").Remark} */
   #remark({ annotator, shown_order: order, set_aside: isSetAside }, text, vote = "") {
     const facts = [vote, orderNote(this.#form, order), isSetAside && t("review.set-aside")];
     return { text, annotator, facts: facts.filter(Boolean) };

@@ -1,9 +1,9 @@
 // Sends a reviewer's actions on a group, says what they did, and undoes them.
 
-import { answerText } from "../answers/shapes.js";
-import { t } from "../i18n/messages.js";
+import { answerText } from "../../answers/shapes.js";
+import { t } from "../../i18n/messages.js";
 
-/** @typedef {import("../frame/project-page.js").ProjectPage} Page */
+/** @typedef {import("../../frame/project-page.js").ProjectPage} Page */
 
 /**
  * Sends actions one after another, as a single step: if one is refused, those before it are undone. The first names the
@@ -12,7 +12,7 @@ import { t } from "../i18n/messages.js";
  * @param {Page} page
  * @param {{id: number, revision: number}} group
  * @param {object[]} requests
- * @returns {Promise<{group: any, outcome: import("../review/inbox.js").Outcome}>}
+ * @returns {Promise<{group: any, outcome: import("../inbox.js").Outcome}>}
  */
 export async function applyActs(page, group, requests) {
   /** @type {any[]} the latest first */

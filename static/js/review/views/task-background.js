@@ -1,12 +1,12 @@
 // What a reviewer may want to know around a task. Each function gives nothing if there is nothing to say.
 
-import { metadataText } from "../answers/metadata.js";
-import { answerText, shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
-import { formatSeconds } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
-import { said } from "../ui/said.js";
-import { describeDecision, recordEntry } from "./history-entry.js";
+import { metadataText } from "../../answers/metadata.js";
+import { answerText, shapeOf } from "../../answers/shapes.js";
+import { element } from "../../dom.js";
+import { formatSeconds } from "../../i18n/format.js";
+import { t } from "../../i18n/messages.js";
+import { said } from "../../ui/said.js";
+import { describeDecision, recordEntry } from "../history-entry.js";
 
 /** @type {(task: any) => HTMLElement} the task's file, its place in a recording, and its other columns */
 export function sourceLine({ chunk }) {

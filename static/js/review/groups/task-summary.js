@@ -1,7 +1,7 @@
-import { answerText } from "../answers/shapes.js";
-import { holdsFiles, textOf } from "../fields/values.js";
-import { t } from "../i18n/messages.js";
-import { groupAnswers } from "../review/answer-groups.js";
+import { answerText } from "../../answers/shapes.js";
+import { groupAnswers } from "../../answers/votes/answer-groups.js";
+import { holdsFiles, textOf } from "../../fields/values.js";
+import { t } from "../../i18n/messages.js";
 
 /** The text by which a task was compared with others: its content, or its most frequent answer. */
 export function taskSummary(task, basis, project) {

@@ -1,12 +1,12 @@
-import { answerText, shapeOf } from "../answers/shapes.js";
-import { actionButton, element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { answerGroups } from "../review/answer-groups.js";
-import { markAgainst } from "../review/differences.js";
-import { voteDots } from "../review/vote-count.js";
-import { numberedLink } from "../tasks/task-numbers.js";
-import { said } from "../ui/said.js";
-import { taskState } from "../ui/status.js";
+import { answerText, shapeOf } from "../../answers/shapes.js";
+import { answerGroups } from "../../answers/votes/answer-groups.js";
+import { voteDots } from "../../answers/votes/vote-count.js";
+import { actionButton, element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { numberedLink } from "../../tasks/task-numbers.js";
+import { said } from "../../ui/said.js";
+import { taskState } from "../../ui/status.js";
+import { markAgainst } from "../differences.js";
 import { countedAnswers, taskSummary } from "./task-summary.js";
 
 /** A group's tasks, with their differences from the first one marked. Each is ticked until the reviewer leaves it out. */

@@ -1,9 +1,9 @@
-import { kindOf } from "../answers/kinds.js";
-import { shapeOf } from "../answers/shapes.js";
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { field, select } from "../ui/field.js";
-import { openFormDialog } from "../ui/form-dialog.js";
+import { kindOf } from "../../answers/kinds.js";
+import { shapeOf } from "../../answers/shapes.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { field, select } from "../../ui/field.js";
+import { openFormDialog } from "../../ui/form-dialog.js";
 
 /** The least likeness of two texts for each choice. */
 const LIKENESS = { same: "1", close: "0.85", loose: "0.7", meaning: "meaning" };
@@ -11,8 +11,8 @@ const LIKENESS = { same: "1", close: "0.85", loose: "0.7", meaning: "meaning" };
 /**
  * Asks how alike tasks must be, and adds the groups that the server finds to the inbox.
  *
- * @param {import("../frame/project-page.js").ProjectPage} page
- * @param {import("../review/inbox.js").Inbox} inbox
+ * @param {import("../../frame/project-page.js").ProjectPage} page
+ * @param {import("../inbox.js").Inbox} inbox
  */
 export async function openGroupSearch({ api, path, project, notice }, inbox) {
   const { isTyped } = shapeOf(project);

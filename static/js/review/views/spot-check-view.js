@@ -1,13 +1,13 @@
-import { element } from "../dom.js";
-import { t } from "../i18n/messages.js";
-import { playable } from "../task-screen/playable.js";
-import { confirmedDiscard } from "../ui/unsaved.js";
-import { DecisionScreen } from "./decision-screen.js";
+import { element } from "../../dom.js";
+import { t } from "../../i18n/messages.js";
+import { playable } from "../../task-screen/playable.js";
+import { confirmedDiscard } from "../../ui/unsaved.js";
+import { DecisionScreen } from "../decision-screen.js";
 import { KeptDrafts } from "./kept-drafts.js";
 import { sendBackCommand } from "./send-back.js";
 import { sourceLine } from "./task-background.js";
 
-/** @typedef {import("./inbox/source.js").Item} Item */
+/** @typedef {import("../inbox/source.js").Item} Item */
 
 /** A sampled label. Submitting it unchanged confirms it. */
 export class SpotCheckView {
@@ -19,15 +19,15 @@ export class SpotCheckView {
   #item = { kind: "spot_check", id: 0 };
   /** @type {number[]} the tasks that are left to somebody else, or to another visit */
   #skipped = [];
-  /** @type {KeptDrafts<import("./decision-screen.js").Draft>} */
+  /** @type {KeptDrafts<import("../decision-screen.js").Draft>} */
   #drafts = new KeptDrafts("spot-check");
   /** Keys are ignored while a check is being sent, so that a second Enter never confirms a label unseen. */
   #isSending = false;
 
   /**
-   * @param {import("../frame/project-page.js").ProjectPage} page
+   * @param {import("../../frame/project-page.js").ProjectPage} page
    * @param {HTMLElement} container
-   * @param {import("./inbox.js").Inbox} inbox
+   * @param {import("../inbox.js").Inbox} inbox
    */
   constructor(page, container, inbox) {
     this.#page = page;

@@ -1,5 +1,5 @@
-import { marksNames } from "../answers/spans/names.js";
-import { t } from "../i18n/messages.js";
+import { marksNames } from "../../answers/spans/names.js";
+import { t } from "../../i18n/messages.js";
 
 /**
  * Says what a contested task needs from the reviewer now.
