@@ -16,8 +16,8 @@ const NO_TASK = { id: 0, chunk: { text: "", a: "", b: "", fields: {} } };
 
 /**
  * The screen on which a task is read and answered, wherever that happens: a heading, the recording, the text, the
- * questions and the buttons. Only the text scrolls. It needs `player.css`, `answers.css` and `task-screen.css`, and a
- * container that is a flex column of a fixed height, such as `.task-pane`.
+ * questions and the buttons. Only the text scrolls. It needs `answers.css` and `task-screen.css`, and a container
+ * that is a flex column of a fixed height, such as `.task-pane`.
  *
  * A screen is built once and shows one task after another. `close()` takes it out of its container, and its keys go
  * with it. Several screens can share a container if only one is open, because their parts have the same ids.
