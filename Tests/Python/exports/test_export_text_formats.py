@@ -1,5 +1,6 @@
 """CoNLL, chat and preference exports give their readers the values that went in."""
 
+import itertools
 import json
 
 import conllu
@@ -53,6 +54,15 @@ def test_conll_splits_tokens_at_span_edges_and_tags_the_longest_span(conll, text
     assert (conll / "tags.txt").read_text().split() == [
         "O", "B-person", "I-person", "B-place", "I-place", "B-work_of_art", "I-work_of_art",
     ]
+
+
+def test_conll_counts_the_rows_in_which_it_leaves_a_span_untagged(conll):
+    def overlap(spans) -> bool:
+        return any(a["start"] < b["end"] and b["start"] < a["end"] for a, b in itertools.combinations(spans, 2))
+
+    count = sum(overlap(row["spans"]) for row in rows_of(conll))
+    [caveat] = json.loads((conll / "manifest.json").read_text())["caveats"]
+    assert caveat["rows"] == count > 0 and "overlap" in caveat["reason"]
 
 
 def test_the_conll_files_agree(conll):

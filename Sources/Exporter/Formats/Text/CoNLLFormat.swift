@@ -17,6 +17,12 @@ struct CoNLLFormat: DatasetFormat {
         (example.passage?.text ?? "").unicodeScalars.allSatisfy(SpanTagger.isSeparator) ? "blank text" : nil
     }
 
+    static func caveat(for example: Example) -> Message? {
+        let spans = (CanonicalAnswer.spans(example.label.label) ?? []).sorted { $0.start < $1.start }
+        return zip(spans, spans.dropFirst()).contains { $1.start < $0.end }
+            ? "spans overlap, and only the longest of them is tagged" : nil
+    }
+
     init(_ context: ExportContext) throws(ExportError) {
         var labelsByType: [String: String] = [:]
         var tags = ["O"]
