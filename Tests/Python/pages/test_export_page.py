@@ -23,6 +23,10 @@ def open_page(site, new_page, project: Project):
     return page
 
 
+def refresh(page) -> None:
+    page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+
+
 def version_names(project: Project) -> list[str]:
     return [version["name"] for version in project.call("GET", "versions")["versions"]]
 
@@ -38,6 +42,7 @@ def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(s
     page.get_by_role("button", name="Change").click()
     page.get_by_label("Seed").fill("7")
     expect(page.locator("#split-moves")).to_contain_text("would change their split since v1")
+    expect(page.locator("#split-moves")).to_contain_text(re.compile(r"moves \d+ out of test and \d+ out of validation"))
     promised = int(page.locator("#split-moves b").inner_text().split()[0])
     assert faults_of(page) == []
     page.get_by_role("button", name="See the rows").click()
@@ -63,9 +68,54 @@ def test_a_new_copy_that_would_move_a_test_row_can_be_discarded(site, new_page):
     page = open_page(site, new_page, project.add_items([*first, trained | {"text": f"{tested} again"}]))
     expect(page.locator("#split-moves")).to_contain_text("1 from test to train")
     page.get_by_role("button", name="Discard 1 copy").click()
-    expect(page.locator("#split-moves")).to_have_text("Every row of v1 keeps its split.")
+    expect(page.locator("#split-moves")).to_have_text("These are the rows and splits of v1.")
     page.get_by_role("button", name="Undo").click()
     expect(page.locator("#split-moves")).to_contain_text("1 row would change its split")
+
+
+def test_a_verdict_and_kept_splits_are_promised_only_for_rows_that_were_counted(site, new_page):
+    project = Project(site.lead, site.data).add_items(rows(20)).freeze()
+    page = open_page(site, new_page, project)
+    title, moves = page.locator("#card-title"), page.locator("#split-moves")
+    expect(title).to_contain_text("v1")
+    expect(moves).to_have_text("These are the rows and splits of v1.")
+    page.get_by_role("button", name="Change").click()
+    page.get_by_label("Keep paraphrases in one split").check()
+    expect(moves).to_contain_text("Paraphrases are not counted here")
+    expect(title).not_to_contain_text("v1")
+    page.get_by_label("Keep paraphrases in one split").uncheck()
+    expect(title).to_contain_text("v1")
+
+    page.expected.append("500")
+    page.route("**/version-preview", lambda route: route.fulfill(status=500, json={"error": "It broke."}))
+    refresh(page)
+    expect(page.locator("#split-error")).not_to_be_empty()
+    expect(moves).to_be_empty()
+    expect(title).not_to_contain_text("v1")
+
+    page.unroute("**/version-preview")
+    project.call("POST", "erasures", {"speaker": "g3", "confirm": True})
+    project.call("POST", "task-actions", {"action": "discard", "filter": {"group": "g4"}})
+    refresh(page)
+    expect(moves).to_contain_text("Rows of v1 that are left out: 1.")
+
+
+def test_an_export_that_an_erasure_has_deleted_is_not_offered_again(site, new_page):
+    project = Project(site.lead, site.data).add_items(rows(10)).freeze()
+    page = open_page(site, new_page, project)
+    choose_for_version(page, "v1", "Export v1 again")
+    download_export(page)
+    expect(page.get_by_role("link", name="Download again")).to_be_visible()
+    project.call("POST", "erasures", {"speaker": "g3", "confirm": True})
+    refresh(page)
+    expect(page.locator("#card-status")).to_contain_text("This export was deleted from the server.")
+    expect(page.get_by_role("link", name="Download again")).to_be_hidden()
+
+
+def test_an_empty_project_says_why_there_is_nothing_to_export(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", f"/projects/{Project(site.lead, site.data).id}/export")
+    expect(page.locator("h1")).to_contain_text("An export holds the tasks that have a label. Add tasks under Sources.")
 
 
 def test_wrong_shares_are_shown_even_if_folded_and_freeze_nothing(site, new_page):
@@ -94,6 +144,7 @@ def test_a_stopped_export_goes_on_when_its_problem_is_accepted(site, new_page):
     with page.expect_download():
         page.keyboard.type("They are greetings.\n")
     expect(export_row(page, "v1")).to_contain_text("1 problem accepted")
+    expect(page.locator("h1")).to_contain_text("Every problem is accepted.")
     expect(page.locator("#version-report")).to_be_hidden()
     assert len(downloads) == 1
 
@@ -117,7 +168,7 @@ def test_the_last_download_is_offered_only_until_a_label_changes(site, new_page)
     download_export(page)
     expect(page.get_by_role("link", name="Download again")).to_be_visible()
     project.call("POST", "task-actions", {"action": "label", "label": "no", "filter": {"label": "yes"}})
-    page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+    refresh(page)
     expect(page.locator("#card-title")).to_contain_text("v2")
     expect(page.get_by_role("link", name="Download again")).to_be_hidden()
 
@@ -156,5 +207,7 @@ def test_a_reviewer_and_an_archived_project_offer_only_what_exists(site, new_pag
     with page.expect_download():
         export_row(page, "v1").get_by_role("link", name="Download").click()
     expect(page.locator("#plan")).to_be_hidden()
+    if reader == "reviewer":
+        expect(page.locator("h1")).to_contain_text("A manager of the project can export them.")
     page.get_by_role("button", name="More actions").click()
     expect(page.locator("#export-table .menu > *")).to_have_text(["Report", "Details and files"])

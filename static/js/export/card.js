@@ -20,10 +20,11 @@ import { bytesOf, jobsOf } from "./state.js";
  * @param {object} plan
  * @param {import("./format-step.js").Choice} plan.choice
  * @param {Rows | null} plan.rows
+ * @param {boolean} plan.isCertain whether exporting would give just the version that `rows` names
  * @param {Outcome | null} plan.outcome of the export that was started here, if it is the one that the plan describes
  */
-export function showCard(page, state, { choice, rows, outcome }) {
-  const name = outcome?.version ?? rows?.name;
+export function showCard(page, state, { choice, rows, isCertain, outcome }) {
+  const name = outcome?.version ?? (isCertain ? rows?.name : undefined);
   const isSpreadsheet = choice.request === null;
   byId("card-title").textContent = name ? t("export.card-title", { name, purpose: choice.title }) : choice.title;
   renderIfChanged(byId("card-counts"), counts(state, rows, isSpreadsheet), (lines) =>

@@ -9,7 +9,7 @@ import { exportWarnings } from "../versions/export-warnings.js";
 import { describeSplits } from "../versions/split-sizes.js";
 import { gateFindings, isActive, isStopped, verdictOfVersion } from "../versions/verdict.js";
 import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
-import { jobsOf } from "./state.js";
+import { hasFiles, jobsOf } from "./state.js";
 
 /**
  * @typedef {import("./state.js").Job} Job
@@ -104,7 +104,7 @@ export class Delivery {
     const { export_name: name, id } = outcome.job;
     const job = jobs.find((each) => each.export_name === name && each.id >= id);
     const wasRunning = outcome.phase === "running";
-    Object.assign(outcome, { job: job ?? outcome.job }, standingOf(job));
+    Object.assign(outcome, { job: job ?? outcome.job }, standingOf(state, job));
     this.#showOverride();
     if (outcome.phase === "deleted") clearRemarks();
     if (!wasRunning || outcome.phase === "running") return;
@@ -169,9 +169,9 @@ function requestOf({ job }) {
   return { format: job?.format, ...job?.options };
 }
 
-/** @type {(job: Job | undefined) => Pick<Outcome, "phase" | "remark">} */
-function standingOf(job) {
-  if (job === undefined) return { phase: "deleted", remark: t("download.deleted") };
+/** @type {(state: import("./state.js").State, job: Job | undefined) => Pick<Outcome, "phase" | "remark">} */
+function standingOf(state, job) {
+  if (!job || (job.state === "done" && !hasFiles(state, job))) return { phase: "deleted", remark: t("download.deleted") };
   if (job.state === "done") return { phase: "done", remark: "" };
   if (isStopped(job)) return { phase: "stopped", remark: "" };
   if (!isActive(job)) return { phase: "failed", remark: job.failure ?? t(`job-state.${job.state}`) };

@@ -13,7 +13,7 @@ import { exportVerdict, gateVerdict, isStopped, jobState, verdictOfVersion } fro
 import { VersionDialog } from "../versions/version-dialog.js";
 import { describeOptions } from "./format-options.js";
 import { purposeOf, purposeTitle } from "./purposes.js";
-import { bytesOf, jobsOf, mayExport } from "./state.js";
+import { bytesOf, hasFiles, jobsOf, mayExport } from "./state.js";
 
 /**
  * @typedef {import("./state.js").State} State
@@ -68,8 +68,7 @@ export class ExportTable {
 
     const all = entriesOf(state);
     const entries = all.slice(0, this.#limit);
-    const written = await Promise.all(entries.map(({ done }) =>
-      done && bytesOf(state, done) !== undefined ? this.#rowsWritten(done) : null));
+    const written = await Promise.all(entries.map(({ done }) => (done && hasFiles(state, done) ? this.#rowsWritten(done) : null)));
     if (state !== this.#state) return;
     // A model can be traced through the snapshot of its training.
     byId("exports").hidden = all.length + state.snapshots.length === 0;
@@ -109,10 +108,9 @@ export class ExportTable {
     const time = (done ?? latest ?? version).created_at;
     const marks = version.filter ? [t("versions.filtered"), ...version.tags] : version.tags;
     const bytes = done && bytesOf(state, done);
-    // An erasure deletes the files, but not the record of the job.
-    const hasFiles = done && bytes !== undefined;
     const [title, options] = latest ? describeExport(project, state.options, latest) : ["", ""];
     const label = latest ? t("jobs.export", { version: name, format: title }) : t("versions.named", { name });
+    const fileActions = done && hasFiles(state, done) && this.#fileActions(done, title, label);
     return [
       [element("b", {}, name), marks.map((/** @type {string} */ mark) => [" ", element("span", { class: "badge" }, mark)])],
       element("time", { class: "muted nowrap", datetime: time }, formatDate(time)),
@@ -120,7 +118,7 @@ export class ExportTable {
       formatCount(written ?? version.examples - version.erased),
       reportCell(reportURL(project, name), fitness, latest),
       bytes ? formatBytes(bytes) : "",
-      element("div", { class: "export-actions" }, hasFiles && this.#fileActions(done, title, label), this.#menu(name, label)),
+      element("div", { class: "export-actions" }, fileActions, this.#menu(name, label)),
     ];
   }
 

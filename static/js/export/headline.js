@@ -16,19 +16,23 @@ export function showExportHeadline(heading, { answer, sequel = "", look }) {
 }
 
 /**
- * @param {any} project
+ * @param {import("./state.js").ProjectPage} page
  * @param {import("./state.js").State} state
  * @param {import("./row-preview.js").Rows | null} rows null until they are counted
  * @returns {Headline}
  */
-export function readyHeadline(project, { tasks }, rows) {
+export function readyHeadline({ project, may }, { tasks }, rows) {
   if (rows?.isEarlier) return { answer: t("export.ready-again", { name: rows.name, count: rows.examples }) };
   const waiting = tasks.open + tasks.contested;
   const asksAgain = isAskingAgain(project, tasks);
   const rest = waiting > 0 ? t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting }) : "";
-  if (tasks.settled === 0) return { answer: t(asksAgain ? "download.kept" : "download.nothing"), sequel: rest };
+  if (tasks.settled === 0 && asksAgain) return { answer: t("download.kept"), sequel: rest };
+  if (tasks.settled === 0) {
+    return { answer: t("download.nothing"), sequel: `${t("export.needs-labels")} ${rest || t("export.no-tasks")}` };
+  }
   const [count, total] = [rows?.examples ?? tasks.settled, tasks.settled + waiting];
   const answer = count < total ? t("export.ready-of", { count, total }) : t("export.ready", { count });
+  if (!may("curate")) return { answer, sequel: t("export.ask-manager") };
   return { answer, sequel: rows?.comparison && !asksAgain ? growth(count, rows.comparison) : rest };
 }
 
@@ -44,7 +48,7 @@ function growth(rows, { version, is_exported: isExported, examples }) {
  * @param {Headline | null} ofReport that of the report on the page, which knows what the problem is
  * @returns {Headline | null} null if the export has ended without files or a verdict
  */
-export function deliveryHeadline({ phase, version: name, fitness }, ofReport) {
+export function deliveryHeadline({ phase, version: name, fitness, job }, ofReport) {
   if (name === null) return null;
   if (phase === "running") return { answer: t("export.running", { name }), sequel: t("export.running.sequel") };
   if (phase === "stopped") {
@@ -52,7 +56,9 @@ export function deliveryHeadline({ phase, version: name, fitness }, ofReport) {
     return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), look: "fail" };
   }
   if (phase !== "done") return null;
-  const found = t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });
+  // A check also passes if its problem is accepted.
+  const isAccepted = job?.gate?.accepted?.length > 0 && ["pass", "small"].includes(fitness);
+  const found = isAccepted ? t("report.tally.accepted") : t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });
   return {
     answer: t(`fitness.${fitness}`, { name }),
     sequel: fitness === "fail" ? t("download.started-flawed") : `${found} ${t("download.started")}`,

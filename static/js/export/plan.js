@@ -78,10 +78,11 @@ export class Plan {
     renderIfChanged(byId("blanks"), addedQuestions(project, state.tasks), (added) =>
       added.map((question) => addedNotice(project, question)));
     this.#splits.showOptions(state.versions, await countImportedSplits(this.#page));
+    const hasOtherTasks = state.tasks.settled !== this.#state?.tasks.settled;
     this.#state = state;
     this.#render();
-    // The counts can wait for a job, during which the page refreshes every second.
-    if (this.rows === null || !state.jobs.some(isActive)) this.#preview.soon();
+    // During a job the page refreshes every second, which is too often to count.
+    if (hasOtherTasks || !state.jobs.some(isActive)) this.#preview.soon();
     await this.#format.showMissingLanguages();
   }
 
@@ -106,7 +107,8 @@ export class Plan {
     this.#format.show(state.options, { hasRows, isEarlier });
     const { choice } = this.#format;
     this.#splits.showRows(this.#preview, isEarlier, choice.request === null);
-    showCard(this.#page, state, { choice, rows: this.rows, outcome: this.#ownOutcome(choice) });
+    const isCertain = !this.#preview.isOutdated && (isEarlier || !this.#splits.fields.draft.tie_rewordings);
+    showCard(this.#page, state, { choice, rows: this.rows, isCertain, outcome: this.#ownOutcome(choice) });
     this.#onChange();
   }
 

@@ -5,6 +5,7 @@
  * @property {string} version
  * @property {boolean} is_exported
  * @property {number} examples that version's
+ * @property {number} removed
  * @property {number} moved
  * @property {{old_split: string, new_split: string, examples: number}[]} moves
  * @property {MovedTask[]} moved_tasks the first of them
@@ -28,7 +29,7 @@ const REST_FACTOR = 5;
 export class RowPreview {
   /** @type {Rows | null} */
   rows = null;
-  /** Whether `rows` are those of other options than the current ones. */
+  /** Whether `rows` may be wrong, because the options have changed or counting has failed. */
   isOutdated = true;
   #count;
   #onChange;
@@ -75,10 +76,11 @@ export class RowPreview {
     if (request !== this.#latestRequest) return;
     this.#isCounting = false;
     this.#restsUntil = performance.now() + REST_FACTOR * (performance.now() - start);
-    if (result.status === "rejected") return this.#notice.showError(result.reason, () => this.now());
-    this.#notice.clear();
-    this.rows = result.value ?? this.rows;
-    this.isOutdated = result.value === null;
+    if (result.status === "rejected") this.#notice.showError(result.reason, () => this.now());
+    else this.#notice.clear();
+    const counted = result.status === "fulfilled" ? result.value : null;
+    this.rows = counted ?? this.rows;
+    this.isOutdated = counted === null;
     this.#onChange();
     if (this.#isStale) this.soon();
   }

@@ -17,18 +17,14 @@ const MAX_NAMED_MOVES = 2;
 
 /**
  * @param {import("./state.js").ProjectPage} page
- * @param {Comparison} comparison
+ * @param {Comparison} comparison one in which rows move
  * @param {() => Promise<unknown>} restore brings back the options of the earlier version
  * @param {() => Promise<unknown>} onDiscard also called when discarding is undone
  */
 export function movesNotice(page, comparison, restore, onDiscard) {
   const { version: name, moved: count, moves, cause, copies } = comparison;
-  if (count === 0) return element("p", { class: "caption" }, t("splits.kept", { name }));
-  const ways = moves.map(({ old_split: from, new_split: to, examples }) =>
-    t("splits.move", { number: examples, from: t(`split.${from}`), to: t(`split.${to}`) }));
   const title = t("splits.moved", { count, name });
-  const consequence = t(ways.length > MAX_NAMED_MOVES ? "splits.incomparable" : "splits.moves", { moves: formatList(ways), name });
-  const sentences = [t(`splits.cause.${cause}`, { name }), consequence];
+  const sentences = [t(`splits.cause.${cause}`, { name }), t("splits.moves", { moves: formatList(describeMoves(moves)), name })];
   const see = actionButton("text-button", t("splits.see-rows"), () => showMovedRows(page.project, title, comparison));
   const discard = () => actOnTasks(page, { action: "discard", tasks: copies }, onDiscard);
   return element(
@@ -38,6 +34,18 @@ export function movesNotice(page, comparison, restore, onDiscard) {
     cause === "settings" && busyButton("button small", t("splits.restore", { name }), restore),
     copies.length > 0 && busyButton("button small", t("repair.discard-copies", { count: copies.length }), discard),
   );
+}
+
+/** @param {Comparison["moves"]} moves if they are many, only what leaves test or validation is named */
+function describeMoves(moves) {
+  if (moves.length <= MAX_NAMED_MOVES) {
+    return moves.map(({ old_split: from, new_split: to, examples }) =>
+      t("splits.move", { number: examples, from: t(`split.${from}`), to: t(`split.${to}`) }));
+  }
+  return ["test", "validation"].flatMap((from) => {
+    const number = moves.reduce((sum, move) => sum + (move.old_split === from ? move.examples : 0), 0);
+    return number > 0 ? [t("splits.move-out", { number, from: t(`split.${from}`) })] : [];
+  });
 }
 
 /** @type {(project: any, title: string, comparison: Comparison) => void} */

@@ -55,12 +55,17 @@ export class SplitStep {
     if (isEarlier) this.unfold(false);
     byId("split-sizes").classList.toggle("outdated", isOutdated);
     renderIfChanged(byId("split-sizes"), [rows?.splits, isSpreadsheet], () =>
-      rows ? splitSizes(rows.splits, isSpreadsheet) : element("p", { class: "caption" }, t("splits.counting")));
+      rows ? splitSizes(rows.splits, isSpreadsheet) : caption(t("splits.counting")));
     const problem = isEarlier ? null : this.fields.check()?.[1];
     const comparison = isOutdated ? null : rows?.comparison;
-    renderIfChanged(byId("split-moves"), [problem, comparison], () => {
-      if (problem) return element("p", { class: "caption" }, problem);
-      return comparison && movesNotice(this.#page, comparison, () => this.#restore(comparison.version), this.#onChange);
+    const tiesRewordings = !isEarlier && this.fields.draft.tie_rewordings;
+    renderIfChanged(byId("split-moves"), [problem, comparison, rows?.name, tiesRewordings], () => {
+      if (problem) return caption(problem);
+      const moves = comparison?.moved
+        ? movesNotice(this.#page, comparison, () => this.#restore(comparison.version), this.#onChange)
+        : null;
+      if (tiesRewordings) return [moves, caption(t("splits.rewordings-unknown"))];
+      return moves ?? (comparison && caption(describeKept(comparison, rows?.name)));
     });
   }
 
@@ -70,6 +75,17 @@ export class SplitStep {
     byId("change-splits").focus();
     await this.#onChange();
   }
+}
+
+/** @type {(comparison: import("./row-preview.js").Comparison, next?: string) => string} `next` names the next version */
+function describeKept({ version: name, removed }, next) {
+  if (name === next) return t("splits.same", { name });
+  return removed > 0 ? t("splits.kept-rest", { name, number: removed }) : t("splits.kept", { name });
+}
+
+/** @param {string} text */
+function caption(text) {
+  return element("p", { class: "caption" }, text);
 }
 
 /** @type {(sizes: Record<string, number>, isSpreadsheet: boolean) => HTMLElement[]} a bar and its legend */

@@ -39,6 +39,11 @@ export function bytesOf({ stored }, job) {
   return stored.find(({ version, name }) => version === job.version && name === job.export_name)?.bytes;
 }
 
+/** @type {(state: State, job: Job) => boolean} an erasure deletes an export's files, but not the record of its job */
+export function hasFiles(state, job) {
+  return bytesOf(state, job) !== undefined;
+}
+
 /** @type {(page: ProjectPage) => boolean} whether the user may freeze, check and export */
 export function mayExport({ may, project }) {
   return may("curate") && !project.archived_at;
