@@ -184,7 +184,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     create_project_by_hand(page, "By hand")
     project = {"id": re.search(r"/projects/(\d+)", page.url)[1]}
 
-    page.get_by_label("Group").locator("visible=true").fill("Allison")
+    page.get_by_label("Group").fill("Allison")
     speech = {"name": "upload.wav", "mimeType": "audio/wav", "buffer": recording(["digits/3", "digits/5"], 3)}
     empty = {"name": "empty.wav", "mimeType": "audio/wav", "buffer": b""}
     no_speech = {"name": "notes.mp3", "mimeType": "audio/mpeg", "buffer": b"These are words, not sounds. " * 20}

@@ -149,7 +149,7 @@ def test_all_of_a_person_is_erased(site, project, new_page):
     page = new_page(site.base)
     page.expected.append("404")
     log_in(page, "lead", f"/projects/{project['id']}/sources#storage")
-    group = page.locator("#storage").get_by_role("combobox", name="Group")
+    group = page.get_by_role("combobox", name="Whose data")
     group.fill("cem")
     page.get_by_role("button", name="Preview").click()
     expect(page.locator("#speaker-error")).to_contain_text('no data for a group named "cem"')

@@ -132,7 +132,7 @@ export function observationsOf(problems) {
 }
 
 /** @type {(defect: Problem) => Problem | null} returns the observation that has the defect's id, as a problem of its own */
-export function observationBeside(defect) {
+function observationBeside(defect) {
   const { id, tier, observation } = defect;
   if (tier !== "defect" || !observation) return null;
   const place = { splits: [], rows: null, of_rows: null };

@@ -42,11 +42,6 @@ export function showHeadlineOf(heading, [look, answer, sequel]) {
   renderIfChanged(heading, [look, answer, sequel], () => [verdict(look, answer), element("span", {}, " ", sequel)]);
 }
 
-/** @type {(heading: HTMLElement, report: Report) => void} fills the page's headline with the report's verdict */
-export function showVerdict(heading, report) {
-  showHeadlineOf(heading, headlineOf(report));
-}
-
 /** @type {(report: Report, name: string) => Headline} names the version, instead of calling it "this" */
 export function versionHeadline(report, name) {
   const [look, answer, sequel] = headlineOf(report);

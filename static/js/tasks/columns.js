@@ -101,7 +101,7 @@ export function votes(project, { answers, consensus, leading, hidden, max_answer
   });
 }
 
-export function textExcerpt({ form }, chunk) {
+function textExcerpt({ form }, chunk) {
   return excerpt(gistOf(form, chunk) || (chunk.a ?? ""));
 }
 
