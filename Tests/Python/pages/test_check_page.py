@@ -136,6 +136,13 @@ def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
     expect(headline).to_contain_text("Every defect is accepted.")
 
 
+def test_a_download_with_too_few_rows_is_not_called_fit(site, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", "/check")
+    drop(page, **{"train.csv": table([*range(30), *range(20)]), "test.csv": table(range(200, 212))})
+    expect(page.get_by_role("heading", level=1)).to_contain_text("This is too small to tell. The download fixes 1")
+
+
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
     rows = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(30)]
     faulty = [["0", sentence(0), "No", ""], *rows[1:], ["30", "", "yes", ""]]

@@ -39,7 +39,7 @@ export function downloadSummary(context, check, report, plan) {
   const isUnchecked = check.settings.check_cleaned && !plan.remaining && !report.subsets;
   const hint = (/** @type {string} */ text) => element("p", { class: "hint" }, text);
   return [
-    element("p", {}, element("b", {}, describeSize(cleaned)), " ", describeChanges(cleaned)),
+    element("p", {}, element("b", {}, describeSize(cleaned, plan.rowCount)), " ", describeChanges(cleaned)),
     otherEffects.length > 0 && otherEffects.length < plan.effects.length
       && hint(t("check.download.other-changes", { changes: describeEffects(otherEffects) })),
     plan.added.map((problem) => element("p", {},
@@ -50,12 +50,11 @@ export function downloadSummary(context, check, report, plan) {
   ];
 }
 
-/** @param {Cleaned} cleaned */
-function describeSize({ rows }) {
+/** @type {(cleaned: Cleaned, count: number) => string} */
+function describeSize({ rows }, count) {
   const rank = (/** @type {string} */ split) => (SPLITS.includes(split) ? SPLITS.indexOf(split) : SPLITS.length);
   const splits = Object.keys(rows).sort((a, b) => rank(a) - rank(b));
   if (splits.length === 0) return t("check.download.folders");
-  const count = splits.reduce((sum, split) => sum + rows[split], 0);
   if (splits.length === 1) return t("check.download.rows", { count });
   const sizes = splits.map((split) => t("check.download.in-split", { total: formatCount(rows[split]), place: splitWord(split) }));
   return t("check.download.splits", { count, sizes: formatList(sizes) });

@@ -37,6 +37,11 @@ export class Plan {
     return this.cleaned?.effects ?? [];
   }
 
+  /** The number of rows in the download. */
+  get rowCount() {
+    return Object.values(this.cleaned?.rows ?? {}).reduce((sum, rows) => sum + rows, 0);
+  }
+
   get hasChanges() {
     const { dropped = 0, moved = 0, relabeled = 0, rows = {} } = this.cleaned ?? {};
     return dropped + moved + relabeled > 0 || Object.keys(rows).length > Math.max(1, this.#report.inputs.length);
@@ -49,7 +54,8 @@ export class Plan {
 
   /** @param {Problem} problem */
   leftOf(problem) {
-    return this.remaining?.find((left) => isSame(problem, left));
+    const left = this.remaining?.filter((each) => isSame(problem, each));
+    return left?.find(isDefect) ?? left?.[0];
   }
 
   /** @param {Problem} problem a defect is also fixed if no more than an observation is left of it */

@@ -1,7 +1,7 @@
 // The headline of a data check, whose reading may be doubtful, and which may have subsets.
 
 import { t } from "../i18n/messages.js";
-import { hasAccepted, incompleteSearches, isDefect, leakageGap, problemName } from "../report/checks.js";
+import { MIN_EXAMPLES, hasAccepted, incompleteSearches, isDefect, leakageGap, problemName } from "../report/checks.js";
 import { fitnessOf, headlineOf, showHeadlineOf, tallyKey, withObservationCount } from "../report/headline.js";
 import { headingOf } from "../report/problem-text.js";
 
@@ -37,7 +37,9 @@ function ofPlan(report, plan) {
   }
   const [look, answer] = headlineOf({ ...report, problems: [] }, t("check.verdict.fit"));
   const tally = [t("check.verdict.fixed", { count: fixed }), report.checks.some(hasAccepted) && t("check.verdict.rest-accepted")];
-  return [look, answer, withObservationCount(tally.filter(Boolean).join(" "), report.problems ?? [])];
+  const sequel = withObservationCount(tally.filter(Boolean).join(" "), report.problems ?? []);
+  // Cleaning may leave too few rows for the checks to tell.
+  return look === "pass" && plan.rowCount < MIN_EXAMPLES ? ["skipped", t("report.verdict.small"), sequel] : [look, answer, sequel];
 }
 
 /** @type {(report: Report) => Headline} */
