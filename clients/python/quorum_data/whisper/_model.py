@@ -44,7 +44,7 @@ class Whisper:
         if features != export.features:
             sys.exit(
                 f"error: {name} needs the features {features}, but {export.folder} has {export.features}; "
-                "export again with those, under Versions or with --features"
+                "export again with those, on the Export page or with --features"
             )
 
     def languages(self, clips: Any) -> dict[str, str]:
