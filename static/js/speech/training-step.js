@@ -171,7 +171,7 @@ function isStoppedByGate({ job: { state, gate } }) {
   return state === "failed" && gate?.failures.length > 0 && !gate.reason;
 }
 
-/** @type {(project: object, training: Training) => HTMLElement} */
+/** @type {(project: {id: number}, training: Training) => HTMLElement} */
 function failureNotice(project, training) {
   const { gate, version, failure } = training.job;
   if (!isStoppedByGate(training)) return noticeBox("bad", "alert", element("bdi", {}, failure ?? t("jobs.failed")));
