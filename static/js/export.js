@@ -35,7 +35,8 @@ await openProjectPage("export", (page) => {
     if (state === null || loaded.requestedAt >= state.requestedAt) {
       state = loaded;
       await delivery.show(state);
-      await Promise.all([plan.show(state), table.show(state), report.show(state)]);
+      // The card and the table take their verdict from a report that has been read.
+      await report.show(state).finally(() => Promise.all([plan.show(loaded), table.show(loaded)]));
       showHeadline();
     }
     const isBusy = state.jobs.some(isActive);

@@ -219,7 +219,7 @@ def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     page.get_by_label("Train (%)").fill("100")
     page.get_by_label("Validation (%)").fill("0")
     page.get_by_label("Test (%)").fill("0")
-    page.get_by_role("button", name="Freeze a version without exporting").click()
+    page.get_by_role("button", name="Freeze a version: save the labels, download nothing").click()
     expect(export_row(page, "v1")).to_be_visible()
     page.reload()
     expect(page.get_by_label("Train (%)")).to_have_value("100")

@@ -8,7 +8,9 @@ from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in
 from support.export_page import choose_for_version, choose_format, download_export, export_row, start_export
+from support.forms import FormTeam, choice
 from support.gate import Project, items, sentence
+from support.omitted_marks import import_answers
 from support.server import PASSWORD
 
 
@@ -211,3 +213,32 @@ def test_a_reviewer_and_an_archived_project_offer_only_what_exists(site, new_pag
         expect(page.locator("h1")).to_contain_text("A manager of the project can export them.")
     page.get_by_role("button", name="More actions").click()
     expect(page.locator("#export-table .menu > *")).to_have_text(["Report", "Details and files"])
+
+
+def test_an_export_and_its_report_give_one_verdict_and_name_the_question_by_its_title(site, new_page):
+    texts = [{"text": sentence(row)} for row in range(30)]
+    team = FormTeam(site, [choice("spam", title="Is it spam?"), choice("rude")], texts)
+    votes = [["no", "yes", "yes"], ["yes", "no", "no"]]
+    import_answers(team, [[{"spam": vote, "rude": votes[row % 2][1]} for vote in votes[row % 2]] for row in range(30)])
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/export")
+    purpose = page.get_by_role("radio", name="A classifier: Is it spam?")
+    purpose.check()
+    download_export(page)
+
+    def expect_one_verdict():
+        expect(page.locator("h1")).to_contain_text("v1 is too small to tell.", timeout=30_000)
+        expect(page.locator("#card-status")).to_contain_text("Too small to tell")
+        expect(export_row(page, "v1")).to_contain_text("Too small to tell")
+
+    expect_one_verdict()
+    page.reload()
+    expect(export_row(page, "v1")).to_contain_text("Findings to read")
+    page.get_by_role("link", name="Read the report").click()
+    expect_one_verdict()
+    expect(purpose).to_be_checked()
+    expect(page.locator("#report")).to_contain_text("Question 'Is it spam': ")
+    expect(page.locator("#report")).to_contain_text("checks need other data or more rows")
+    export_row(page, "v1").get_by_role("button", name="Delete").click()
+    expect(page.get_by_role("dialog").get_by_role("heading")).to_have_text(re.compile(r"Is it spam\?$"))
+    expect(page.get_by_role("dialog")).not_to_contain_text("??")

@@ -81,9 +81,10 @@ def test_the_list_shows_no_answer_and_counts_none_as_seen(site, new_page):
     expect(rows).to_contain_text([
         "FlaggedA question for the lead", "DisputedContested", "Harbour2 similar tasks", "The next of 2 spot checks"])
     expect(rows).to_have_count(4)
-    expect(page.get_by_role("heading", name="5 items wait for you.")).to_be_visible()
+    expect(page.get_by_role("heading", name="1 contested task waits for you.")).to_be_visible()
+    expect(page.get_by_text("1 flag or question waits for you.")).to_be_visible()
     assert faults_of(page) == []
-    for name in ("Contested 1", "Similar 1", "Spot checks 2"):
+    for name in ("Contested 1", "Similar tasks 1", "Spot checks 2"):
         choose_filter(page, name)
         expect(rows).to_have_count(1)
         expect(page.get_by_role("button", name="Open the first")).to_be_visible()
@@ -172,6 +173,15 @@ def test_on_a_phone_the_list_takes_the_place_of_the_task(site, new_page):
     page.get_by_role("link", name="Text 1.").click()
     expect(page.locator("#answer")).to_contain_text("Text 1.")
     expect(page.locator("#inbox")).to_be_hidden()
+
+
+def test_a_flag_leads_to_the_label_of_its_task(site, new_page):
+    project = Project.create(site.lead, labels=["zebra", "yak"])
+    project.import_answers({"First": ["zebra", "zebra"]})
+    flag(project, 0, "question", "Is this right?")
+    page = open_inbox(site, new_page, project, "?show=flags")
+    page.get_by_role("link", name="See its label and answers").click()
+    expect(page.get_by_role("button", name="Correct the label")).to_be_visible()
 
 
 def test_a_flag_is_answered_resolved_and_reopened(site, new_page):

@@ -40,7 +40,7 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     expect(export_row(page, "v2")).to_contain_text("prod")
 
     # The lead may label, and is told before anything that reveals answers is requested.
-    expect(page.get_by_text("Once you see the answers, you cannot label")).to_be_visible()
+    expect(page.get_by_text("you will not be asked to label its tasks")).to_be_visible()
     assert not [url for url in requested if re.search("/api/.*/(diff|report|archives)", url)]
     open_version(page, "v2", "Changes (shows the answers)")
     expect(new).to_contain_text("From v1 to v2: 1 added, 1 removed, 1 relabeled")

@@ -7,7 +7,7 @@ import { archiveURL } from "../versions/addresses.js";
 import { reasonForm } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
 import { describeSplits } from "../versions/split-sizes.js";
-import { gateFindings, isActive, isStopped, verdictOfVersion } from "../versions/verdict.js";
+import { gateFindings, isActive, isStopped, readReport, reportJobOf, verdictOfVersion } from "../versions/verdict.js";
 import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
 import { hasFiles, jobsOf } from "./state.js";
 
@@ -97,9 +97,18 @@ export class Delivery {
     const { outcome } = this;
     if (!outcome?.version || state.requestedAt < this.#queuedAt) return;
     const jobs = jobsOf(state, outcome.version);
-    const fitness = verdictOfVersion(jobs, state.versions.find(({ name }) => name === outcome.version));
-    const isMeasuring = fitness === "unmeasured" && jobs.some((job) => job.kind === "measure" && isActive(job));
-    outcome.fitness = isMeasuring ? "measuring" : fitness;
+    const version = state.versions.find(({ name }) => name === outcome.version);
+    outcome.fitness = fitnessOf(jobs, version);
+    await this.#follow(outcome, jobs);
+    const reportJob = reportJobOf(jobs);
+    if (outcome.phase !== "done" || outcome.fitness !== "findings" || !reportJob) return;
+    // Whoever has the files has seen the answers, so reading the report costs them nothing.
+    await readReport(this.#page, reportJob);
+    outcome.fitness = fitnessOf(jobs, version);
+  }
+
+  /** @type {(outcome: Outcome, jobs: Job[]) => Promise<void>} `jobs` are the version's */
+  async #follow(outcome, jobs) {
     if (outcome.job === null) return;
     const { export_name: name, id } = outcome.job;
     const job = jobs.find((each) => each.export_name === name && each.id >= id);
@@ -108,7 +117,7 @@ export class Delivery {
     this.#showOverride();
     if (outcome.phase === "deleted") clearRemarks();
     if (!wasRunning || outcome.phase === "running") return;
-    if (outcome.phase === "stopped") this.#report.open(outcome.version, { isFolded: true });
+    if (outcome.phase === "stopped") this.#report.open(job?.version, { isFolded: true });
     if (outcome.phase === "stopped" || outcome.phase === "done") byId("headline").focus();
     if (job && outcome.phase === "done") await this.#save(outcome, job);
   }
@@ -157,6 +166,12 @@ export class Delivery {
       reasonForm(`reason-${job.id}`, (/** @type {string} */ reason) => this.#repeat(outcome, { reason })),
     ));
   }
+}
+
+/** @type {(jobs: Job[], version?: import("./state.js").Version) => string} */
+function fitnessOf(jobs, version) {
+  const fitness = verdictOfVersion(jobs, version);
+  return fitness === "unmeasured" && jobs.some((job) => job.kind === "measure" && isActive(job)) ? "measuring" : fitness;
 }
 
 /** Removes what the page says about the files of the last export. */

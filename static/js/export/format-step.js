@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { languageButton } from "../sources/language-button.js";
 import { FormatOptions } from "./format-options.js";
-import { purposesFor, purposeTitle } from "./purposes.js";
+import { purposeOf, purposesFor, purposeTitle } from "./purposes.js";
 
 /**
  * @typedef {{title: string, request: Record<string, any> | null}} Choice the spreadsheet has no request
@@ -59,8 +59,9 @@ export class FormatStep {
   /**
    * @param {any} options the project's export options
    * @param {{hasRows: boolean, isEarlier: boolean}} subject a spreadsheet needs no rows, but is never of a version
+   * @param {import("./state.js").Job} [lastExport] its format is chosen at first
    */
-  show(options, { hasRows, isEarlier }) {
+  show(options, { hasRows, isEarlier }, lastExport) {
     const { project } = this.#page;
     this.#purposes = purposesFor(project, options).filter(({ request }) => (request === null ? !isEarlier : hasRows));
     this.#formats = options.formats;
@@ -70,6 +71,7 @@ export class FormatStep {
       this.#formats.map(({ name, title }) => element("option", { value: name }, title)),
     ]);
     renderIfChanged(byId("format-options"), options, () => (this.#options = new FormatOptions(options, project)).element);
+    if (this.#chosen === "" && lastExport) this.#chooseAgain(options, lastExport);
     if (this.#wantsCorrections && options.models.length > 0) {
       this.#chooseFormat(this.#formats[0].name);
       this.#options?.chooseCorrections();
@@ -89,6 +91,13 @@ export class FormatStep {
     byId("no-language").hidden = count === 0;
     renderIfChanged(byId("no-language"), count, () =>
       [element("p", {}, t("download.no-language", { count })), languageButton(this.#page, this.#reload)]);
+  }
+
+  /** @type {(options: any, job: import("./state.js").Job) => void} */
+  #chooseAgain(options, job) {
+    const purpose = purposeOf(this.#page.project, options, job);
+    if (purpose) this.#chosen = keyOf(purpose);
+    else if (this.#formats.some(({ name }) => name === job.format)) this.#chooseFormat(job.format);
   }
 
   /** @param {string} name a format's, which gets a card beside the purposes */

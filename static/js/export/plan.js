@@ -104,7 +104,7 @@ export class Plan {
     this.#element.hidden = !hasRows && !isAskingAgain(this.#page.project, state.tasks);
     byId("next-step").hidden = !this.#element.hidden;
     byId("split-step").hidden = !hasRows;
-    this.#format.show(state.options, { hasRows, isEarlier });
+    this.#format.show(state.options, { hasRows, isEarlier }, state.jobs.find((job) => job.export_name));
     const { choice } = this.#format;
     this.#splits.showRows(this.#preview, isEarlier, choice.request === null);
     const isCertain = !this.#preview.isOutdated && (isEarlier || !this.#splits.fields.draft.tie_rewordings);

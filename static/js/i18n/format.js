@@ -90,3 +90,8 @@ export function formatSeconds(seconds, digits = 1) {
 export function formatList(items, type = "conjunction") {
   return formatter(Intl.ListFormat, { type }).format(items.map(isolate));
 }
+
+/** @param {string} title returned without its final punctuation, for a sentence that goes on with its own */
+export function withinSentence(title) {
+  return title.replace(/\s*[.:?!؟]+$/, "");
+}

@@ -30,7 +30,7 @@ export async function showLabelCounts(page) {
     if (counts.some(({ tasks }) => tasks > 0)) lists.push({ title, counts, limit });
   }
   showSection("label-counts", lists.length > 0 ? lists : null, () =>
-    [sectionHeading("label-counts", t("labels.title")), ...lists.flatMap(bars)]);
+    [sectionHeading("label-counts", t("progress.label-counts")), ...lists.flatMap(bars)]);
 }
 
 /** @type {(page: any, form: any, question: any) => Promise<Count[]>} in the order of the scale or the sides */

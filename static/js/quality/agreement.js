@@ -44,7 +44,7 @@ export function agreementSummary(project, questions, people) {
     remark: [adviceFor(verdict), " ", alpha.isSimilarity && t("quality.by-similarity")],
     action: ["low", "tentative"].includes(verdict) && element("a", link, t("quality.see-differences")),
   }));
-  const hint = element("p", { class: "hint" }, t("quality.alpha"), ": ", t("quality.alpha-hint"), termTip("agreement"));
+  const hint = element("p", { class: "hint" }, t("quality.alpha-hint"), termTip("agreement"));
   const heading = element("div", { class: "row heading" }, element("h2", {}, t("quality.by-question")), hint);
   const list = element("ul", { class: "lines gauges" }, lines);
   return [headline(t(`quality.verdict.${worst}`), scope), element("section", {}, heading, list)];

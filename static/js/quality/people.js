@@ -1,6 +1,6 @@
 import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
-import { formatCount, formatDate, formatDuration, formatPercent } from "../i18n/format.js";
+import { formatCount, formatDate, formatDuration, formatPercent, withinSentence } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
 import { winnerName } from "../tasks/data-names.js";
 import { questionTitle, splitLabel } from "../tasks/questions.js";
@@ -51,7 +51,7 @@ export function disagreements(project, { disagreements: pairs, examined_tasks: c
   const isForm = project.answer_shape === "form";
   const items = pairs.map((pair) => {
     const [first, second] = [pair.first, pair.second].map((name) => said(labelName(project, name)));
-    const question = isForm && [element("bdi", {}, questionTitle(project, splitLabel(pair.first).question)), ": "];
+    const question = isForm && [element("bdi", {}, withinSentence(questionTitle(project, splitLabel(pair.first).question))), ": "];
     const text = element("span", {}, question, tNodes("progress.pairs.pair", { first, second }));
     return element("li", {}, text, element("b", { class: "number" }, formatCount(pair.tasks)));
   });

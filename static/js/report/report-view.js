@@ -66,13 +66,15 @@ export function reportBody(report, findings, subject) {
   const [defects, observations] = [open.filter(isDefect), observationsOf(open)];
   const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
   const silent = passed.filter((check) => !withRows.includes(check));
+  const skipped = report.checks.filter((check) => check.verdict === "skipped");
   const folds = [
     acceptedList(report, subject),
     fold("pass", passed.length - doubts.length, [
       element("div", {}, withRows.filter((check) => !doubts.includes(check)).map(noteOf).map(view)),
       element("ul", {}, silent.map(({ id }) => element("li", {}, describeCheck(id, "name")))),
     ]),
-    skippedChecks(report),
+    skippedChecks("skipped", skipped.filter((check) => incompleteSearches(report).includes(check))),
+    skippedChecks("unsuited", skipped.filter((check) => !incompleteSearches(report).includes(check))),
   ];
   return [
     (defects.length > 0 || report.doubts) && headed(problemsTitle(report, defects.length), [subject.remark, " ", tip], defects.map(view)),
@@ -112,18 +114,17 @@ export function progressOf(text, fraction) {
   ];
 }
 
-/** @param {Report} report */
-function skippedChecks(report) {
-  const skipped = report.checks.filter((check) => check.verdict === "skipped");
+/** @type {(kind: "skipped" | "unsuited", skipped: Check[]) => HTMLElement[]} */
+function skippedChecks(kind, skipped) {
   const reasons = [...new Set(skipped.map(reasonForSkipping))].map((reason) => {
     const checks = skipped.filter((check) => reasonForSkipping(check) === reason);
     const names = checks.map(({ id }) => describeCheck(id, "name"));
     return [element("dt", {}, reason), element("dd", { class: "muted" }, names.join(" · "))];
   });
-  return fold("skipped", skipped.length, element("dl", {}, reasons));
+  return fold(kind, skipped.length, element("dl", {}, reasons));
 }
 
-/** @type {(kind: "pass" | "skipped", count: number, content: unknown) => HTMLElement[]} */
+/** @type {(kind: "pass" | "skipped" | "unsuited", count: number, content: unknown) => HTMLElement[]} */
 function fold(kind, count, content) {
   const summary = element("summary", {}, t(`report.others.${kind}`, { count }));
   return count > 0 ? [element("details", { class: "other-checks" }, summary, content)] : [];

@@ -10,10 +10,11 @@ import { numberedLink } from "../tasks/task-numbers.js";
 import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { reportURL } from "../versions/addresses.js";
-import { isActive } from "../versions/verdict.js";
+import { isActive, readReport } from "../versions/verdict.js";
 import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
 import { fitnessOf, versionHeadline } from "./headline.js";
+import { withQuestionTitles } from "./question-titles.js";
 import { showResolved, showTies } from "./history.js";
 import { versionReading } from "./reading.js";
 import { Repairs } from "./repairs.js";
@@ -194,8 +195,11 @@ export class VersionReport {
    */
   async #build(version, job, folder) {
     const { api, project } = this.#page;
-    const files = ["report.json", "findings.json", "accepted-problems"];
-    const [report, findings, { problems: accepted }] = await Promise.all(files.map((file) => api.get(`${folder}/${file}`)));
+    const [report, findings, { problems: accepted }] = await Promise.all([
+      readReport(this.#page, job), api.get(`${folder}/findings.json`), api.get(`${folder}/accepted-problems`),
+    ]);
+    const titleOf = (/** @type {string} */ question) => questionTitle(project, question);
+    report.problems &&= withQuestionTitles(report.problems, titleOf);
     /** @type {Repairs[]} */
     const repairs = [];
     const doubted = new Set(Object.values(findings.checks).flatMap((rows) => rows.tasks.doubted));
@@ -204,7 +208,7 @@ export class VersionReport {
     const body = reportBody(report, findings, {
       accepted,
       ...this.#decisions(version.name, folder),
-      titleOf: (question) => questionTitle(project, question),
+      titleOf,
       locate: ({ task, split }) => element("span", {}, splitName(split), task && [" · ", numberedLink(project, { id: task })]),
       recordingURL: ({ task }) => api.url(`/tasks/${task}/audio`),
       // A long answer is cut off, and is then no longer JSON.

@@ -2,6 +2,7 @@
 
 import { questionAsProject } from "../answers/forms.js";
 import { labelChoices } from "../answers/kinds.js";
+import { withinSentence } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { winnerText } from "./data-names.js";
 import { questionTitle, splitLabel, votedQuestions } from "./questions.js";
@@ -37,7 +38,7 @@ function labelsOf(project) {
   return votedQuestions(project).flatMap((question) =>
     answersTo(questionAsProject(project, question), question).map(({ id, name }) => ({
       id: `${question.name}/${id}`,
-      name: t("versions.named-value", { name: questionTitle(project, question.name), value: name }),
+      name: t("versions.named-value", { name: withinSentence(questionTitle(project, question.name)), value: name }),
     })),
   );
 }

@@ -1,3 +1,4 @@
+import { withinSentence } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
 import { rowAction } from "../ui/row-action.js";
@@ -12,7 +13,7 @@ import { showToast } from "../ui/toast.js";
  */
 export function deleteExportButton({ api, path, may }, { version, name, format }, onDelete) {
   if (!may("curate")) return null;
-  const question = t("export.delete-title", { version, format });
+  const question = t("export.delete-title", { version, format: withinSentence(format) });
   return rowAction(t("export.delete"), t("export.delete-named", { version, name }), async () => {
     if (!(await confirmed(question, [t("export.delete-text")], t("export.delete")))) return;
     await api.deleteIfPresent(`${path}/versions/${version}/exports/${name}`);

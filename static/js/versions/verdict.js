@@ -5,9 +5,30 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
 import { MIN_EXAMPLES, describeCheck, isAlarm, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
+import { fitnessOf } from "../report/headline.js";
 import { verdict } from "../ui/status.js";
 
-/** @param {string} name `pass`, `warn`, `fail`, `skipped`, `small`, `unchecked`, `unmeasured` or `outdated` */
+/** @type {Map<number, string>} The verdicts of the reports that this page has read, by job. */
+const readVerdicts = new Map();
+
+/**
+ * Reads a version's report, which is recorded as seeing its answers. From then on, its verdict is the job's.
+ *
+ * @param {{api: any, path: string}} page
+ * @param {Record<string, any>} job the report's
+ */
+export async function readReport({ api, path }, job) {
+  const report = await api.get(`${path}/versions/${job.version}/report.json`);
+  readVerdicts.set(job.id, fitnessOf(report));
+  return report;
+}
+
+/** @param {Record<string, any>[]} jobs a version's; returns that of its latest finished report */
+export function reportJobOf(jobs) {
+  return jobs.find((job) => job.kind === "measure" && job.verdict);
+}
+
+/** @param {string} name `pass`, `findings`, `warn`, `fail`, `skipped`, `small`, `unchecked`, `unmeasured` or `outdated` */
 export function checkVerdict(name) {
   return verdict(lookOf(name), t(`check-verdict.${name}`));
 }
@@ -20,6 +41,7 @@ export function exportVerdict(name, job) {
 
 /** @type {(name: string) => "pass" | "warn" | "fail" | "skipped"} the mark of a verdict */
 export function lookOf(name) {
+  if (name === "findings" || name === "unchecked") return "warn";
   return ["pass", "warn", "fail"].includes(name) ? name : "skipped";
 }
 
@@ -45,7 +67,7 @@ export function gateVerdict(gate, versionVerdict) {
  * @param {Record<string, any>} [version] tells whether it is too small to pass
  */
 export function verdictOfVersion(jobs, version) {
-  const report = jobs.find((job) => job.kind === "measure" && job.verdict);
+  const report = reportJobOf(jobs);
   // A later report passes the problems that were accepted meanwhile.
   const isAccepted = (job, check) => report?.id > job.id && report.checks?.[check.id] === "pass";
   if (jobs.some((job) => job.gate?.checks.some((check) => check.verdict === "fail" && !isAccepted(job, check)))) return "fail";
@@ -53,12 +75,13 @@ export function verdictOfVersion(jobs, version) {
 }
 
 /** The verdict of a finished report's job. It passes only if leakage was checked, on enough examples. */
-export function verdictOfReport({ verdict: name, checks }, version) {
+export function verdictOfReport({ id, verdict: name, checks }, version) {
+  if (readVerdicts.has(id)) return readVerdicts.get(id);
   if (name === "fail") return name;
   // An older release did not record which checks ran.
   if (!checks) return name === "pass" ? "unmeasured" : name;
-  // A check that fails although the report does not has found only observations.
-  if (Object.values(checks).some(isAlarm)) return "warn";
+  // Only the report tells a defect from an observation.
+  if (Object.values(checks).some(isAlarm)) return "findings";
   if (!isLeakageChecked(checks)) return "unchecked";
   return version && version.examples - version.erased < MIN_EXAMPLES ? "small" : "pass";
 }

@@ -42,12 +42,15 @@ export class RestingPane {
       const step = actionButton("button primary", t("adjudicate.done.resume"), () => this.#inbox.begin());
       return { title: t("inbox.postponed", { count: items.length }), step };
     }
-    const count = kind ? counts[kind] : Object.values(counts).reduce((sum, each) => sum + each, 0);
+    const [first, ...others] = Object.keys(KINDS)
+      .filter((each) => (kind ? each === kind : counts[each] > 0))
+      .map((each) => t(`inbox.waiting.${KINDS[each].show}`, { count: counts[each] }));
+    const warning = this.#page.may("label") && !(kind && KINDS[kind].isBlind) && t("inbox.opening-shows-answers");
     const isNarrowed = isFinished || question || annotator;
     const label = [t("inbox.begin"), keyHint("submit")];
     return {
-      title: isNarrowed ? t("inbox.choose") : t(`inbox.waiting.${kind ? KINDS[kind].show : "all"}`, { count }),
-      text: this.#page.may("label") && !(kind && KINDS[kind].isBlind) && t("inbox.opening-shows-answers"),
+      title: isNarrowed || !first ? t("inbox.choose") : first,
+      text: [...others, warning].filter(Boolean).join(" "),
       step: actionButton("button primary", label, () => this.#inbox.begin(), { id: "begin" }),
     };
   }

@@ -1,5 +1,6 @@
 import { actionButton, element, tightStack } from "../../dom.js";
 import { commentList } from "../../flags/conversation.js";
+import { pageURL } from "../../frame/project-nav.js";
 import { formatDateTime } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
 import { editCut } from "../../player/cut-editor.js";
@@ -24,6 +25,7 @@ export class FlagView {
   /** @type {HTMLInputElement} */
   #share = this.#shareLabel.control;
   #conversation = element("div", { class: "notice flag-conversation" });
+  #answersLink = element("a", { class: "button quiet small" }, t("flags.see-answers"));
   /** @type {any} */
   #flag = null;
   #isSending = false;
@@ -46,7 +48,7 @@ export class FlagView {
     const labelIt = actionButton("button quiet small", t("flags.label-myself"), () => this.#label(this.#flag));
     this.#screen = new TaskScreen(page, container, {
       note: t("flags.reply"),
-      controls: element("div", { class: "row flag-controls" }, this.#shareLabel, labelIt),
+      controls: element("div", { class: "row flag-controls" }, this.#shareLabel, this.#answersLink, labelIt),
       commands: [
         { id: "submit", action: "submit", look: "primary", label: "", run: submit },
         { id: "release", look: "outlined", label: t("flags.release"), run: resolve, when: () => withholds(this.#flag) },
@@ -80,6 +82,7 @@ export class FlagView {
     };
     const warning = withholds(flag) && element("p", { class: "notice warn" }, t("flags.withheld"));
     this.#showConversation(flag);
+    this.#answersLink.setAttribute("href", pageURL(this.#page.project, "tasks", { task: task.id }));
     this.#screen.show(task, { heading, above: [this.#conversation, warning] });
     const { actions } = this.#screen;
     actions.noteLabel = t("flags.reply-to", { name: author });
