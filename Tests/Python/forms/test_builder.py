@@ -335,3 +335,29 @@ def test_replies_that_are_named_after_their_models_are_compared_in_the_order_of_
     fields = [(field["name"], field["type"]) for field in form["fields"]]
     assert fields == [("prompt", "text"), ("tuned", "markdown"), ("base", "markdown")]
     assert form["questions"][0]["options"] == ["tuned", "base"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("labels", "overlap"), [("person\nplace", 1), ("wrong", 0.5)], ids=["names", "errors"])
+def test_only_names_start_with_exact_edges_and_settings_change_that(site, page, labels, overlap):
+    drop(page, "news.csv", "text\nAda is in Oslo.\n")
+    page.get_by_label("Kind of answer").select_option(label="Spans")
+    page.get_by_label("Labels, one per line").fill(labels)
+    box = page.get_by_label("Marks agree only if they cover exactly the same words")
+    expect(box).to_be_checked(checked=overlap == 1)
+    started(site, page)
+    path = f"/projects/{page.url.rpartition('/')[2]}"
+    assert site.lead.call("GET", f"/api/v1{path}")["overlap"] == overlap
+    page.goto(f"{path}/settings")
+    page.get_by_text("For a team").click()
+    expect(page.get_by_label("Minimum similarity")).not_to_have_value("")
+    box.set_checked(overlap != 1)
+    with page.expect_response(lambda response: response.request.method == "PATCH"):
+        page.locator("#settings-save").click()
+    assert site.lead.call("GET", f"/api/v1{path}")["overlap"] == {1: 0.5, 0.5: 1}[overlap]
+
+
+@pytest.mark.slow
+def test_the_template_for_names_starts_with_exact_edges(site, page):
+    page.get_by_role("button", name="Named entities").click()
+    assert started(site, page)["questions"][0]["overlap"] == 1

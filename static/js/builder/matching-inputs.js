@@ -1,3 +1,4 @@
+import { DEFAULT_OVERLAP, EXACT_OVERLAP } from "../answers/spans/names.js";
 import { t } from "../i18n/messages.js";
 import { SIMILARITY } from "../settings/project-fields.js";
 import { isChoice } from "./outline.js";
@@ -26,4 +27,18 @@ export function matchingInputs(question, inputs) {
     kind === "segments" && inputs.number("collar", t("builder.collar"), collar),
     isTested && inputs.number("similarity", t("settings.similarity"), similarity),
   ];
+}
+
+/**
+ * @param {import("./outline.js").Question} question
+ * @param {import("./outline.js").Outline} outline
+ * @param {import("./part-inputs.js").PartInputs} inputs
+ */
+export function edgesInput(question, outline, inputs) {
+  if (question.kind !== "span" || question.match === "answer") return null;
+  const set = (/** @type {boolean} */ isOn) => {
+    outline.openEdges.delete(question);
+    question.overlap = isOn ? EXACT_OVERLAP : DEFAULT_OVERLAP;
+  };
+  return inputs.toggle("overlap", t("settings.exact-edges"), { value: question.overlap === EXACT_OVERLAP, set });
 }

@@ -1,6 +1,7 @@
 // A form while it is edited. Its parts refer to each other as objects, so they can be renamed and moved freely.
 
 import { KINDS } from "../answers/kinds.js";
+import { EXACT_OVERLAP, marksNames } from "../answers/spans/names.js";
 import { holdsFiles } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 
@@ -37,6 +38,8 @@ export class Outline {
   unnamed = new WeakSet();
   /** @type {Set<Question>} The texts that are verified only because they were the first question. */
   #soleTexts = new Set();
+  /** The new questions with spans for which nobody has chosen how exact the edges must be. */
+  openEdges = new WeakSet();
 
   /** @param {FormJSON} form */
   constructor(form) {
@@ -146,6 +149,17 @@ export class Outline {
       if (shape === "number") question.scale ??= { lowest: 1, highest: 5 };
       else delete question.scale;
     }
+    this.proposeEdges();
+  }
+
+  /** Names and the ends of relations need exact edges. Answers and errors keep the server's tolerance. */
+  proposeEdges() {
+    for (const question of this.questions.filter((each) => this.openEdges.has(each))) {
+      const { kind, labels, match = "overlap" } = question;
+      const isLinked = this.questions.some(({ on }) => on === question);
+      const isExact = kind === "span" && match === "overlap" && (isLinked || marksNames({ kind, labels }));
+      question.overlap = isExact ? EXACT_OVERLAP : undefined;
+    }
   }
 
   /**
@@ -154,6 +168,7 @@ export class Outline {
    * @param {Question} question one whose kind was just chosen
    */
   applyDefaults(question) {
+    if (question.kind === "span") this.openEdges.add(question);
     if (question.kind !== "text") return;
     if (this.#votedBeside(question).length > 0) Object.assign(question, { match: "none", optional: true });
     else this.#soleTexts.add(question);

@@ -1,10 +1,11 @@
 // The settings of one question, as far as they apply to its kind and to the form's fields.
 
+import { EXACT_OVERLAP } from "../answers/spans/names.js";
 import { actionButton, columns, element, flexRow, folded } from "../dom.js";
 import { titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { lines } from "../settings/controls.js";
-import { matchingInputs } from "./matching-inputs.js";
+import { edgesInput, matchingInputs } from "./matching-inputs.js";
 import { optionInputs } from "./option-inputs.js";
 import { answersTo, hasEditableLabels, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
 
@@ -41,6 +42,7 @@ export function questionInputs(question, outline, inputs, editLabels) {
     question.kind = kind;
     outline.applyDefaults(question);
   };
+  const edges = edgesInput(question, outline, inputs);
   const labels = {
     tag: "textarea",
     rows: 3,
@@ -48,7 +50,12 @@ export function questionInputs(question, outline, inputs, editLabels) {
     hint: mayHaveLabels ? t(`builder.without-labels.${shape}`) : undefined,
     disabled: false,
     value: question.labels?.join("\n"),
-    set: (/** @type {string} */ text) => (question.labels = lines(text)),
+    set: (/** @type {string} */ text) => {
+      question.labels = lines(text);
+      outline.proposeEdges();
+      const box = edges?.querySelector("input");
+      if (box) box.checked = question.overlap === EXACT_OVERLAP;
+    },
   };
   const agree = { min: 1, max: 101, disabled: false, hint: t("builder.agree-hint") };
   const name = inputs.text("name", t("builder.question-name"), { maxlength: 64, required: true });
@@ -73,6 +80,7 @@ export function questionInputs(question, outline, inputs, editLabels) {
     editLabels && hasEditableLabels(question)
       ? flexRow(actionButton("button", t("builder.edit-labels"), editLabels))
       : (mayHaveLabels || Boolean(question.labels)) && inputs.text("labels", t("new-project.labels"), labels),
+    edges,
     shape === "number" && scaleInputs(question, inputs),
     subjectInputs(question, candidates, inputs),
     conditionInputs(question, candidates.when, inputs),

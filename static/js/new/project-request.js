@@ -15,7 +15,7 @@ import { bringsAnswers } from "./proposal.js";
  */
 
 /** The settings of a question that a project of one kind has under the same names. */
-const SHARED = ["kind", "labels", "label_descriptions", "scale", "scale_ends", "match", "tolerance", "similarity"];
+const SHARED = ["kind", "labels", "label_descriptions", "scale", "scale_ends", "match", "tolerance", "overlap", "similarity"];
 
 /**
  * Whether a project of one kind says the same. It is preferred, because its exports have the usual `text` and `label`.

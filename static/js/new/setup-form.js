@@ -76,6 +76,8 @@ export class SetupForm {
       this.#editor.columns = columnsOf(contentOf(dropped));
       matchColumns(outline, contentOf(dropped), dropped.previews[0]?.columns);
     }
+    for (const question of outline.questions) if (question.overlap === undefined) outline.openEdges.add(question);
+    outline.proposeEdges();
     this.#editor.show(outline);
     const form = this.#render(ways);
     this.#inputs = form.elements;

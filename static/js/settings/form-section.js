@@ -6,6 +6,16 @@ import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { section } from "./controls.js";
 
+/**
+ * From then on, the settings by which answers are compared cannot change.
+ *
+ * @param {{api: import("../api.js").API, path: string}} page
+ */
+export async function hasAnswers({ api, path }) {
+  const { annotations, tasks } = await api.get(`${path}/progress`);
+  return annotations > 0 || tasks.settled > 0;
+}
+
 /** A project's form among its settings. One hidden input holds all of it, so it is kept and discarded with them. */
 export class FormSection {
   editor = new FormEditor(() => this.#store(), "h3");
@@ -42,8 +52,7 @@ export class FormSection {
   }
 
   async loadLocks() {
-    const { annotations, tasks } = await this.#page.api.get(`${this.#page.path}/progress`);
-    this.#hasAnswers = annotations > 0 || tasks.settled > 0;
+    this.#hasAnswers = await hasAnswers(this.#page);
   }
 
   /** @param {any} form as the server has it */

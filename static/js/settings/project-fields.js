@@ -44,6 +44,10 @@ export function similarityField() {
   return numberField("similarity", t("settings.similarity"), SIMILARITY);
 }
 
+export function edgesField() {
+  return checkbox("overlap", t("settings.exact-edges"));
+}
+
 export function dispatchFields() {
   const options = ORDERS.map((order) => [order, t(`settings.order.${order}`)]);
   return [

@@ -1,3 +1,4 @@
+import { DEFAULT_OVERLAP, EXACT_OVERLAP } from "../answers/spans/names.js";
 import { byId, element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { ALONE } from "../projects/quorums.js";
@@ -6,7 +7,7 @@ import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
 import { FormDraft } from "../ui/unsaved.js";
 import { field, lines, section } from "./controls.js";
-import { FormSection } from "./form-section.js";
+import { FormSection, hasAnswers } from "./form-section.js";
 import * as fields from "./project-fields.js";
 
 /** The form for a project's settings, which can be changed while annotators are working. */
@@ -23,6 +24,8 @@ export class SettingsForm {
   /** The form's values when it was last loaded or saved. */
   #saved = null;
   #etag = null;
+  /** The `overlap` that applies unless edges must be exact. */
+  #looseOverlap = DEFAULT_OVERLAP;
 
   /**
    * @param {ProjectPage} page
@@ -51,6 +54,7 @@ export class SettingsForm {
   /** Shows the saved settings. The first time, it also restores a draft. */
   async load() {
     await this.#formSection?.loadLocks();
+    if (this.#inputs.overlap) this.#inputs.overlap.disabled = await hasAnswers(this.#page);
     this.#show(await this.#page.api.getWithETag(this.#page.path));
   }
 
@@ -80,6 +84,10 @@ export class SettingsForm {
     else this.#inputs.question.value = project.question;
     for (const [end, text] of Object.entries(project.scale_ends ?? {})) this.#inputs[`scale_ends.${end}`].value = text;
     if (this.#inputs.similarity) this.#inputs.similarity.value = project.similarity;
+    if (this.#inputs.overlap) {
+      this.#inputs.overlap.checked = project.overlap === EXACT_OVERLAP;
+      if (project.overlap < EXACT_OVERLAP) this.#looseOverlap = project.overlap;
+    }
     this.#saved = this.#settings;
     if (this.#draft === null) this.#draft = new FormDraft(this.#element, "settings");
     else this.#draft.markSaved();
@@ -101,6 +109,7 @@ export class SettingsForm {
       settings.scale_ends = { lowest: words("lowest"), highest: words("highest") };
     }
     if (this.#inputs.similarity) settings.similarity = Number(this.#inputs.similarity.value);
+    if (this.#inputs.overlap) settings.overlap = this.#inputs.overlap.checked ? EXACT_OVERLAP : this.#looseOverlap;
     return settings;
   }
 
@@ -137,9 +146,10 @@ function sections(project, formSection, hasOnlyTexts) {
   const guidelines = fields.guidelinesField(8);
   chunking.hidden = hasOnlyTexts;
   const similarity = project.match === "overlap" && fields.similarityField();
+  const edges = project.match === "overlap" && !formSection && fields.edgesField();
   const grow = !formSection && element("p", {}, element("a", { class: "button", href: "?form" }, t("settings.grow")));
   const forTeams = [
-    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), similarity),
+    section(t("settings.quorum"), t("settings.quorum-text"), fields.quorumFields(), edges, similarity),
     section(t("settings.gold"), t("settings.gold-text"), fields.goldFields()),
   ];
   return [
