@@ -52,7 +52,7 @@ export class FormAnswer {
       const texts = (values.get(question.name) ?? []).map((value, position) =>
         value === "" ? "–" : answerText(own, value, parts[position], { about }),
       );
-      return `${questionTitle(form, question).replace(/(?<![?:؟？])$/, ":")} ${texts.join(" | ")}`;
+      return `${questionTitle(form, question).replace(/[.。]+$/, "").replace(/(?<![?!:؟？！])$/, ":")} ${texts.join(" | ")}`;
     });
     return lines.join("\n") || t("answers.form.blank");
   }
@@ -144,8 +144,9 @@ export class FormAnswer {
       .filter(({ part: { question } }) => !isComment(question) && !this.#segments.has(question.each));
     const gaps = [...this.#segments.values()].reduce((sum, { missingCount }) => sum + missingCount, 0);
     if (slots.length === 1 && gaps === 0) return slots[0].widget.disputes ?? null;
-    const total = (/** @type {"open" | "agreed"} */ key) => slots.reduce((sum, { disputes }) => sum + disputes[key], 0);
-    return { open: gaps + total("open"), agreed: total("agreed") };
+    const total = (/** @type {"open" | "agreed" | "outvoted"} */ key) =>
+      slots.reduce((sum, { disputes }) => sum + (disputes[key] ?? 0), 0);
+    return { open: gaps + total("open"), agreed: total("agreed"), outvoted: total("outvoted") };
   }
 
   /** @param {boolean} showsWho */
