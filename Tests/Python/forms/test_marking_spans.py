@@ -38,6 +38,7 @@ def test_marks_move_no_word_and_their_names_do_not_collide(site, new_page, text,
     for words in names:
         page.locator(".marked-text").evaluate(SELECT, span(text, words, ""))
         choose_label(page, "organisation")
+        press(page, "Alt+u")
     # Browsers round the edges of an element to a 64th of a pixel, and its characters' rectangles outwards.
     assert characters(page) == [pytest.approx(box, abs=0.25) for box in before]
     assert page.locator(".span-line").count() > len(names), "a mark should cross a line break"
@@ -84,6 +85,7 @@ def test_taps_mark_several_words(site, new_page, labels):
     mark("Harbour", "offices", "Wendlemouth")
     # The new span is still selected, so a tap goes to a word in it.
     mark("Wendlemouth", "Upper")
+    page.get_by_role("button", name="Keep both").tap()
     mark("AVA")
     assert marks(page) == ["“Harbour Board of Upper Wendlemouth” place", "“Upper Wendlemouth” place", "“AVA” place"]
 
@@ -134,3 +136,58 @@ def test_export_takes_names_for_entities_and_answers_for_answers(site, new_page,
     log_in(page, "lead", f"{team.path}/export")
     purposes = page.get_by_role("radio", name=re.compile("Named-entity|Question answering"))
     expect(purposes).to_have_accessible_name(re.compile(offered))
+
+
+def open_text(site, new_page, text: str, **options):
+    team = FormTeam(site, [NAMES], [{"text": text}])
+    return team, open_form(new_page(site.base, **options), "ann", team.id)
+
+
+def test_a_selected_span_follows_the_keys_for_edges(site, new_page):
+    text = "In the United States Army today"
+    team, page = open_text(site, new_page, text)
+    press(page, "ArrowRight ArrowRight Shift+ArrowRight Shift+ArrowRight 3 ArrowLeft ArrowRight")
+    expect(page.locator(".dock")).to_contain_text("Start: Ctrl Shift")
+    for keys, words in [
+        ("Shift+ArrowRight", "the United States Army"),
+        ("Control+Shift+ArrowRight", "United States Army"),
+        ("Alt+ArrowLeft", "e United States Army"),
+        ("Alt+ArrowRight 3", "United States Army"),
+        ("Alt+Shift+ArrowLeft", "United States Arm"),
+        ("Shift+ArrowLeft", "United States"),
+        ("Shift+ArrowLeft", "United"),
+        ("Control+z", "United States"),
+    ]:
+        press(page, keys)
+        assert marks(page) == [f"“{words}” place"], keys
+    submit(page)
+    assert answers(team) == [{"names": [span(text, "United States", "place")]}]
+
+
+@pytest.mark.slow
+def test_a_span_replaces_one_with_its_label_unless_both_are_kept(site, new_page):
+    _, page = open_text(site, new_page, "New York City")
+    press(page, "ArrowRight Shift+ArrowRight Shift+ArrowRight 3 Control+ArrowLeft Shift+ArrowLeft 3")
+    assert marks(page) == ["“New York” place"]
+    expect(page.locator(".selection-line")).to_contain_text("It replaces “New York City”.")
+    press(page, "Alt+u Control+ArrowRight 1")
+    assert marks(page) == ["“New York City” place", "“New York” place", "“York” person"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("means", ["tap", "double click", "keys"])
+def test_a_name_ends_before_its_possessive_unless_that_is_added(site, new_page, means):
+    phone = {"viewport": NARROW, "has_touch": True, "is_mobile": True} if means == "tap" else {}
+    _, page = open_text(site, new_page, "Erdogan's McDonald’s", **phone)
+    for word, label in [("Erdogan", "person"), ("McDonald", "organisation")]:
+        if means == "keys":
+            press(page, "ArrowRight")
+        else:
+            (page.touchscreen.tap if phone else page.mouse.dblclick)(**point_at(page, word))
+        choose_label(page, label)
+    if means == "keys":
+        press(page, "Alt+Shift+ArrowRight Alt+Shift+ArrowRight")
+    else:
+        page.get_by_role("button", name="With ’s").click()
+    assert marks(page) == ["“Erdogan” person", "“McDonald’s” organisation"]
+    check_look(page, "possessive")

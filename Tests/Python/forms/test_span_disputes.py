@@ -85,7 +85,7 @@ def test_disputes_are_decided_and_undone_by_keys(site, new_page, is_form):
     expect(page.locator(".span-dispute.current .disputed")).to_have_text(["kite"])
     page.get_by_label("Show who").check()
     expect(page.locator(".current > .proposal-bar .voters")).to_have_text(["ann", "bob"])
-    press(page, "Alt+b 3 0 0")
+    press(page, "Alt+b Alt+b 3 0 0")
     label = [span("Ada", "place"), jordan, span("Lake", "firm"), OSLO]
     assert decide(page, team) == ({"names": label} if is_form else label)
 
@@ -192,3 +192,72 @@ def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
     expect(page.locator(".span-dispute .disputed")).to_have_text(["Oslo"])
     press(page, "a")
     assert decide(page, team) == ({"names": [ADA, OSLO]} if is_form else [ADA, OSLO])
+
+
+def test_other_edges_are_disputed_in_words_and_a_digit_takes_the_best(site, new_page):
+    team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
+    team.vote(*({"names": [ADA, span(words, "person")]} for words in ["sent Jordan Lake", "Jordan Lake", "Jordan Lake a"]))
+    page = review(new_page, team)
+    expect(page.locator(".proposal-bar")).to_contain_text(["“sent Jordan Lake” person", "“Jordan Lake” person", "Lake a”"])
+    check_look(page, "disputed-edges")
+    press(page, "3")
+    assert marks(page) == ["“Ada” person", "“Jordan Lake” place"]
+    press(page, "c 2")
+    assert decide(page, team) == {"names": [ADA, span("Jordan Lake a", "firm")]}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_form", [True, False])
+def test_the_keys_visit_decided_disputes_and_outvoted_names(site, new_page, is_form):
+    answers = [[span("Jordan Lake", label), span("kite", label)] for label in LABELS]
+    team = team_with(site, [[ADA, *answers[0]], [*answers[1], OSLO], answers[2]], is_form)
+    page = review(new_page, team)
+    press(page, "a a")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("2 marks were outvoted.")
+    press(page, "Escape 3")
+    expect(page.locator(".selection-line")).to_have_text("Nothing changed. Select words first.")
+    expect(page.locator(".palette [aria-pressed='true']")).to_have_count(0)
+    press(page, "Alt+b Alt+b")
+    expect(page.locator(".marked-text .chosen")).to_have_text(["Jordan Lake"])
+    press(page, "3 Alt+n")
+    check_look(page, "outvoted-name")
+    press(page, "Alt+n a")
+    expect(page.get_by_role("button", name="1 outvoted")).to_be_visible()
+    label = [span("Jordan Lake", "place"), span("kite", "person"), OSLO]
+    assert decide(page, team) == ({"names": label} if is_form else label)
+
+
+@pytest.mark.slow
+def test_a_spot_check_counts_only_those_who_gave_the_same_edges(site, new_page):
+    team = team_with(site, [[span("Jordan Lake", "person")], [span("sent Jordan Lake", "person")]], is_form=False)
+    team.call("lead", "PUT", f"{team.path}/spot-checks/share", {"share": 1})
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/review?show=spot-checks")
+    page.get_by_role("link", name=TEXT).click()
+    expect(page.locator(".span-name")).to_have_count(2)
+    assert [name.locator(".dots i").count() for name in page.locator(".span-name").all()] == [1, 1]
+
+
+@pytest.mark.slow
+def test_a_note_typed_without_its_key_takes_no_proposal(site, new_page):
+    page = review(new_page, team_with(site, THREE_LABELS, is_form=False))
+    page.keyboard.type("bad call, a bad call")
+    expect(page.get_by_text("To write a note, press / first.")).to_have_count(1)
+    expect(page.locator(".span-dispute")).to_have_count(1)
+    press(page, "Alt+n b")
+    expect(page.locator(".span-dispute")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_help_explains_the_dots_and_own_decisions_quote_the_words(site, new_page):
+    team = FormTeam(site, [NAMES | {"title": "Mark the names."}], [{"text": TEXT}])
+    team.vote(*({"names": own} for own in THREE_LABELS))
+    page = review(new_page, team)
+    expect(page.locator(".dots").first).to_have_attribute("title", "Each dot is one person who gave this answer.")
+    press(page, "?")
+    expect(page.get_by_role("dialog")).to_contain_text("Each dot is one person")
+    expect(page.get_by_role("dialog").locator("kbd", has_text="Esc")).to_have_count(1)
+    press(page, "Escape a")
+    decide(page, team)
+    page.get_by_role("button", name="Your decisions").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Mark the names: “Ada” person; “Jordan Lake” person")

@@ -47,7 +47,9 @@ def test_the_manual_lists_the_keys_of_the_table():
     messages = json.loads((REPOSITORY / "static/locales/en.json").read_text())
     rows = fixed["task"] + fixed["form"] + fixed["review"] + [
         (keys, f"keys.action.{action}") for action, keys in actions.items()
-        if keys and not action.startswith(("segment-", "tag-", "snippet-"))]
+        if keys and action != "leave" and not action.startswith(("segment-", "tag-", "snippet-"))]
+    assert actions["leave"] == actions["skip"], "they share a row"
+    messages["keys.action.skip"] = messages["keys.leave-or"].replace("{{action}}", messages["keys.action.skip"])
     labels = call_script("keys/key-names.js", "({ keyLabel }, keys) => keys.map(keyLabel)", [keys for keys, _ in rows])
     lines = [
         f"| {', '.join(f'<kbd>{label}</kbd>' for label in own)} | {messages[message]} |"

@@ -13,6 +13,8 @@ import { shapeOf } from "./shapes.js";
 import { bringIntoSight } from "./sight.js";
 import { ColumnNames } from "./votes/column-names.js";
 import { withVotes } from "./votes/shapes.js";
+import { StrayTyping } from "./votes/stray-typing.js";
+import { dotsLegend } from "./votes/vote-count.js";
 
 /** The longest text, in characters, that gets each size of type. Longer ones are "long". */
 const SIZES = { short: 160, medium: 500 };
@@ -46,6 +48,8 @@ export class AnswerInput {
   #isLabel;
   #showsVotes;
   #columnNames;
+  /** @type {StrayTyping | null} */
+  #strayTyping = null;
 
   /**
    * @param {object} project
@@ -93,7 +97,7 @@ export class AnswerInput {
     return this.#widget.missingMessage;
   }
 
-  /** @returns {{open: number, agreed: number} | null} how many parts wait for a decision, unless the answer has no parts */
+  /** @returns {{open: number, agreed: number, outvoted?: number} | null} counts the parts of the answer, if it has any */
   get disputes() {
     return (this.#showsVotes && this.#widget.disputes) || null;
   }
@@ -144,6 +148,7 @@ export class AnswerInput {
     this.#task = { ...(this.#isLabel && { swapped: false }), ...task, chunk };
     this.#widget.show(this.#task, start);
     this.#history = new EditHistory(this.#undoState);
+    this.#strayTyping?.reset();
     this.dock?.arrange();
     if (this.#isLabel) this.#columnNames.draw();
     this.#taskFocus.hidden = taskPane(this.#root) !== null;
@@ -203,12 +208,22 @@ export class AnswerInput {
   #bindDisputeKeys() {
     const [within, widget] = [this.#root, this.#widget];
     if (widget.takeProposal) {
-      bindFixedKeys(PROPOSAL_KEYS, (index) => widget.takeProposal(index), { within, when: () => !this.isLocked });
-      addToShortcuts(within, () => fixedKeyList("review"));
+      this.#strayTyping = new StrayTyping(within);
+      bindFixedKeys(PROPOSAL_KEYS, (index) => this.#pressLetter(index), { within, when: () => !this.isLocked });
+      addToShortcuts(within, reviewKeys);
     }
+    addToShortcuts(within, dotsLegend);
     if (!widget.stepDispute) return;
     bindKey("next-question", () => widget.stepDispute(1), { within });
     bindKey("previous-question", () => widget.stepDispute(-1), { within });
+  }
+
+  #pressLetter(index) {
+    const before = this.#history.current;
+    const takeBack = () => {
+      while (!this.isLocked && this.#history.current !== before && this.#history.canTravel(-1)) this.#travel(-1);
+    };
+    this.#strayTyping.offer(() => this.#widget.takeProposal(index), takeBack);
   }
 
   #pressDigit(digit, target) {
@@ -253,6 +268,10 @@ export class AnswerInput {
     const panes = isDocked ? [this.#dock.reading, this.#dock.questions] : parts;
     this.#root.replaceChildren(...panes, this.#taskFocus, this.#status);
   }
+}
+
+function reviewKeys() {
+  return fixedKeyList("review");
 }
 
 function taskKeys() {

@@ -66,6 +66,7 @@ export const ACTIONS = {
   "segment-zoom-out": ["-"],
 
   "mark-all": ["Alt+C"],
+  "keep-both": ["Alt+U"],
   "next-uncertain": ["Alt+W"],
   silence: ["Alt+S"],
   ...Object.fromEntries(SLOTS.map((slot) => [`tag-${slot}`, [`Alt+${slot}`]])),
@@ -113,6 +114,7 @@ export const FIXED_KEYS = {
     [sideways(""), "answers.spans.keys.move"],
     [sideways("Ctrl+"), "answers.spans.keys.inside"],
     [sideways("Shift+"), "answers.spans.keys.extend"],
+    [sideways("Ctrl+Shift+"), "answers.spans.keys.start-word"],
     [sideways("Alt+"), "answers.spans.keys.start"],
     [sideways("Alt+Shift+"), "answers.spans.keys.end"],
     [["Alt"], "answers.spans.keys.exact"],

@@ -66,7 +66,14 @@ class KeyList {
   }
 
   render() {
-    this.element.replaceChildren(...this.#actions.map(({ action }) => this.#row(action)));
+    const shown = this.#actions.filter(({ action }) => action !== "leave" || !this.#isLeavingShared);
+    this.element.replaceChildren(...shown.map(({ action }) => this.#row(action)));
+  }
+
+  /** While leaving and skipping have the same keys, one row says which comes first. */
+  get #isLeavingShared() {
+    const keys = keysOf("leave").join();
+    return keys !== "" && keys === keysOf("skip").join() && this.#actions.some(({ action }) => action === "skip");
   }
 
   #row(action) {
@@ -87,7 +94,8 @@ class KeyList {
       "aria-pressed": String(isWaiting),
       dataset: { adds: action },
     });
-    return element("li", {}, element("bdi", {}, name), element("span", { class: "assigned-keys" }, keys, add));
+    const text = action === "skip" && this.#isLeavingShared ? t("keys.leave-or", { action: name }) : name;
+    return element("li", {}, element("bdi", {}, text), element("span", { class: "assigned-keys" }, keys, add));
   }
 
   #capture(event) {

@@ -24,6 +24,7 @@ export class MarkedText {
   frame;
   units = new TextUnits("");
   #layer;
+  #dropsPossessives;
   /** @type {(TextRange & {node: HTMLElement})[]} */
   #pieces = [];
   /** @type {HTMLElement[]} */
@@ -32,8 +33,12 @@ export class MarkedText {
   /** Called when it is known which insets fit into a line. */
   onLayout = () => {};
 
-  /** @param {(range: TextRange) => void} onPick called for a click on a label's name */
-  constructor(onPick) {
+  /**
+   * @param {(range: TextRange) => void} onPick called for a click on a label's name
+   * @param {boolean} [dropsPossessives] whether a word ends before its ’s
+   */
+  constructor(onPick, dropsPossessives = false) {
+    this.#dropsPossessives = dropsPossessives;
     this.#layer = new MarkLayer(onPick);
     this.frame = element("div", { class: "marked-frame" }, this.element, this.#layer.element);
     new ResizeObserver(() => requestAnimationFrame(() => this.#layOut())).observe(this.element);
@@ -46,7 +51,7 @@ export class MarkedText {
 
   /** @type {(text: string, language?: string) => void} */
   show(text, language) {
-    this.units = new TextUnits(text);
+    this.units = new TextUnits(text, this.#dropsPossessives);
     this.#isNewText = true;
     this.frame.classList.toggle("brief", this.units.length <= MAX_BRIEF_LENGTH);
     this.element.lang = languageTag(language);

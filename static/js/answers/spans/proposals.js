@@ -51,7 +51,9 @@ export function disputeInset(place, offers, look) {
     const bars = parts.map((span, index) =>
       element("i", { class: `extent color-${offer.parts[index].color}`, style: area(row, span) }),
     );
-    const name = element("bdi", {}, offer.parts.map(({ label }) => label).join(" + ") || look.none);
+    const differsInEdges = offers.some((other) => other !== offer && labelsOf(other) === labelsOf(offer));
+    const withWords = offer.parts.map(({ words, label }) => t("answers.span", { text: shortened(words), label }));
+    const name = element("bdi", {}, (differsInEdges ? withWords.join(" + ") : labelsOf(offer)) || look.none);
     const button = proposalButton("proposal-bar", name, offer, row, look);
     button.style.gridArea = area(row, { start: parts[0]?.start ?? place.start, end: place.end })["grid-area"];
     return [bars, button];
@@ -73,6 +75,11 @@ function proposalButton(className, content, { parts, voters, take }, index, { no
   const color = parts.length > 0 ? `color-${parts[0].color}` : "unmarked";
   const children = [hasKeys && proposalKey(index), content, voteDots(voters.length, showsWho ? voters : null)];
   return toolButton(`${className} ${color}`, children, take, { "aria-label": name });
+}
+
+/** @param {Offer} offer */
+function labelsOf({ parts }) {
+  return parts.map(({ label }) => label).join(" + ");
 }
 
 /** @param {string} words whose edges are what proposals differ in */

@@ -5,10 +5,12 @@ import { addToShortcuts, bindKey } from "../../keys/keys.js";
 import { fixedKeyList } from "../../keys/shortcuts-dialog.js";
 import { bringIntoSight } from "../sight.js";
 import { MarkedText } from "./marked-text.js";
+import { EXACT_OVERLAP, marksNames } from "./names.js";
 import { byPosition, isSameRange, overlaps, sharedPart, spanKey } from "./ranges.js";
 import { SpanReview } from "./span-review.js";
 import { SpanTools } from "./span-tools.js";
 import { SpanView, TOUCH_ONLY } from "./span-view.js";
+import { bestEdges, includes } from "./span-votes.js";
 import { WordSelection } from "./word-selection.js";
 
 /**
@@ -66,6 +68,12 @@ export class SpanAnswer {
   #view;
   /** @type {Span | undefined} the span that was marked last */
   #latest;
+  /** @type {Span[]} those of the same label that it has replaced, until the next step */
+  #replaced = [];
+  /** Whether a selected span follows the edges of the selection. Otherwise the selection only happens to cover it. */
+  #holdsSpan = true;
+  /** Whether a label has just been chosen for no words. */
+  #lacksWords = false;
   /** @type {string | null} the label that the mouse gives to all it selects, also in the next task */
   #picked;
   /** What is picked when no other label is: the sole label of a form's question, or null. */
@@ -84,9 +92,9 @@ export class SpanAnswer {
     const { root, isInForm, showsVotes } = options;
     this.#options = options;
     this.#picked = this.#default = isInForm && !showsVotes && project.labels.length === 1 ? project.labels[0] : null;
-    this.#text = new MarkedText((range) => this.#select(range));
+    this.#text = new MarkedText((range) => this.#select(range), marksNames(project) || project.overlap === EXACT_OVERLAP);
     this.#selection = new WordSelection(this.#text, {
-      onSelect: (means) => this.#follow(means),
+      onSelect: (means, before) => this.#follow(means, before),
       onAdjust: () => this.#view.drawTools(this.#state),
     });
     this.#review = new SpanReview(project, {
@@ -96,6 +104,9 @@ export class SpanAnswer {
     this.#tools = new SpanTools(project, this.#review.unmarked, {
       choose: (label) => this.#choose(label),
       markAll: () => this.#markAll(),
+      keepBoth: () => this.#keepBoth(),
+      togglePossessive: () => this.#selection.togglePossessive(),
+      visitOutvoted: () => this.#visitOutvoted(),
       remove: () => this.#remove(this.#subject),
       clear: () => this.#select(null),
       unmark: () => this.#unmark(),
@@ -108,6 +119,7 @@ export class SpanAnswer {
     for (const part of this.parts) part.addEventListener("keydown", pressKey);
     document.addEventListener("focusin", (event) => this.#leave(event));
     bindKey("mark-all", () => this.#markAll(), { within: root });
+    bindKey("keep-both", () => this.#keepBoth(), { within: root });
     addToShortcuts(root, spanKeys);
   }
 
@@ -132,7 +144,7 @@ export class SpanAnswer {
   }
 
   get disputes() {
-    return this.#review.hasVotes ? this.#review.counts : null;
+    return this.#review.hasVotes ? { ...this.#review.counts, outvoted: this.#review.lost(this.#spans).length } : null;
   }
 
   /** Deciding that disputed words get no span changes no span, but is a step to undo. */
@@ -193,11 +205,10 @@ export class SpanAnswer {
 
   /** @param {1 | -1} step */
   stepDispute(step) {
-    const { cursor } = this.#review;
-    const { range } = this.#selection;
-    // From a selection elsewhere, the first step leads back to the current dispute.
-    if (!cursor.current || ((!range || overlaps(range, cursor.current)) && !cursor.step(step))) return false;
-    this.#select(null);
+    const next = this.#review.neighbour(step, this.#spans, this.#selection.range);
+    if (!next) return false;
+    if (!next.range) this.#review.cursor.goTo(next.place);
+    this.#select(next.range, "key");
     this.focus();
     return true;
   }
@@ -209,7 +220,7 @@ export class SpanAnswer {
   /** The selected span, or without a selection the latest one. */
   get #subject() {
     const { range } = this.#selection;
-    return this.#spans.filter((span) => (range ? isSameRange(span, range) : span === this.#latest)).at(-1);
+    return range ? this.#spanAt(range) : this.#spans.find((span) => span === this.#latest);
   }
 
   /** The other occurrences of the subject's words that have no span yet. */
@@ -230,8 +241,14 @@ export class SpanAnswer {
   get #state() {
     return {
       answer: this.#answer, selection: this.#selection.range, subject: this.#subject, repeats: this.#repeats,
-      picked: this.#picked, canUnmark: this.#canUnmark,
+      picked: this.#picked, canUnmark: this.#canUnmark, replaced: this.#replaced, lacksWords: this.#lacksWords,
     };
+  }
+
+  /** @param {TextRange} range */
+  #spanAt(range) {
+    const spans = this.#spans.filter((span) => isSameRange(span, range));
+    return spans.find((span) => span === this.#latest) ?? spans.at(-1);
   }
 
   /** @param {TextRange} range */
@@ -246,16 +263,23 @@ export class SpanAnswer {
   /** @param {string} value */
   #setValue(value) {
     this.#answer = value === "" ? null : JSON.parse(value);
+    [this.#replaced, this.#lacksWords] = [[], false];
     this.#selection.set(null);
     this.#tools.palette.list.reset();
     this.#view.announce("");
   }
 
-  /** @param {TextRange | null} range */
-  #select(range) {
+  /** @type {(range: TextRange | null, means?: import("./word-selection.js").Means) => void} */
+  #select(range, means = "other") {
     this.#selection.set(range);
     this.#focusText();
-    this.#follow("other");
+    this.#follow(means);
+  }
+
+  /** Selects the next outvoted span, or else the first. */
+  #visitOutvoted() {
+    const [lost, { range }] = [this.#review.lost(this.#spans), this.#selection];
+    this.#select(lost.find(({ start }) => range && start > range.start) ?? lost[0], "key");
   }
 
   /**
@@ -274,9 +298,14 @@ export class SpanAnswer {
    * The mouse applies the picked label. A click on a span only selects it, so that it can be relabeled or removed.
    *
    * @param {import("./word-selection.js").Means} means
+   * @param {TextRange | null} [before] the selection whose edge has moved
    */
-  #follow(means) {
+  #follow(means, before) {
     const { range } = this.#selection;
+    const held = means === "edge" && this.#holdsSpan && before && this.#spanAt(before);
+    if (held && range) return isSameRange(held, range) ? undefined : this.#resize(held, range);
+    this.#holdsSpan = means !== "edge" && means !== "inside";
+    [this.#replaced, this.#lacksWords] = [[], false];
     const dispute = range && this.#review.cursor.open.find((place) => overlaps(place, range));
     if (dispute) this.#review.cursor.goTo(dispute);
     const isOnSpan = dispute || this.#spans.some((span) => range && overlaps(span, range));
@@ -286,19 +315,23 @@ export class SpanAnswer {
     }
     this.#view.announce(range ? this.#view.describe(this.#subject ?? range) : "");
     this.#draw();
-    if (range && means === "key") this.#text.nodesOf(range).at(-1)?.scrollIntoView({ block: "nearest" });
+    if (range && ["key", "inside", "edge"].includes(means)) this.#text.nodesOf(range).at(-1)?.scrollIntoView({ block: "nearest" });
   }
 
   /**
-   * Labels the selection, or else the disputed words. Without either, picks the label or puts it down again.
+   * Labels the selection, or else the disputed words. Without either, an annotator picks the label or puts it down again.
    *
    * @param {string} label
    */
   #choose(label) {
-    const range = this.#selection.range ?? this.#review.cursor.current;
+    const [{ range }, { current }] = [this.#selection, this.#review.cursor];
     this.#focusText();
-    if (range) return this.#add({ start: range.start, end: range.end, label });
-    if (!TOUCH_ONLY.matches) this.#picked = label === this.#picked ? this.#default : label;
+    if (range) return this.#add({ ...range, label });
+    if (current) return this.#decide(current, bestEdges(current, label));
+    const picks = !TOUCH_ONLY.matches && !this.#review.hasVotes;
+    if (picks) this.#picked = label === this.#picked ? this.#default : label;
+    this.#lacksWords = !picks;
+    if (!picks) this.#view.announce(t("answers.spans.select-first"));
     this.#view.drawTools(this.#state);
   }
 
@@ -322,16 +355,40 @@ export class SpanAnswer {
   }
 
   /**
-   * Words that are exactly a span get another label, and disputed ones are decided.
+   * Words that are exactly a span get another label.
    *
    * @param {Span} span
    */
   #add(span) {
-    const disputes = this.#review.cursor.open.filter((place) => overlaps(place, span));
-    const others = disputes.reduce((kept, place) => this.#review.apartFrom(kept, place), this.#spans);
+    const isRelabeled = this.#spans.some((other) => isSameRange(other, span));
+    this.#put(span, this.#spans.filter((other) => !isSameRange(other, span)), () => !isRelabeled);
+  }
+
+  /** @type {(span: Span, range: TextRange) => void} spans that were nested with it stay so */
+  #resize(span, range) {
+    this.#put({ ...span, ...range }, this.#spans.filter((other) => other !== span), (other) => !overlaps(other, span));
+  }
+
+  /**
+   * Decides the disputes about a span's words, and lets it take the place of those with its label that it overlaps.
+   *
+   * @type {(span: Span, others: Span[], mayReplace: (other: Span) => boolean) => void}
+   */
+  #put(span, others, mayReplace) {
+    const decided = this.#review.cursor.open.filter((place) => overlaps(place, span));
+    const apart = decided.reduce((kept, place) => this.#review.apartFrom(kept, place), others)
+      .filter((other) => !includes([span], other));
+    const replaced = apart.filter((other) => other.label === span.label && overlaps(other, span) && mayReplace(other));
+    const added = t("answers.spans.added", { text: this.#textOf(span), label: span.label });
+    const message = replaced.length > 0 ? `${added} ${this.#view.describeReplaced(replaced)}` : added;
     this.#latest = span;
-    const message = t("answers.spans.added", { text: this.#textOf(span), label: span.label });
-    this.#commit([...others.filter((other) => !isSameRange(other, span)), span], message, disputes);
+    this.#commit([...apart.filter((other) => !replaced.includes(other)), span], message, { decided, selection: span, replaced });
+  }
+
+  /** Brings back what the latest span has replaced. */
+  #keepBoth() {
+    if (this.#replaced.length === 0) return;
+    this.#commit([...this.#spans, ...this.#replaced], this.#replaced.map((span) => this.#view.describe(span)).join(", "));
   }
 
   /** @type {(place: Place, spans: Span[]) => void} */
@@ -339,7 +396,8 @@ export class SpanAnswer {
     const results = spans.length > 0 ? spans : [{ ...place, label: this.#review.unmarked }];
     const message = results.map((span) => this.#view.describe(span)).join(", ");
     this.#latest = undefined;
-    this.#commit([...this.#review.apartFrom(this.#spans, place), ...spans], message, [place]);
+    const selection = spans[0] ?? (place.isDisputed ? null : place);
+    this.#commit([...this.#review.apartFrom(this.#spans, place), ...spans], message, { decided: [place], selection });
   }
 
   /** Takes the span from the selected words, or decides that the disputed ones get none. */
@@ -371,14 +429,20 @@ export class SpanAnswer {
     this.#commit(this.#answer?.length === 0 ? null : [], "");
   }
 
-  /** @type {(spans: Span[] | null, message: string, decided?: Place[]) => void} */
-  #commit(spans, message, decided = []) {
+  /**
+   * @param {Span[] | null} spans
+   * @param {string} message
+   * @param {{decided?: Place[], selection?: TextRange | null, replaced?: Span[]}} [effects] `selection` follows a
+   *   decision that leaves no dispute to go to
+   */
+  #commit(spans, message, { decided = [], selection = null, replaced = [] } = {}) {
     if (this.#options.root.disabled) return this.#draw();
     const { cursor } = this.#review;
     const hadDisputes = cursor.open.length > 0;
     this.#answer = spans && spans.sort(byPosition);
     for (const place of decided) cursor.decide(place);
-    if (decided.length > 0) this.#selection.set(null);
+    [this.#replaced, this.#holdsSpan, this.#lacksWords] = [replaced, true, false];
+    if (decided.length > 0) this.#selection.set(cursor.current ? null : selection);
     else this.#selection.finish();
     const next = decided.length > 0 && cursor.current;
     this.#view.announce(next ? `${message} ${this.#review.position(next)}: ${this.#textOf(next)}` : message);

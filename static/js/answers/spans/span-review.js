@@ -91,6 +91,42 @@ export class SpanReview {
     return [...new Map(proposed.map((span) => [spanKey(span), span])).values()].filter((span) => !includes(spans, span));
   }
 
+  /** @type {(spans: Span[]) => Span[]} one of each place where somebody's span has lost, and is not among these */
+  lost(spans) {
+    return this.#votes.places.flatMap((place) => this.#lostAt(place, spans) ?? []);
+  }
+
+  /**
+   * Finds the neighbouring dispute, and after the disputes each outvoted span. Only the way back stops at decided ones.
+   *
+   * @param {1 | -1} step
+   * @param {Span[]} spans
+   * @param {TextRange | null} selection
+   * @returns {{place: Place, range: TextRange | null} | undefined} `range` is what to select there
+   */
+  neighbour(step, spans, selection) {
+    const { all, open, current } = this.cursor;
+    const stops = [...all, ...this.#votes.places.filter(({ isDisputed }) => !isDisputed)];
+    const here = selection ? stops.find((place) => overlaps(place, selection)) : current;
+    // From a selection elsewhere, the first step leads back to the current dispute.
+    if (!here && current) return { place: current, range: null };
+    const index = here ? stops.indexOf(here) : all.length - Number(step > 0);
+    const ahead = step > 0 ? stops.slice(index + 1) : stops.slice(0, index).reverse();
+    for (const place of ahead) {
+      if (open.includes(place)) return { place, range: null };
+      const lost = this.#lostAt(place, spans);
+      if (lost) return { place, range: lost };
+      if (place.isDisputed && step < 0) return { place, range: this.decidedAt(place, spans) ?? place };
+    }
+    return undefined;
+  }
+
+  /** @type {(place: Place, spans: Span[]) => Span | undefined} the first span that a decision has put there */
+  decidedAt(place, spans) {
+    const others = this.apartFrom(spans, place);
+    return spans.find((span) => !others.includes(span));
+  }
+
   /** @type {(spans: Span[], selection: TextRange | null) => import("./marked-text.js").Inset[]} `spans` are those shown */
   insets(spans, selection) {
     const current = this.placeFor(selection);
@@ -111,6 +147,12 @@ export class SpanReview {
     const { all, open } = this.cursor;
     if (!place || !open.includes(place)) return "";
     return t("answers.spans.dispute-position", { number: all.indexOf(place) + 1, total: all.length });
+  }
+
+  /** @type {(place: Place, spans: Span[]) => Span | undefined} */
+  #lostAt({ isDisputed, proposals }, spans) {
+    const present = [...spans, ...this.#votes.agreed];
+    return isDisputed ? undefined : proposals.flatMap(({ parts }) => parts).find((span) => !includes(present, span));
   }
 
   get #look() {

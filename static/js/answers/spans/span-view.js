@@ -14,6 +14,8 @@ import { spanKey } from "./ranges.js";
  * @property {Span[]} repeats the other occurrences of the subject
  * @property {string | null} picked the label that the mouse gives to all it selects
  * @property {boolean} canUnmark whether 0 is about some words, rather than the whole text
+ * @property {Span[]} replaced those of the same label whose place the subject has just taken
+ * @property {boolean} lacksWords whether a label has just been chosen for no words
  */
 
 export const TOUCH_ONLY = matchMedia("(hover: none) and (pointer: coarse)");
@@ -62,6 +64,11 @@ export class SpanView {
     return label ? t("answers.span", { text, label }) : t("answers.spans.marked", { text });
   }
 
+  /** @param {Span[]} spans */
+  describeReplaced(spans) {
+    return t("answers.spans.replaced", { text: spans.map((span) => this.#text.units.slice(span)).join(" … ") });
+  }
+
   /**
    * Returns what is drawn as one thing, and so is selected as a whole.
    *
@@ -90,13 +97,19 @@ export class SpanView {
   }
 
   /** @param {State} state */
-  drawTools({ answer, selection, subject, repeats, picked, canUnmark }) {
+  drawTools({ answer, selection, subject, repeats, picked, canUnmark, replaced, lacksWords }) {
     const range = selection ?? subject;
+    const otherEnd = selection && this.#text.units.otherEnd(selection);
     const about = range && {
       words: this.#text.units.slice(range), isSelected: selection !== null, isSpan: Boolean(subject), others: repeats.length,
+      replaced: replaced.length > 0 ? this.describeReplaced(replaced) : "",
+      hasPossessive: otherEnd ? otherEnd < range.end : null,
     };
     const place = this.#review.placeFor(selection);
-    this.#tools.show({ subject: about ?? null, isNone: canUnmark ? null : answer?.length === 0, canUnmark });
+    const isNone = canUnmark ? null : answer?.length === 0;
+    const outvoted = this.#review.lost(answer ?? []).length;
+    this.#tools.show({ subject: about ?? null, isNone, canUnmark, lacksWords, outvoted });
+    this.#tools.element.classList.toggle("picking", !(selection && subject));
     this.#tools.showProposals(this.#review.rows(place), this.#review.position(place));
     this.#tools.palette.pressed = (selection && subject?.label) ?? (TOUCH_ONLY.matches ? null : picked);
     this.#hint.textContent = this.#hintFor(picked);

@@ -1,4 +1,5 @@
 import { counted, groupVotes } from "../votes/dispute-cursor.js";
+import { DEFAULT_OVERLAP, EXACT_OVERLAP } from "./names.js";
 import { byPosition, contains, merged, overlaps, sharedPart, spanKey } from "./ranges.js";
 
 /**
@@ -14,8 +15,6 @@ import { byPosition, contains, merged, overlaps, sharedPart, spanKey } from "./r
  *
  * @typedef {{annotator: string, spans: Span[]}} Vote
  */
-
-const DEFAULT_OVERLAP = 0.5;
 
 /** Compares the spans of a task's answers with the agreed ones. */
 export class SpanVotes {
@@ -37,16 +36,20 @@ export class SpanVotes {
     const votes = counted(annotations).map(({ annotator, answer }) => ({ annotator, spans: JSON.parse(answer) }));
     this.count = votes.length;
     this.agreed = details?.draft ?? label;
-    this.#compare(votes, match === "overlap" ? overlap : 1);
+    for (const { annotator, spans } of votes) {
+      for (const span of spans) this.#voters.set(spanKey(span), [...this.voters(span), annotator]);
+    }
+    // Whoever checks a settled label also sees the other edges that it has absorbed.
+    this.#compare(votes, details && match === "overlap" ? overlap : EXACT_OVERLAP);
     if (!details) return;
     for (const place of this.places) place.isDisputed = details.undecided.some(({ part }) => overlaps(part, place));
     if (this.places.some(({ isDisputed }) => isDisputed)) return;
     // Every span has its quorum, so the whole answers differ too much. Then each difference is a reason.
-    this.#compare(votes, 1, this.agreed.filter((span) => votes.some(({ spans }) => !includes(spans, span))));
+    this.#compare(votes, EXACT_OVERLAP, this.agreed.filter((span) => votes.some(({ spans }) => !includes(spans, span))));
     for (const place of this.places) place.isDisputed = true;
   }
 
-  /** @type {(span: Span) => string[]} those who marked it */
+  /** @type {(span: Span) => string[]} those who gave it these very edges */
   voters(span) {
     return this.#voters.get(spanKey(span)) ?? [];
   }
@@ -62,10 +65,6 @@ export class SpanVotes {
       lacking.filter((span) => own.some((other) => overlaps(span, other))),
     );
     const rivals = new Set([...replaced, ...doubted]);
-    this.#voters = new Map();
-    for (const { annotator, own, shared } of aligned) {
-      for (const span of [...own, ...shared]) this.#voters.set(spanKey(span), [...this.voters(span), annotator]);
-    }
     const differing = aligned.map(({ annotator, own, shared }) => (
       { annotator, spans: [...own, ...shared.filter((span) => rivals.has(span))].sort(byPosition) }
     ));
@@ -81,6 +80,24 @@ export class SpanVotes {
 /** @type {(spans: Span[], span: Span) => boolean} */
 export function includes(spans, { start, end, label }) {
   return spans.some((span) => span.start === start && span.end === end && span.label === label);
+}
+
+/**
+ * Gives a label to the edges that most people chose. In a tie, those with that label win, then the fewest and shortest.
+ *
+ * @type {(place: Place, label: string) => Span[]}
+ */
+export function bestEdges({ proposals }, label) {
+  const given = proposals.filter(({ parts }) => parts.length > 0).flatMap(({ parts, voters }) => {
+    const relabeled = new Map(parts.map((span) => [spanKey({ ...span, label }), { ...span, label }]));
+    return voters.map((annotator) => ({ annotator, parts: [...relabeled.values()] }));
+  });
+  const hasLabel = (/** @type {Proposal} */ { parts }) =>
+    Number(proposals.some((own) => parts.every((span) => includes(own.parts, span))));
+  const length = (/** @type {Proposal} */ { parts }) => parts.reduce((sum, { start, end }) => sum + end - start, 0);
+  return groupVotes(given, spanKey).sort((a, b) =>
+    b.voters.length - a.voters.length || hasLabel(b) - hasLabel(a) || a.parts.length - b.parts.length || length(a) - length(b),
+  )[0].parts;
 }
 
 /**

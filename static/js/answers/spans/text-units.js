@@ -1,12 +1,17 @@
 const MAX_GRAPHEME_LENGTH = 32;
+const POSSESSIVE = /^['’][sS]$/;
+const POSSESSIVE_LENGTH = 2;
 
 /** The words and characters of a text. All offsets count Unicode code points, and a range is `{start, end}`. */
 export class TextUnits {
   #text;
   #codePoints;
   #words = null;
+  #dropsPossessives;
 
-  constructor(text) {
+  /** With `dropsPossessives`, a word ends before its ’s, as a name does. */
+  constructor(text, dropsPossessives = false) {
+    this.#dropsPossessives = dropsPossessives;
     this.#text = text;
     this.#codePoints = Array.from(text);
   }
@@ -15,9 +20,19 @@ export class TextUnits {
     return this.#codePoints.length;
   }
 
-  /** The range of each word, also in scripts without spaces. */
+  /** The range of each word, also in scripts without spaces. Its `fullEnd` lies after an ’s that was dropped. */
   get words() {
-    return (this.#words ??= segments(this.#text, "word").filter(({ isWordLike }) => isWordLike));
+    return (this.#words ??= segments(this.#text, "word").filter(({ isWordLike }) => isWordLike).map(({ start, end }) => {
+      const stem = end - POSSESSIVE_LENGTH;
+      const isCut = this.#dropsPossessives && stem > start && POSSESSIVE.test(this.slice({ start: stem, end }));
+      return { start, end: isCut ? stem : end, fullEnd: end };
+    }));
+  }
+
+  /** Where a range would end with the ’s that follows it, or without the one that it ends in. Otherwise undefined. */
+  otherEnd({ start, end }) {
+    const word = this.words.find((each) => start < each.end && each.end < each.fullEnd && each.end <= end && end <= each.fullEnd);
+    return word && (end === word.end ? word.fullEnd : word.end);
   }
 
   slice({ start, end }) {
@@ -49,7 +64,8 @@ export class TextUnits {
   /** Widens a range to the whole of the words that it cuts. */
   snap({ start, end }) {
     const cutAt = (offset) => this.words.find((word) => word.start < offset && offset < word.end);
-    return { start: cutAt(start)?.start ?? start, end: cutAt(end)?.end ?? end };
+    const atApostrophe = this.words.find((word) => start < word.end && word.end < end && end < word.fullEnd);
+    return { start: cutAt(start)?.start ?? start, end: (cutAt(end) ?? atApostrophe)?.end ?? end };
   }
 
   /** The offset one character after (`step` 1) or before (-1) another. A letter keeps its accents. */

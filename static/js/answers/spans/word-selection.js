@@ -2,7 +2,8 @@ import { contains, isSameRange } from "./ranges.js";
 
 /**
  * @typedef {import("./ranges.js").TextRange} TextRange
- * @typedef {"key" | "click" | "drag" | "other"} Means how a selection was made; "click" and "drag" are the mouse's
+ * @typedef {"key" | "inside" | "edge" | "click" | "drag" | "other"} Means how a selection was made: "inside" is a key
+ *   that ignores spans, "edge" has moved one edge of the selection before, and "click" and "drag" are the mouse's
  */
 
 /** The words of a `MarkedText` that get the next label. The selection snaps to words, unless Alt is held. */
@@ -15,6 +16,7 @@ export class WordSelection {
   /** Whether the range is the browser's own selection, which drawing the text again would destroy. */
   #isNative = false;
   #isExact = false;
+  #isDoubleClick = false;
   /** Whether the next tap extends the selection. */
   #isTapping = false;
   /** The indices of the word where the selection began, and of the word that the arrow keys move from. */
@@ -26,7 +28,7 @@ export class WordSelection {
   /**
    * @param {import("./marked-text.js").MarkedText} text
    * @param {object} handlers
-   * @param {(means: Means) => void} handlers.onSelect called when `range` has changed, and is to be drawn
+   * @param {(means: Means, before?: TextRange | null) => void} handlers.onSelect called when `range` has changed, and is to be drawn
    * @param {() => void} handlers.onAdjust called while the browser shows its own selection
    */
   constructor(text, { onSelect, onAdjust }) {
@@ -35,6 +37,7 @@ export class WordSelection {
     this.#onAdjust = onAdjust;
     text.element.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => this.#press(event));
     text.element.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => this.#startPointing(event));
+    text.element.addEventListener("mousedown", (/** @type {MouseEvent} */ { detail }) => (this.#isDoubleClick = detail === 2));
     text.element.addEventListener("click", (/** @type {PointerEvent} */ event) => this.#tap(event));
     document.addEventListener("selectionchange", () => this.#followNative());
   }
@@ -62,7 +65,16 @@ export class WordSelection {
     this.#replace(this.range);
   }
 
-  /** @returns {TextRange[]} */
+  /** Adds the ’s after the selection, or takes it away. */
+  togglePossessive() {
+    const before = this.range;
+    const end = before && this.#text.units.otherEnd(before);
+    if (!before || !end) return;
+    this.set({ start: before.start, end });
+    this.#onSelect("edge", before);
+  }
+
+  /** @returns {(TextRange & {fullEnd: number})[]} */
   get #words() {
     return this.#text.units.words;
   }
@@ -119,7 +131,7 @@ export class WordSelection {
     const point = caretAt(clientX, clientY);
     if (!point || !this.#text.element.contains(point.node)) return -1;
     const offset = this.#text.offsetOf(point.node, point.offset);
-    const index = this.#words.findIndex(({ start, end }) => start <= offset && offset <= end);
+    const index = this.#words.findIndex(({ start, fullEnd }) => start <= offset && offset <= fullEnd);
     if (this.#words[index + 1]?.start !== offset) return index;
     // Without spaces, one word ends where the next begins.
     const { left, right, top, bottom } = this.#text.rectAt(offset);
@@ -162,7 +174,10 @@ export class WordSelection {
   #fitted(range) {
     const trimmed = this.#text.units.trim(range);
     if (trimmed.start >= trimmed.end) return null;
-    return this.#isExact ? trimmed : this.#text.units.snap(trimmed);
+    if (this.#isExact) return trimmed;
+    const { start, end } = this.#text.units.snap(trimmed);
+    // The browser takes the ’s along with a word.
+    return { start, end: this.#isDoubleClick ? Math.min(this.#text.units.otherEnd({ start, end }) ?? end, end) : end };
   }
 
   /** @param {KeyboardEvent} event */
@@ -171,9 +186,13 @@ export class WordSelection {
     const step = { ArrowRight: forward, ArrowLeft: -forward }[event.key];
     if (!step || event.metaKey) return;
     event.preventDefault();
-    if (event.altKey) this.#moveEdge(event.shiftKey ? "end" : "start", step);
-    else if (this.#words.length > 0) this.#move(step, event);
-    this.#onSelect("key");
+    const [before, { altKey, ctrlKey, shiftKey }] = [this.range, event];
+    if (altKey) this.#moveByCharacter(shiftKey ? "end" : "start", step);
+    else if (this.#words.length === 0) return;
+    else if (before && shiftKey && ctrlKey) this.#moveStartByWord(before, step);
+    else if (before && shiftKey) this.#moveHeadByWord(before, step);
+    else this.#move(step, event);
+    this.#onSelect(altKey || shiftKey ? "edge" : ctrlKey ? "inside" : "key", before);
   }
 
   /**
@@ -212,11 +231,40 @@ export class WordSelection {
     this.#replace({ start: this.#words[first].start, end: this.#words[last].end });
   }
 
-  /** @type {(edge: "start" | "end", step: number) => void} */
-  #moveEdge(edge, step) {
+  /**
+   * Moves the end, or the start once the selection has grown backwards. The other edge stays, even within a word.
+   *
+   * @type {(range: TextRange, step: number) => void}
+   */
+  #moveHeadByWord(range, step) {
+    if (this.#head >= this.#anchor || this.#isNative) this.set(range);
+    const [anchor, head] = [this.#anchor, this.#head];
+    const index = head + step;
+    if (!this.#words[anchor] || !this.#words[index]) return;
+    const start = Math.min(head, index) < anchor ? this.#words[Math.min(index, anchor)].start : range.start;
+    const end = Math.max(head, index) > anchor ? this.#words[Math.max(index, anchor)].end : range.end;
+    if (start >= end) return;
+    this.#head = index;
+    this.#replace({ start, end });
+  }
+
+  /** @type {(range: TextRange, step: number) => void} */
+  #moveStartByWord({ start, end }, step) {
+    const word = step > 0 ? this.#words.find((each) => each.start > start) : this.#words.filter((each) => each.start < start).at(-1);
+    if (word && word.start < end) this.set({ start: word.start, end });
+  }
+
+  /** @type {(edge: "start" | "end", step: number) => void} an edge passes over white space */
+  #moveByCharacter(edge, step) {
     if (!this.range) return;
-    const range = { ...this.range, [edge]: this.#text.units.step(this.range[edge], step) };
-    if (range.start < range.end) this.#replace(range);
+    const { units } = this.#text;
+    const range = { ...this.range };
+    do {
+      const offset = units.step(range[edge], step);
+      if (offset === range[edge]) return;
+      range[edge] = offset;
+    } while (range.start < range.end && units.trim(range)[edge] !== range[edge]);
+    if (range.start < range.end) this.set(range);
   }
 }
 

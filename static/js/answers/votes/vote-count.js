@@ -17,6 +17,11 @@ export function voteDots(count, names = null) {
     "span",
     { class: "vote-dots", dataset: { votes: count } },
     names?.length ? element("bdi", { class: "voters" }, names.join(", ")) : null,
-    element("span", { class: "dots", role: "img", "aria-label": t("tasks.answer-count", { count }) }, dots),
+    element("span", { class: "dots", role: "img", "aria-label": t("tasks.answer-count", { count }), title: t("votes.dots") }, dots),
   );
+}
+
+/** Explains the dots in the dialog of shortcuts. */
+export function dotsLegend() {
+  return element("p", { class: "muted" }, t("votes.dots"));
 }

@@ -7,16 +7,18 @@ import { t } from "../../i18n/messages.js";
  * @param {any} project
  * @param {any} task
  * @param {{open: number, agreed: number} | null} first the input's disputes when the task opened
- * @param {number} open how many of them are left
+ * @param {{open: number, outvoted?: number} | null} now
  * @returns {[title: string, sequel?: string]}
  */
-export function contestedSentences(project, task, first, open) {
+export function contestedSentences(project, task, first, now) {
+  const { open = 0, outvoted = 0 } = now ?? {};
   const count = countedAnswers(task);
   const subject = subjectOf(project);
   if (!first || first.open === 0 || (subject === "parts" && first.open + first.agreed === 1)) {
     // Another expert may have decided the task before it had answers that differ.
     return [count > 1 ? t("adjudicate.question.answers", { count }) : t("adjudicate.question.second-opinion")];
   }
+  if (open === 0 && outvoted > 0) return [t("adjudicate.question.none-left"), t("adjudicate.question.outvoted", { count: outvoted })];
   if (open === 0) return [t("adjudicate.question.none-left")];
   const title = t(`adjudicate.question.${subject}`, { count: open });
   if (first.agreed === 0 || open < first.open) return [title];

@@ -88,7 +88,7 @@ export class ContestedView {
 
   #showProgress() {
     const { input, heading, actions, task } = this.#screen;
-    heading.say(...contestedSentences(this.#page.project, task, this.#disputes, input.disputes?.open ?? 0));
+    heading.say(...contestedSentences(this.#page.project, task, this.#disputes, input.disputes));
     actions.setWaiting("submit", input.value === "");
   }
 
