@@ -196,9 +196,10 @@ def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
 
 def test_other_edges_are_disputed_in_words_and_a_digit_takes_the_best(site, new_page):
     team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
-    team.vote(*({"names": [ADA, span(words, "person")]} for words in ["sent Jordan Lake", "Jordan Lake", "Jordan Lake a"]))
+    edges = ["sent Jordan Lake", "Jordan Lake", "Jordan Lake a"]
+    team.vote(*({"names": [ADA, span(words, "person")]} for words in edges))
     page = review(new_page, team)
-    expect(page.locator(".proposal-bar")).to_contain_text(["“sent Jordan Lake” person", "“Jordan Lake” person", "Lake a”"])
+    expect(page.locator(".proposal-bar")).to_contain_text([f"“{words}” person" for words in edges])
     check_look(page, "disputed-edges")
     press(page, "3")
     assert marks(page) == ["“Ada” person", "“Jordan Lake” place"]

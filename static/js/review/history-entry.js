@@ -43,6 +43,10 @@ export function undoButton(onClick) {
 /**
  * What an expert did, as a sentence. `replaces` is the earlier label if the decision is a correction. With `swapped`,
  * compared texts are named by their position.
+ *
+ * @param {any} project
+ * @param {any} decision
+ * @param {{chunk?: object, replaces?: {label: string}, swapped?: boolean}} context
  */
 export function describeDecision(project, decision, { chunk, replaces, swapped } = {}) {
   const quote = (label) => said(answerText(project, label, chunk, { swapped }));

@@ -1,8 +1,10 @@
 /** The labels that nearly every set of named entities has one of. */
 const ENTITY_LABEL = /^(per|person|org|organi[sz]ation|loc|location|place|gpe|name)$/i;
 
-/** The `overlap` at which spans agree only with the same edges, and the server's default. */
-export const [EXACT_OVERLAP, DEFAULT_OVERLAP] = [1, 0.5];
+/** The `overlap` at which spans agree only if they have the same edges. */
+export const EXACT_OVERLAP = 1;
+/** The server's, for a question that sets none. */
+export const DEFAULT_OVERLAP = 0.5;
 
 /**
  * Whether a question's spans may be called names. Others mark answers, errors or claims.

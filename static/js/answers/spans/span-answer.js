@@ -435,7 +435,8 @@ export class SpanAnswer {
    * @param {{decided?: Place[], selection?: TextRange | null, replaced?: Span[]}} [effects] `selection` follows a
    *   decision that leaves no dispute to go to
    */
-  #commit(spans, message, { decided = [], selection = null, replaced = [] } = {}) {
+  #commit(spans, message, effects = {}) {
+    const { decided = [], selection = null, replaced = [] } = effects;
     if (this.#options.root.disabled) return this.#draw();
     const { cursor } = this.#review;
     const hadDisputes = cursor.open.length > 0;

@@ -16,7 +16,7 @@ export class StrayTyping {
   #takeBack = null;
   #lastAt = -Infinity;
 
-  /** @param {HTMLElement} root of the input */
+  /** @param {HTMLElement & {checkVisibility(): boolean}} root of the input */
   constructor(root) {
     addEventListener("keydown", (event) => this.#follow(event), { capture: true });
     addEventListener("pointerdown", () => this.reset(), { capture: true });
