@@ -132,6 +132,7 @@ def test_relations_and_groups_follow_their_spans(site, new_page):
     press(page, "Control+z")
     remove_span(page, "Ada")
     fill_form(page, form, {"names": [span("Ada Byron"), span("Bo"), span("her dog")]})
+    page.get_by_role("button", name="Keep both").click()
     remove_span(page, "she")
     links.get_by_text("Bo", exact=True).drag_to(links.get_by_text("Ada Byron", exact=True))
     press(page, "Control+Enter")
@@ -200,6 +201,7 @@ def test_a_sole_label_marks_at_once_and_nested_spans_get_brackets(site, new_page
     page = open_form(new_page(site.base), "ann", team.id)
     for words in ("Bo", "her", "her dog"):
         page.locator(".marked-text").evaluate(SELECT, span(words))
+    page.get_by_role("button", name="Keep both").click()
     drawn = """(pieces) => pieces.map((piece) => ["::before", "::after"]
       .map((side) => getComputedStyle(piece, side).content.replace(/none|"/g, "")).join(piece.textContent))"""
     assert marks(page) == ["“Bo” person", "“her dog” person", "“her” person"]
