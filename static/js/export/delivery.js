@@ -99,7 +99,7 @@ export class Delivery {
     const jobs = jobsOf(state, outcome.version);
     const version = state.versions.find(({ name }) => name === outcome.version);
     outcome.fitness = fitnessOf(jobs, version);
-    await this.#follow(outcome, jobs);
+    await this.#follow(outcome, state, jobs);
     const reportJob = reportJobOf(jobs);
     if (outcome.phase !== "done" || outcome.fitness !== "findings" || !reportJob) return;
     // Whoever has the files has seen the answers, so reading the report costs them nothing.
@@ -107,8 +107,8 @@ export class Delivery {
     outcome.fitness = fitnessOf(jobs, version);
   }
 
-  /** @type {(outcome: Outcome, jobs: Job[]) => Promise<void>} `jobs` are the version's */
-  async #follow(outcome, jobs) {
+  /** @type {(outcome: Outcome, state: import("./state.js").State, jobs: Job[]) => Promise<void>} `jobs` are the version's */
+  async #follow(outcome, state, jobs) {
     if (outcome.job === null) return;
     const { export_name: name, id } = outcome.job;
     const job = jobs.find((each) => each.export_name === name && each.id >= id);
