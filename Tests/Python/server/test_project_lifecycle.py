@@ -54,7 +54,7 @@ def test_an_archived_project_refuses_every_write_but_exports_and_erasures(site):
         "delete uploads/{upload}", "delete members/{user}", "put members/{user}", "delete invitations/{invitation}",
         "delete webhooks/{webhook}", "post versions/{version}/report", "post versions/{version}/exports",
         "post versions/{version}/evaluation", "delete trainings/{job}/model", "delete captions/{job}",
-        "delete versions/{version}/exports/{format}",
+        "delete versions/{version}/exports/{format}", "post version-preview",
         "delete jobs/{job}", "post lookups/text", "post lookups/recording", "delete model", "delete model/runs/{run}"}
     with refusal(409, "is archived"):
         site.lead.call("POST", f"/api/v1/assignments/{lease}/annotation", {"answer": "glad"})

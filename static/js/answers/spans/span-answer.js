@@ -9,7 +9,7 @@ import { EXACT_OVERLAP, marksNames } from "./names.js";
 import { byPosition, isSameRange, overlaps, sharedPart, spanKey } from "./ranges.js";
 import { SpanReview } from "./span-review.js";
 import { SpanTools } from "./span-tools.js";
-import { SpanView, TOUCH_ONLY } from "./span-view.js";
+import { isTouchOnly, SpanView } from "./span-view.js";
 import { bestEdges, includes } from "./span-votes.js";
 import { WordSelection } from "./word-selection.js";
 
@@ -328,7 +328,7 @@ export class SpanAnswer {
     this.#focusText();
     if (range) return this.#add({ ...range, label });
     if (current) return this.#decide(current, bestEdges(current, label));
-    const picks = !TOUCH_ONLY.matches && !this.#review.hasVotes;
+    const picks = !isTouchOnly() && !this.#review.hasVotes;
     if (picks) this.#picked = label === this.#picked ? this.#default : label;
     this.#lacksWords = !picks;
     if (!picks) this.#view.announce(t("answers.spans.select-first"));

@@ -18,7 +18,7 @@ import { spanKey } from "./ranges.js";
  * @property {boolean} lacksWords whether a label has just been chosen for no words
  */
 
-export const TOUCH_ONLY = matchMedia("(hover: none) and (pointer: coarse)");
+export const isTouchOnly = () => matchMedia("(hover: none) and (pointer: coarse)").matches;
 
 /** Shows the state of a `SpanAnswer`: the question with its text, and the tools. */
 export class SpanView {
@@ -111,7 +111,7 @@ export class SpanView {
     this.#tools.show({ subject: about ?? null, isNone, canUnmark, lacksWords, outvoted });
     this.#tools.element.classList.toggle("picking", !(selection && subject));
     this.#tools.showProposals(this.#review.rows(place), this.#review.position(place));
-    this.#tools.palette.pressed = (selection && subject?.label) ?? (TOUCH_ONLY.matches ? null : picked);
+    this.#tools.palette.pressed = (selection && subject?.label) ?? (isTouchOnly() ? null : picked);
     this.#hint.textContent = this.#hintFor(picked);
   }
 
@@ -127,7 +127,7 @@ export class SpanView {
 
   /** @param {string | null} picked */
   #hintFor(picked) {
-    if (TOUCH_ONLY.matches) return this.#review.hasVotes ? "" : t("answers.spans.hint-touch");
+    if (isTouchOnly()) return this.#review.hasVotes ? "" : t("answers.spans.hint-touch");
     if (picked !== null) return t("answers.spans.picked", { label: picked });
     if (this.#review.hasVotes) return "";
     return this.#tools.palette.list.isLong ? t("answers.spans.hint-search") : t("answers.spans.hint");
