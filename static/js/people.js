@@ -25,7 +25,7 @@ await openProjectPage("people", (page) => {
   if (page.project.policy === ALONE && page.may("curate")) byId("actions").after(teamNotice(page));
 
   async function load() {
-    const [people, { invitations: pending }, loginMethods] = await Promise.all([
+    const [people, { invitations: pending }, loginMethods, waitingCount] = await Promise.all([
       api.get(`${path}/members`),
       api.get(`${path}/invitations`),
       allowsPasswords === null && api.get("/login"),
@@ -35,7 +35,7 @@ await openProjectPage("people", (page) => {
       allowsPasswords = loginMethods.password;
       enableForms(people.governs);
     }
-    showSummary(people.members, pending);
+    showSummary(people.members, pending, waitingCount);
     members.show(people, allowsPasswords);
     invitations.show(pending, people.governs);
     // Joining raises no event, and the lead is likely to be waiting for it.
@@ -65,10 +65,12 @@ function teamNotice({ api, project }) {
   return element("div", { class: "notice" }, element("p", {}, t("people.one-answer")), button);
 }
 
-function showSummary(members, invitations) {
+function showSummary(members, invitations, waitingCount) {
   const count = members.length;
   const answer = count === 0 ? t("people.nobody") : t("people.headline", { count });
-  if (invitations.length > 0) {
+  if (waitingCount > 0) {
+    showHeadline(byId("headline"), answer, t("people.awaiting-approval", { count: waitingCount }));
+  } else if (invitations.length > 0) {
     showHeadline(byId("headline"), answer, t("people.invitations-pending", { count: invitations.length }));
   } else {
     const hasAnnotators = members.some(({ role }) => role === "annotator" || role === "reviewer");

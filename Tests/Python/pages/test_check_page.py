@@ -114,6 +114,7 @@ def test_each_problem_is_fixed_or_accepted_in_place(site, new_page):
     with page.expect_download() as log:
         page.get_by_role("link", name="List of removed and moved rows").click()
     assert log.value.path().read_bytes().count(b"dropped") == files["changes.csv"].count(b"dropped") == 6
+    expect(page.locator("#download")).to_contain_text("changes.csv counts from 0")
 
     page.reload()
     open_finding(page, "Personal data").get_by_label("Remove these rows").uncheck()
@@ -140,7 +141,8 @@ def test_a_download_with_too_few_rows_is_not_called_fit(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
     drop(page, **{"train.csv": table([*range(30), *range(20)]), "test.csv": table(range(200, 212))})
-    expect(page.get_by_role("heading", level=1)).to_contain_text("This is too small to tell. The download fixes 1")
+    headline = page.get_by_role("heading", level=1)
+    expect(headline).to_contain_text("This is too small to tell how good it is. The download fixes 1")
 
 
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
@@ -393,7 +395,7 @@ def test_a_doubtful_reading_comes_first_and_is_corrected_in_its_description(site
     page.keyboard.type("test: test1.csv")
     page.get_by_role("button", name="Check with this description").click()
     expect(headline).to_contain_text("Do not train on this yet.")
-    page.get_by_text("Edit or download the description").click()
+    page.get_by_text("Edit or download how the data is read (quorum.yaml)").click()
     assert download(page, "quorum.yaml") == b"version: 2\ntrain: train0.csv\ntest: test1.csv\n"
 
 
@@ -411,7 +413,7 @@ def test_a_question_about_columns_is_answered_with_a_button(site, new_page, head
     log_in(page, "lead", "/check")
     drop(page, **{"qa.zip": zipped({"qa/train.csv": rows(range(60)), "qa/test.csv": rows(range(60, 80))})})
     page.get_by_role("button", name=answer).click()
-    page.get_by_text("Edit or download the description").click()
+    page.get_by_text("Edit or download how the data is read (quorum.yaml)").click()
     expect(page.get_by_label(f"Use of {column}")).to_have_value(use)
     expect(page.get_by_role("heading", level=1)).not_to_contain_text("Check the reading first.")
     assert download(page, "quorum.yaml").decode().splitlines()[2:] == ["data: qa", line]

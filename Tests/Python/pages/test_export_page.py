@@ -227,7 +227,7 @@ def test_an_export_and_its_report_give_one_verdict_and_name_the_question_by_its_
     download_export(page)
 
     def expect_one_verdict():
-        expect(page.locator("h1")).to_contain_text("v1 is too small to tell.", timeout=30_000)
+        expect(page.locator("h1")).to_contain_text("v1 is too small to tell how good it is.", timeout=30_000)
         expect(page.locator("#card-status")).to_contain_text("Too small to tell")
         expect(export_row(page, "v1")).to_contain_text("Too small to tell")
 

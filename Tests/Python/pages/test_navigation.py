@@ -137,6 +137,7 @@ def test_an_untouched_invitation_closes_and_everybody_who_waits_is_approved_at_o
     log_in(lead, "lead", f"{team.path}/people#team")
     lead.get_by_role("button", name="Cancel").click()
     expect(lead.get_by_role("dialog")).to_have_count(0)
+    expect(lead.locator("#headline")).to_contain_text("2 people are waiting for your approval.")
     lead.get_by_role("button", name="Approve all").click()
     for name in ("ines", "omar"):
         expect(lead.locator("#members")).to_contain_text(name)

@@ -140,7 +140,7 @@ def test_a_version_with_one_split_is_not_called_fit(site, new_page):
 def test_a_small_version_is_not_called_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=False)).freeze()
     page = open_report(site, new_page, project)
-    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 is too small to tell.")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("v1 is too small to tell how good it is.")
     expect(page.locator("#status")).to_contain_text("at least 50 examples")
     page.goto(f"/projects/{project.id}/export")
     expect(page.get_by_text("Too small to tell", exact=True).first).to_be_visible()

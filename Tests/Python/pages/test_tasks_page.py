@@ -61,7 +61,7 @@ def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_pa
     tasks = create_messages(site.lead, "warned")
     page = open_tasks(site, new_page, tasks.id, f"?state=settled&task={tasks.row('f')['id']}")
     panel = page.locator("#panel")
-    expect(panel).to_contain_text("Once you see the answers, you cannot label this task.")
+    expect(panel).to_contain_text("Once you see the answers, you no longer get this task on the labeling page.")
     assert tasks.row("f")["hidden"]
     panel.get_by_role("button", name="Open the answers").click()
     expect(panel.get_by_role("list", name="Answers").first).to_contain_text("secret")
@@ -210,7 +210,7 @@ def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_li
     page.get_by_label("Show the answers of").select_option(label="bob-messages")
     page.get_by_role("button", name="Apply").click()
     expect(page.locator("td.cell-answer .said")).to_have_text(["ham", "ham"])
-    expect(page.locator("td.cell-answer").last).to_have_text("Hidden")
+    expect(page.locator("td.cell-answer").last).to_have_text("Hidden until opened")
     expect(page.get_by_role("img", name="Differs from the label")).to_have_count(1)
     page.get_by_role("button", name="Filter", exact=True).click()
     page.get_by_label("Label differs from person").select_option(label="bob-messages")

@@ -71,7 +71,9 @@ function logLinks(context, { files, dropped, moved }) {
   const logs = files.filter((file) => LOGS.has(baseName(file)) && (dropped + moved > 0 || baseName(file) !== "changes.csv"));
   const link = (/** @type {string} */ file) =>
     element("a", { href: resultURL(context, file), download: baseName(file) }, t(LOGS.get(baseName(file)) ?? ""));
-  return logs.length > 0 && flexRow(logs.reverse().map(link));
+  const hasRowLog = logs.some((file) => baseName(file) === "changes.csv");
+  const numbering = hasRowLog && element("span", { class: "muted" }, t("check.download.log-numbers"));
+  return logs.length > 0 && flexRow(logs.reverse().map(link), numbering);
 }
 
 /** @type {(context: Context, check: any, cleaned: Cleaned) => Promise<void>} one table as it is, or several in an archive */

@@ -12,7 +12,7 @@ import { purposeOf, purposesFor, purposeTitle } from "./purposes.js";
 /** The value of the card that stands for a format from "Something else". */
 const OTHER = "other";
 
-/** "What do you want to train?": a card for each purpose that suits the project, and all formats with their options. */
+/** "What is the export for?": a card for each purpose that suits the project, and all formats with their options. */
 export class FormatStep {
   #page;
   #reload;

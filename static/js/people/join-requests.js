@@ -28,7 +28,7 @@ export async function showOwnJoinRequests(api, reload) {
   if (requests.length > 0) setTimeout(reload, POLL_INTERVAL_MS);
 }
 
-/** @type {(page: {api: API, path: string}, reload: () => unknown) => Promise<void>} */
+/** @type {(page: {api: API, path: string}, reload: () => unknown) => Promise<number>} how many people wait */
 export async function showJoinRequests({ api, path }, reload) {
   /** @type {(user: number, approved: boolean) => Promise<unknown>} */
   const decide = (user, approved) => api.post(`${path}/join-requests/${user}`, { approved });
@@ -46,8 +46,10 @@ export async function showJoinRequests({ api, path }, reload) {
     };
     return element("div", {}, busyButton("button small", t("join.approve-all"), () => approve().finally(reload)));
   };
-  renderIfChanged(byId("join-requests"), await load(api, path), (requests) => [
+  const waiting = await load(api, path);
+  renderIfChanged(byId("join-requests"), waiting, (requests) => [
     requests.map(entry),
     requests.length > 1 && approveAll(requests),
   ]);
+  return waiting.length;
 }
