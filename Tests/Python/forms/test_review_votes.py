@@ -234,3 +234,17 @@ def test_a_picked_word_outlasts_a_reload_while_the_votes_are_the_same(site, new_
     expect(page.locator(".word-dispute.decided [aria-pressed='true']")).to_contain_text("stern")
     press(page, "a")
     assert decide(page, team) == "hold the stern line until noon"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("labels", [MANY[:3], MANY], ids=["few", "many"])
+def test_an_undone_set_opens_at_the_label_that_was_decided_last(site, new_page, labels):
+    team = FormTeam(site, [{"name": "topics", "kind": "multilabel", "labels": labels}], policy="2/2")
+    team.vote({"topics": labels[:3]}, {"topics": labels[:1]})
+    page = review(new_page, team)
+    press(page, "a a")
+    decide(page, team)
+    press(page, "Control+z")
+    expect(page.locator(".label-dispute.current .disputed-name")).to_have_text(labels[2])
+    press(page, "b")
+    assert decide(page, team) == {"topics": labels[:2]}

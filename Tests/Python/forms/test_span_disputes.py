@@ -194,6 +194,39 @@ def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
     assert decide(page, team) == ({"names": [ADA, OSLO]} if is_form else [ADA, OSLO])
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("is_form", [True, False])
+def test_a_task_that_comes_back_decided_opens_at_its_last_decision(site, new_page, is_form):
+    team = team_with(site, [[span("Ada", label), span("kite", label)] for label in LABELS[:2]], is_form, "2/2")
+    page = review(new_page, team)
+    chosen = page.locator(".marked-text .chosen")
+    press(page, "a b")
+    decide(page, team)
+    press(page, "Control+z")
+    expect(chosen).to_have_text(["kite"])
+    expect(page.locator(".proposal-row:visible")).to_have_count(2)
+    press(page, "a")
+    assert marks(page) == ["“Ada” person", "“kite” person"]
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    expect(chosen).to_have_text(["kite"])
+    press(page, "Escape Alt+n")
+    expect(chosen).to_have_text(["Ada"])
+    press(page, "b Alt+n")
+    expect(chosen).to_have_text(["kite"])
+    label = [span("Ada", "firm"), span("kite", "person")]
+    assert decide(page, team) == ({"names": label} if is_form else label)
+
+
+@pytest.mark.slow
+def test_all_proposals_quote_their_words_if_the_edges_differ(site, new_page):
+    answers = [("sent Jordan Lake", "firm"), ("Jordan", "firm"), ("Jordan Lake", "place")]
+    team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
+    team.vote(*({"names": [span(*answer)]} for answer in answers))
+    page = review(new_page, team)
+    expect(page.locator(".proposal-bar")).to_contain_text([f"“{words}” {label}" for words, label in answers])
+
+
 def test_other_edges_are_disputed_in_words_and_a_digit_takes_the_best(site, new_page):
     team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
     edges = ["sent Jordan Lake", "Jordan Lake", "Jordan Lake a"]
@@ -221,6 +254,8 @@ def test_the_keys_visit_decided_disputes_and_outvoted_names(site, new_page, is_f
     press(page, "Alt+b Alt+b")
     expect(page.locator(".marked-text .chosen")).to_have_text(["Jordan Lake"])
     press(page, "3 Alt+n")
+    expect(page.locator(".marked-text .chosen")).to_have_text(["kite"])
+    press(page, "Alt+n")
     check_look(page, "outvoted-name")
     press(page, "Alt+n a")
     expect(page.get_by_role("button", name="1 outvoted")).to_be_visible()
@@ -255,10 +290,13 @@ def test_help_explains_the_dots_and_own_decisions_quote_the_words(site, new_page
     team.vote(*({"names": own} for own in THREE_LABELS))
     page = review(new_page, team)
     expect(page.locator(".dots").first).to_have_attribute("title", "Each dot is one person who gave this answer.")
+    expect(page.locator(".task-head").get_by_text("one person’s vote")).to_be_visible()
     press(page, "?")
+    expect(page.get_by_role("dialog")).to_contain_text("Add your own keys")
+    expect(page.get_by_role("dialog")).not_to_contain_text("pedal")
     expect(page.get_by_role("dialog")).to_contain_text("Each dot is one person")
     expect(page.get_by_role("dialog").locator("kbd", has_text="Esc")).to_have_count(1)
     press(page, "Escape a")
     decide(page, team)
     page.get_by_role("button", name="Your decisions").click()
-    expect(page.get_by_role("dialog")).to_contain_text("Mark the names: “Ada” person; “Jordan Lake” person")
+    expect(page.get_by_role("dialog")).to_contain_text("lead decided: “Ada” person; “Jordan Lake” person")

@@ -162,6 +162,56 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     expect(page.get_by_text("That task is not waiting for your decision.")).to_be_visible()
 
 
+@pytest.mark.slow
+def test_a_decision_without_a_server_is_reported_and_keeps_its_row(site, new_page):
+    project = Project.create(site.lead)
+    texts = ["first text", "second text", "third text"]
+    project.import_answers(dict.fromkeys(texts, "ab"))
+    page = open_page(site, new_page, f"/projects/{project.id}/review?show=contested")
+    page.expected.append("ERR_FAILED")
+    expect(task_text(page, "first text")).to_be_visible()
+    page.route("**/api/v1/**", lambda route: route.abort())
+    page.keyboard.press("1")
+    page.keyboard.press("Enter")
+    unsaved, unreachable = page.get_by_text("task 1 was not saved"), page.get_by_text("cannot be reached")
+    expect(unreachable).to_be_visible()
+    expect(unsaved).to_be_visible()
+    expect(page.get_by_text("3 contested tasks wait for you.")).to_be_visible()
+    expect(page.get_by_role("link").filter(has_text=" text")).to_contain_text(texts)
+
+    page.unroute("**/api/v1/**")
+    page.get_by_role("button", name="Open the first").click()
+    expect(page.get_by_role("radio", name="a 1 answer")).to_be_checked()
+    expect(unreachable).to_have_count(0)
+    page.get_by_role("button", name="Decide").click()
+    expect(page.get_by_text("Task 1 is settled.")).to_be_visible()
+    expect(unsaved).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_an_undone_transcript_opens_at_its_last_word_or_at_the_whole_answers(site, speech_project, new_page):
+    task = speech_project.tasks()[-1]
+    page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested&task={task['id']}")
+    decision = page.locator("#transcript")
+
+    def decide_and_undo():
+        with page.expect_response("**/adjudication"):
+            page.get_by_role("button", name="Decide").click()
+        with page.expect_response(f"**/adjudication?limit=1&task={task['id']}"):
+            page.keyboard.press("Alt+z")
+        expect(page.get_by_role("heading", name="No dispute is left.")).to_be_visible()
+
+    for word in ("bow", "fast"):
+        page.locator(".word-disputes").get_by_role("button", name=word).click()
+    decide_and_undo()
+    page.keyboard.press("a")
+    expect(decision).to_have_value(LONG.format("bow", "quick"))
+    page.locator(".proposal-list > button").first.click()
+    decide_and_undo()
+    page.keyboard.press("b")
+    expect(decision).to_have_value(ANSWERS[2])
+
+
 def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "aa", "second text": "aa"})

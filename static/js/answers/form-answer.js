@@ -33,9 +33,9 @@ export class FormAnswer {
    * @param {{form: import("./forms.js").Form}} project
    * @param {string} answer
    * @param {object} chunk
-   * @param {{limitedTo?: string} & import("../fields/values.js").Shuffle} options
+   * @param {{limitedTo?: string, omitsSoleTitle?: boolean} & import("../fields/values.js").Shuffle} options
    */
-  static describe(project, answer, chunk, { limitedTo = answer, ...task }) {
+  static describe(project, answer, chunk, { limitedTo = answer, omitsSoleTitle = false, ...task }) {
     const form = formAsShown(project.form, task);
     const [values, shown] = [answer, limitedTo].map((each) => readValues(form, each));
     const fields = fieldValues(form, { chunk });
@@ -52,6 +52,7 @@ export class FormAnswer {
       const texts = (values.get(question.name) ?? []).map((value, position) =>
         value === "" ? "–" : answerText(own, value, parts[position], { about }),
       );
+      if (omitsSoleTitle && form.questions.length === 1) return texts.join(" | ");
       return `${questionTitle(form, question).replace(/[.。]+$/, "").replace(/(?<![?!:؟？！])$/, ":")} ${texts.join(" | ")}`;
     });
     return lines.join("\n") || t("answers.form.blank");
@@ -248,6 +249,12 @@ export class FormAnswer {
   /** @param {number} index */
   takeProposal(index) {
     return Boolean(this.#cursor.current?.widget?.takeProposal?.(index));
+  }
+
+  revisitDecision() {
+    const slot = [...this.#cursor.slots].reverse().find(({ widget }) => widget?.revisitDecision?.());
+    if (slot) this.#cursor.goTo(slot);
+    return slot !== undefined;
   }
 
   /** @param {any[]} tasks */

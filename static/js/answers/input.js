@@ -32,6 +32,7 @@ const SIZES = { short: 160, medium: 500 };
  * With `showsVotes`, a widget's task has `annotations`, and `details` while it is contested. In a form, these are about
  * the widget's own question. The widget may have `disputes`, a `showsWho` setter, and `takeProposal(index)` and
  * `stepDispute(step)`, which return whether they did something. It calls `onChosen` when its last dispute is decided.
+ * `revisitDecision()` gives the letters to the dispute that was decided last, and returns whether there is one.
  * `votes/shapes.js` adds all this to most widgets.
  */
 export class AnswerInput {
@@ -160,6 +161,7 @@ export class AnswerInput {
   take(draft, decisions = "") {
     this.#widget.show(this.#task, draft);
     if (decisions) this.#widget.restore(decisions);
+    if (decisions && this.disputes?.open === 0) this.#widget.revisitDecision?.();
     this.#history.push(this.#undoState);
     this.#onChange();
   }

@@ -20,7 +20,7 @@ export function showShortcutsDialog(actions, sections) {
   if (tabSwitch) tabSwitch.addEventListener("change", () => list.render());
   const dialog = openDialog(
     t("keys.title"),
-    element("p", { class: "muted" }, t("keys.introduction")),
+    element("p", { class: "muted" }, t("keys.introduction"), hasPlayer && ` ${t("keys.pedals")}`),
     list.element,
     tabSwitch,
     sections,

@@ -49,7 +49,7 @@ export function undoButton(onClick) {
  * @param {{chunk?: object, replaces?: {label: string}, swapped?: boolean}} context
  */
 export function describeDecision(project, decision, { chunk, replaces, swapped } = {}) {
-  const quote = (label) => said(answerText(project, label, chunk, { swapped }));
+  const quote = (label) => said(answerText(project, label, chunk, { swapped, omitsSoleTitle: true }));
   const name = element("bdi", {}, decision.expert);
   if (decision.action === "discard") return tNodes("review.history.discarded", { name });
   if (decision.action === "more_votes" && decision.votes === 0) return tNodes("review.history.reopened", { name });

@@ -224,6 +224,7 @@ export class Inbox {
   async #load(item, move) {
     const view = this.#attachView(item.kind);
     const shown = await view.open(item);
+    this.#page.notice.clearUnreachable();
     if (move !== this.#moves) {
       if (shown) view.close();
       return true;

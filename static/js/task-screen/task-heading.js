@@ -16,6 +16,7 @@ const SHOWS_WHO = "quorum.review.shows-names";
 /** The line above a task that is being reviewed. People are hidden until asked for, so that they sway nobody. */
 export class TaskHeading {
   #title;
+  #dotsKey = element("p", { class: "caption dots-key" }, t("votes.dots-key"));
   #origin = element("p", { class: "caption", id: "origin" });
   /** @type {HTMLInputElement} */
   #who = element("input", { type: "checkbox", id: "show-who" });
@@ -47,7 +48,7 @@ export class TaskHeading {
     this.element.hidden = !heading;
     if (!heading) return;
     const { title, sequel, task, facts, offersWho = false } = heading;
-    this.element.replaceChildren(this.#title, this.#origin, this.#whoLabel);
+    this.element.replaceChildren(this.#title, this.#dotsKey, this.#origin, this.#whoLabel);
     this.say(title, sequel);
     const link = task && numberedLink(this.#project, task);
     this.#origin.replaceChildren(element("span", {}, link, link && facts ? " · " : null, facts));

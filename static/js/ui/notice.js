@@ -3,6 +3,8 @@ import { t } from "../i18n/messages.js";
 
 /** An area of the page that shows one message at a time. Screen readers announce each message. */
 export class Notice {
+  #saysUnreachable = false;
+
   /** @param {HTMLElement} container an empty element */
   constructor(container = element("div", { class: "notice-area" })) {
     this.element = container;
@@ -15,6 +17,7 @@ export class Notice {
    */
   show(tone, text, actions = []) {
     const buttons = actions.map(({ label, onClick }) => actionButton("button small", label, onClick));
+    this.#saysUnreachable = false;
     const role = tone === "good" ? "status" : "alert";
     this.element.replaceChildren(element("div", { class: `notice ${tone}`, role }, element("p", {}, text), buttons));
   }
@@ -28,6 +31,12 @@ export class Notice {
   showError(error, retry = null) {
     const mayRetry = retry !== null && error.isTemporary;
     this.show("bad", error.message, mayRetry ? [{ label: t("common.try-again"), onClick: retry }] : []);
+    this.#saysUnreachable = error.status === 0;
+  }
+
+  /** The server has answered, so a message that it cannot be reached is out of date. */
+  clearUnreachable() {
+    if (this.#saysUnreachable) this.clear();
   }
 
   /**

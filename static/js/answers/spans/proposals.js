@@ -42,16 +42,17 @@ export function proposalRows(offers, look) {
  */
 export function disputeInset(place, offers, look) {
   const edges = edgesOf([place, ...place.proposals.flatMap(({ parts }) => parts)]);
+  const line = (/** @type {number} */ offset) => edges.indexOf(offset) + 1;
   // After the words comes one more column, which takes the width that a long label needs.
-  const line = (/** @type {number} */ offset) => (offset === place.end ? -1 : edges.indexOf(offset) + 1);
-  const area = (/** @type {number} */ row, /** @type {TextRange} */ { start, end }) =>
-    ({ "grid-area": `${row + 2} / ${line(start)} / auto / ${line(end)}` });
+  const area = (/** @type {number} */ row, /** @type {TextRange} */ { start, end }, fills = true) =>
+    ({ "grid-area": `${row + 2} / ${line(start)} / auto / ${end === place.end && fills ? -1 : line(end)}` });
+  const extents = place.proposals.map(({ parts }) => parts.map(({ start, end }) => `${start}-${end}`).join());
+  const differsInEdges = new Set(extents.filter(Boolean)).size > 1;
   const rows = place.proposals.map(({ parts }, row) => {
     const offer = offers[row];
     const bars = parts.map((span, index) =>
-      element("i", { class: `extent color-${offer.parts[index].color}`, style: area(row, span) }),
+      element("i", { class: `extent color-${offer.parts[index].color}`, style: area(row, span, !differsInEdges) }),
     );
-    const differsInEdges = offers.some((other) => other !== offer && labelsOf(other) === labelsOf(offer));
     const withWords = offer.parts.map(({ words, label }) => t("answers.span", { text: shortened(words), label }));
     const name = element("bdi", {}, (differsInEdges ? withWords.join(" + ") : labelsOf(offer)) || look.none);
     const button = proposalButton("proposal-bar", name, offer, row, look);
@@ -59,8 +60,8 @@ export function disputeInset(place, offers, look) {
     return [bars, button];
   });
   const properties = {
-    class: `span-dispute ${look.className}`, dir: "auto", role: "group", "aria-label": t("answers.spans.dispute"),
-    style: { "--columns": edges.length - 1 },
+    class: `span-dispute ${look.className} ${differsInEdges ? "quoting" : ""}`, dir: "auto", role: "group",
+    "aria-label": t("answers.spans.dispute"), style: { "--columns": edges.length - 1 },
   };
   const wrap = (/** @type {HTMLElement[][]} */ columns) =>
     element("span", properties, columns.map((pieces) => element("span", { class: "disputed" }, pieces)), rows);

@@ -213,6 +213,13 @@ export class SpanAnswer {
     return true;
   }
 
+  revisitDecision() {
+    const { all, decided } = this.#review.cursor;
+    const place = all.find(({ key }) => key === decided.at(-1));
+    if (place) this.#select(this.#review.decidedAt(place, this.#spans) ?? place, "key");
+    return place !== undefined;
+  }
+
   get #spans() {
     return this.#answer ?? [];
   }

@@ -97,7 +97,8 @@ export class SpanReview {
   }
 
   /**
-   * Finds the neighbouring dispute, and after the disputes each outvoted span. Only the way back stops at decided ones.
+   * Finds the neighbouring dispute, and after the disputes each outvoted span. While some are open, only the way
+   * back stops at decided ones.
    *
    * @param {1 | -1} step
    * @param {Span[]} spans
@@ -112,11 +113,12 @@ export class SpanReview {
     if (!here && current) return { place: current, range: null };
     const index = here ? stops.indexOf(here) : all.length - Number(step > 0);
     const ahead = step > 0 ? stops.slice(index + 1) : stops.slice(0, index).reverse();
-    for (const place of ahead) {
+    // Without a selection or an outvoted span, the way on starts again at the first dispute.
+    for (const place of here ? ahead : [...ahead, ...all]) {
       if (open.includes(place)) return { place, range: null };
       const lost = this.#lostAt(place, spans);
       if (lost) return { place, range: lost };
-      if (place.isDisputed && step < 0) return { place, range: this.decidedAt(place, spans) ?? place };
+      if (place.isDisputed && (step < 0 || !current)) return { place, range: this.decidedAt(place, spans) ?? place };
     }
     return undefined;
   }

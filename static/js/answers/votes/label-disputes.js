@@ -26,6 +26,7 @@ export function withLabelDisputes(Base) {
     /** @type {Set<Choice>} */
     #decided = new Set();
     #current = 0;
+    #isRevisited = false;
     /** What the input says without a dispute. */
     #missingMessage = "";
 
@@ -76,9 +77,9 @@ export function withLabelDisputes(Base) {
       this.#load(value, decided);
     }
 
-    /** While a dispute is open, letters must not go into the search of a long list. */
+    /** While a dispute is open or revisited, letters must not go into the search of a long list. */
     focus() {
-      if (this.disputes?.open) this.#list.focus({ preventScroll: true });
+      if (this.disputes?.open || this.#isRevisited) this.#list.focus({ preventScroll: true });
       else super.focus();
     }
 
@@ -98,11 +99,20 @@ export function withLabelDisputes(Base) {
       return true;
     }
 
+    revisitDecision() {
+      const position = this.#disputed.indexOf([...this.#decided][this.#decided.size - 1]);
+      if (position < 0) return false;
+      [this.#current, this.#isRevisited] = [position, true];
+      this.#draw();
+      this.#showCurrent();
+      return true;
+    }
+
     /** @type {(value: string, decided: Choice[]) => void} */
     #load(value, decided) {
       super.show(this.#task, value);
       this.#decided = new Set(decided);
-      this.#current = 0;
+      [this.#current, this.#isRevisited] = [0, false];
       this.#follow();
     }
 

@@ -93,6 +93,14 @@ export function withWordDisputes(Base) {
       return true;
     }
 
+    /** A text that was not put together from picks goes back to the whole answers. */
+    revisitDecision() {
+      if (this.#disputed.length === 0) return false;
+      this.#current = this.#disputed.length - (this.#picks.includes(null) ? 0 : 1);
+      this.#draw();
+      return true;
+    }
+
     get #agreedWords() {
       return this.#words.map(({ settled, candidates }) => (settled ? candidates[0].text : null));
     }

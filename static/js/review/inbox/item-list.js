@@ -31,6 +31,8 @@ export class ItemList {
   #dismissed = new Set();
   /** @type {Item[]} those that could not be saved */
   #restored = [];
+  /** @type {Map<string, {following: Item[], counts: Record<string, number>}>} where those being sent were, by key */
+  #origins = new Map();
 
   /**
    * @param {import("../../frame/project-page.js").ProjectPage} page
@@ -110,8 +112,10 @@ export class ItemList {
     this.#postponed.delete(key);
     if (!this.filter.isFinished) this.counts[item.kind] = Math.max(this.counts[item.kind] - 1, 0);
     if (!KINDS[item.kind].isQueue) {
+      this.#origins.set(key, { following: this.after(item), counts: this.counts });
       this.#drop(item);
       const onSent = () => {
+        this.#origins.delete(key);
         this.#sending.delete(key);
         this.#isStale = true;
       };
@@ -130,10 +134,14 @@ export class ItemList {
     if (!KINDS[item.kind].isQueue) this.#postponed.add(itemKey(item));
   }
 
-  /** @param {Item} item */
+  /** @param {Item} item is being sent in vain, and gets its row back */
   restore(item) {
+    const origin = this.#origins.get(itemKey(item));
+    const follower = origin?.following.find((each) => this.find(each));
+    // Counts that were loaded since then include it.
+    if (origin?.counts === this.counts) this.counts[item.kind] += 1;
     this.#restored.push(item);
-    this.#insert(item, this.#indexOf(this.#current) + 1);
+    this.#insert(item, follower ? this.#indexOf(follower) : this.#items.length);
     this.#onChange();
   }
 

@@ -1,5 +1,6 @@
 import { element } from "../../dom.js";
 import { t } from "../../i18n/messages.js";
+import { Notice } from "../../ui/notice.js";
 import { askForMoreAnswers } from "../ask-more.js";
 import { DecisionScreen } from "../decision-screen.js";
 import { contestedSentences } from "./contested-heading.js";
@@ -28,6 +29,8 @@ export class ContestedView {
   #drafts = new KeptDrafts("contested");
   /** The ids of the tasks whose decisions could not be saved. */
   #unsaved = new Set();
+  /** Apart from the page's notice, in which the next failing request would replace it. */
+  #unsavedNotice = new Notice();
 
   /**
    * @param {import("../../frame/project-page.js").ProjectPage} page
@@ -113,10 +116,9 @@ export class ContestedView {
 
   /** @type {(item: Item, request: object) => Promise<Outcome>} */
   async #post({ id, number }, request) {
-    const { api, notice } = this.#page;
+    const { api } = this.#page;
     const { reasons, draft } = this.#screen;
     const { adjudication, task_state: state } = await api.post(`/tasks/${id}/adjudication`, { ...reasons, ...request });
-    if (this.#unsaved.has(id) && this.#unsaved.size === 1) notice.clear();
     this.#forget(id);
     const undo = async () => {
       await api.delete(`/adjudications/${adjudication.id}`);
@@ -135,7 +137,8 @@ export class ContestedView {
     } else {
       this.#unsaved.add(item.id);
       this.#inbox.putBack(item);
-      this.#page.notice.show("bad", t("adjudicate.not-saved", values));
+      this.#page.notice.element.before(this.#unsavedNotice.element);
+      this.#unsavedNotice.show("bad", t("adjudicate.not-saved", error.status === 0 ? { ...values, reason: "" } : values));
     }
     return null;
   }
@@ -143,6 +146,7 @@ export class ContestedView {
   /** @param {number} id of a task that no longer waits */
   #forget(id) {
     this.#unsaved.delete(id);
+    if (this.#unsaved.size === 0) this.#unsavedNotice.element.remove();
     this.#drafts.set(id, null);
   }
 }
