@@ -64,7 +64,11 @@ export class ListTools {
   /** @type {(name: "question" | "annotator" | "isFinished", label: string, options: any[]) => HTMLElement} */
   #menu(name, label, options) {
     const menu = Object.assign(select(name, options, String(this.#filter[name] || "")), { className: "pick", ariaLabel: label });
-    menu.addEventListener("change", () => this.#inbox.filterBy({ ...this.#filter, [name]: menu.value }));
+    menu.addEventListener("change", () => {
+      // Another menu may change before the list has loaded and shown this filter.
+      this.#filter = { ...this.#filter, [name]: menu.value };
+      this.#inbox.filterBy(this.#filter);
+    });
     return menu;
   }
 
