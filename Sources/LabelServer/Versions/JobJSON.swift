@@ -44,6 +44,8 @@ struct JobJSON: Codable, Sendable, NamedSchema {
     @Nullable var gate: GateResult?
     /// The verdict of each check of a report.
     @Nullable var checks: [String: String]?
+    /// What else decides whether to train on a report's version. Omitted for other jobs, and for those of earlier releases.
+    let summary: ReportRecord.Summary?
 
     fileprivate init(_ job: Job, version: DatasetVersion?, standing: JobStanding) {
         id = job.id
@@ -64,7 +66,9 @@ struct JobJSON: Codable, Sendable, NamedSchema {
         options = job.options.flatMap { try? ExportRequest(storedJSON: $0) }
         verdict = job.verdict.flatMap { GateResult.Verdict(rawValue: $0) }
         gate = job.kind != .measure ? job.gate.flatMap { try? GateResult(storedJSON: $0) } : nil
-        checks = job.kind == .measure ? job.gate.flatMap { try? [String: String](storedJSON: $0) } : nil
+        let report = job.kind == .measure ? job.gate.flatMap(ReportRecord.read) : nil
+        summary = report?.summary
+        checks = report?.checks
     }
 }
 

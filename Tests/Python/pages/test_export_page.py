@@ -233,7 +233,7 @@ def test_an_export_and_its_report_give_one_verdict_and_name_the_question_by_its_
 
     expect_one_verdict()
     page.reload()
-    expect(export_row(page, "v1")).to_contain_text("Findings to read")
+    expect(export_row(page, "v1")).to_contain_text("Too small to tell")
     page.get_by_role("link", name="Read the report").click()
     expect_one_verdict()
     expect(purpose).to_be_checked()

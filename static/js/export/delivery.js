@@ -7,7 +7,7 @@ import { archiveURL } from "../versions/addresses.js";
 import { reasonForm } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
 import { describeSplits } from "../versions/split-sizes.js";
-import { gateFindings, isActive, isStopped, readReport, reportJobOf, verdictOfVersion } from "../versions/verdict.js";
+import { gateFindings, isActive, isStopped, verdictOfVersion } from "../versions/verdict.js";
 import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
 import { hasFiles, jobsOf } from "./state.js";
 
@@ -100,11 +100,6 @@ export class Delivery {
     const version = state.versions.find(({ name }) => name === outcome.version);
     outcome.fitness = fitnessOf(jobs, version);
     await this.#follow(outcome, state, jobs);
-    const reportJob = reportJobOf(jobs);
-    if (outcome.phase !== "done" || outcome.fitness !== "findings" || !reportJob) return;
-    // Whoever has the files has seen the answers, so reading the report costs them nothing.
-    await readReport(this.#page, reportJob);
-    outcome.fitness = fitnessOf(jobs, version);
   }
 
   /** @type {(outcome: Outcome, state: import("./state.js").State, jobs: Job[]) => Promise<void>} `jobs` are the version's */

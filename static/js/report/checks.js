@@ -158,6 +158,11 @@ export function isLeakageChecked(verdicts) {
   return LEAKAGE_CHECKS.some((id) => verdicts[id] === "pass" || isAlarm(verdicts[id]));
 }
 
+/** @type {(verdicts: Record<string, string>, hasRecordings: boolean) => boolean} */
+export function areRecordingsUncompared(verdicts, hasRecordings) {
+  return hasRecordings && verdicts["leakage.audio"] === "skipped";
+}
+
 /** @param {{id: string, verdict: string}[]} checks */
 export function verdictsOf(checks) {
   return Object.fromEntries(checks.map(({ id, verdict }) => [id, verdict]));
@@ -171,7 +176,7 @@ export function verdictsOf(checks) {
 export function leakageGap({ checks, inputs, settings }) {
   const verdicts = verdictsOf(checks);
   if (inputs.length < 2) return "one-split";
-  if (settings.columns.audio && verdicts["leakage.audio"] === "skipped") return "recordings";
+  if (areRecordingsUncompared(verdicts, Boolean(settings.columns.audio))) return "recordings";
   return isLeakageChecked(verdicts) ? null : "not-compared";
 }
 

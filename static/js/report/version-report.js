@@ -10,7 +10,7 @@ import { numberedLink } from "../tasks/task-numbers.js";
 import { busyButton } from "../ui/row-action.js";
 import { showToast } from "../ui/toast.js";
 import { reportURL } from "../versions/addresses.js";
-import { isActive, readReport } from "../versions/verdict.js";
+import { isActive } from "../versions/verdict.js";
 import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
 import { fitnessOf, versionHeadline } from "./headline.js";
@@ -196,7 +196,7 @@ export class VersionReport {
   async #build(version, job, folder) {
     const { api, project } = this.#page;
     const [report, findings, { problems: accepted }] = await Promise.all([
-      readReport(this.#page, job), api.get(`${folder}/findings.json`), api.get(`${folder}/accepted-problems`),
+      api.get(`${folder}/report.json`), api.get(`${folder}/findings.json`), api.get(`${folder}/accepted-problems`),
     ]);
     const titleOf = (/** @type {string} */ question) => questionTitle(project, question);
     report.problems &&= withQuestionTitles(report.problems, titleOf);

@@ -4,31 +4,17 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
-import { MIN_EXAMPLES, describeCheck, isAlarm, isLeakageChecked, problemName, verdictsOf } from "../report/checks.js";
-import { fitnessOf } from "../report/headline.js";
+import {
+  MIN_EXAMPLES, areRecordingsUncompared, describeCheck, isAlarm, isLeakageChecked, problemName, verdictsOf,
+} from "../report/checks.js";
 import { verdict } from "../ui/status.js";
-
-/** @type {Map<number, string>} The verdicts of the reports that this page has read, by job. */
-const readVerdicts = new Map();
-
-/**
- * Reads a version's report, which is recorded as seeing its answers. From then on, its verdict is the job's.
- *
- * @param {{api: any, path: string}} page
- * @param {Record<string, any>} job the report's
- */
-export async function readReport({ api, path }, job) {
-  const report = await api.get(`${path}/versions/${job.version}/report.json`);
-  readVerdicts.set(job.id, fitnessOf(report));
-  return report;
-}
 
 /** @param {Record<string, any>[]} jobs a version's; returns that of its latest finished report */
 export function reportJobOf(jobs) {
   return jobs.find((job) => job.kind === "measure" && job.verdict);
 }
 
-/** @param {string} name `pass`, `findings`, `warn`, `fail`, `skipped`, `small`, `unchecked`, `unmeasured` or `outdated` */
+/** @param {string} name `pass`, `warn`, `fail`, `skipped`, `small`, `unchecked`, `unmeasured` or `outdated` */
 export function checkVerdict(name) {
   return verdict(lookOf(name), t(`check-verdict.${name}`));
 }
@@ -41,7 +27,7 @@ export function exportVerdict(name, job) {
 
 /** @type {(name: string) => "pass" | "warn" | "fail" | "skipped"} the mark of a verdict */
 export function lookOf(name) {
-  if (name === "findings" || name === "unchecked") return "warn";
+  if (name === "unchecked") return "warn";
   return ["pass", "warn", "fail"].includes(name) ? name : "skipped";
 }
 
@@ -75,14 +61,14 @@ export function verdictOfVersion(jobs, version) {
 }
 
 /** The verdict of a finished report's job. It passes only if leakage was checked, on enough examples. */
-export function verdictOfReport({ id, verdict: name, checks }, version) {
-  if (readVerdicts.has(id)) return readVerdicts.get(id);
+export function verdictOfReport({ verdict: name, checks, summary }, version) {
   if (name === "fail") return name;
   // An older release did not record which checks ran.
   if (!checks) return name === "pass" ? "unmeasured" : name;
-  // Only the report tells a defect from an observation.
-  if (Object.values(checks).some(isAlarm)) return "findings";
-  if (!isLeakageChecked(checks)) return "unchecked";
+  // An older release did not tell defects from observations.
+  const defects = summary?.defects ?? (Object.values(checks).some(isAlarm) ? "warn" : "pass");
+  if (defects !== "pass") return defects;
+  if (!isLeakageChecked(checks) || areRecordingsUncompared(checks, summary?.has_recordings)) return "unchecked";
   return version && version.examples - version.erased < MIN_EXAMPLES ? "small" : "pass";
 }
 

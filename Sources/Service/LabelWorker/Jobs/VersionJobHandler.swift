@@ -1,3 +1,4 @@
+import Exporter
 import Foundation
 import LabelServices
 import LabelStore
@@ -33,8 +34,7 @@ struct VersionJobHandler: Sendable {
             onProgress(.storing, 1)
             try await publish(
                 outputFolder, of: version, by: job.id, as: MediaKey.report(version.digest), last: "report.json")
-            let verdicts = Dictionary(uniqueKeysWithValues: summary.checks.map { ($0.id, $0.verdict) })
-            try await store.jobs.recordVerdict(summary.verdict, gate: verdicts.storedJSON(), of: claim)
+            try await store.jobs.recordVerdict(summary.verdict, gate: summary.record.storedJSON(), of: claim)
         }
     }
 
@@ -69,6 +69,31 @@ private struct ReportSummary: Decodable {
         let verdict: String
     }
 
+    struct Problem: Decodable {
+        let severity: String
+    }
+
+    struct Settings: Decodable {
+        struct Columns: Decodable {
+            struct Role: Decodable {}
+
+            let audio: Role?
+        }
+
+        let columns: Columns
+    }
+
     let verdict: String
     let checks: [Check]
+    let problems: [Problem]
+    let settings: Settings
+
+    var record: ReportRecord {
+        let worst = [GateResult.Verdict.fail, .warn].first { verdict in
+            problems.contains { $0.severity == verdict.rawValue }
+        }
+        return ReportRecord(
+            checks: Dictionary(uniqueKeysWithValues: checks.map { ($0.id, $0.verdict) }),
+            summary: .init(defects: worst ?? .pass, hasRecordings: settings.columns.audio != nil))
+    }
 }

@@ -354,7 +354,12 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     url: str | None
 
 
-class Job(TypedDict):
+class JobSummary(TypedDict):
+    defects: GateVerdict
+    has_recordings: bool
+
+
+class _JobRequired(TypedDict):
     id: int
     attempt: int
     checks: dict[str, str] | None
@@ -374,6 +379,10 @@ class Job(TypedDict):
     verdict: GateVerdict | None
     version: str | None
     waits_for_worker: bool
+
+
+class Job(_JobRequired, total=False):
+    summary: JobSummary | None
 
 
 class CaptionFile(TypedDict):
