@@ -117,7 +117,8 @@ def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project,
         [{"name": "run.csv", "mimeType": "text/csv", "buffer": as_csv(rows)} for rows in (BASE[1:], BASE)])
     page.get_by_label("Compare the others with").select_option("run.csv")
     page.get_by_role("button", name="Compare").click()
-    expect(page.locator("#conclusion")).to_contain_text("tuned is better than run.csv. 2-run.csv does not clearly differ")
+    expect(page.locator("#conclusion")).to_contain_text(
+        "tuned is better than run.csv. 2-run.csv does not clearly differ")
     expect(page.locator("#result")).to_contain_text("run.csv has no suggestion for 1 row, left out for all models")
     expect(page.get_by_role("group", name="language: de").locator("tbody tr")).to_have_count(5)
 
