@@ -85,7 +85,7 @@ def test_arrows_select_spans_and_their_words_and_undo_reaches_the_last_answer(si
     send(page, "Control+z")
     assert answers(team) == []
     press(page, "F1")
-    expect(page.get_by_role("dialog")).to_contain_text("Extend the selection by a word")
+    expect(page.get_by_role("dialog")).to_contain_text("Move the end of the selection or the span by a word")
     expect(page.get_by_role("dialog")).not_to_contain_text("pause")
 
 

@@ -147,7 +147,7 @@ def test_a_selected_span_follows_the_keys_for_edges(site, new_page):
     text = "In the United States Army today"
     team, page = open_text(site, new_page, text)
     press(page, "ArrowRight ArrowRight Shift+ArrowRight Shift+ArrowRight 3 ArrowLeft ArrowRight")
-    expect(page.locator(".dock")).to_contain_text("Start: Ctrl Shift")
+    expect(page.locator(".dock")).to_contain_text("Move start: Ctrl Shift")
     for keys, words in [
         ("Shift+ArrowRight", "the United States Army"),
         ("Control+Shift+ArrowRight", "United States Army"),

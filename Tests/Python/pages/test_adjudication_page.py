@@ -220,9 +220,11 @@ def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_pag
     page.keyboard.press("Enter")
     page.get_by_role("link", name="Check labels").click()
     expect(page.get_by_role("button", name="The label is right")).to_be_visible()
+    first = page.locator("#answer-form").get_attribute("data-task")
     page.keyboard.press("Enter")
     expect(page.get_by_text("is confirmed.")).to_be_visible()
-    page.keyboard.press("Enter")
+    expect(page.locator("#answer-form")).not_to_have_attribute("data-task", first)
+    page.get_by_role("button", name="The label is right").click()
     expect(page.locator("#pane > .empty")).to_be_visible()
     assert project.call("GET", "/spot-checks")["total"]["checked"] == 2
 

@@ -162,7 +162,7 @@ def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_pa
 
         page.goto(project.root.replace("/projects", "/storage"))
         expect(page.get_by_role("row", name="Files waiting for captions")).to_contain_text("Counts against the quota2")
-        page.get_by_role("combobox", name="Group").fill("speaker 0")
+        page.get_by_role("combobox", name="Whose data").fill("speaker 0")
         page.get_by_role("button", name="Preview").click()
         expect(page.get_by_role("dialog")).to_contain_text("1 caption file.")
         page.get_by_role("dialog").get_by_role("button", name="Erase").click()

@@ -27,6 +27,8 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     page.keyboard.type("prod\n")
     expect(export_row(page, "v1")).to_contain_text("prod")
     page.keyboard.press("Escape")
+    # Closing gives the focus back, which must not come between the next two keys.
+    expect(page.locator("dialog")).to_have_count(0)
     new = open_version(page, "v2", "Tags")
     page.keyboard.type("prod\n")
     page.get_by_role("button", name="Move tag", exact=True).press("Enter")
