@@ -1,0 +1,26 @@
+"""A task that was opened again for an added question is settled again once that question is no longer asked of it."""
+
+import json
+
+import pytest
+
+from support.forms import FormTeam, choice
+
+
+@pytest.mark.xfail(strict=True, reason="A task that has a reviewer's label and no answers stays open.")
+def test_a_corrected_model_label_returns_when_the_added_question_stays_blank(site):
+    rows = [{"id": "a", "text": "One"}]
+    team = FormTeam(site, [choice("safe")], rows, [{"name": "text"}], "2/2", adjudication={"experts": 2})
+    prediction = {"id": "a", "label": {"safe": "yes"}, "score": 0.99}
+    team.import_table(json.dumps(prediction) + "\n", "filename=p.jsonl&as=predictions&model=m")
+    team.call("lead", "POST", f"{team.path}/acceptances", {"model": "m", "threshold": 0.5, "checked_share": 0})
+    [task] = team.tasks()
+    correction = {"label": json.dumps({"safe": "no"}), "replaces": task["consensus"]["label"]}
+    team.call("lead", "POST", f"/tasks/{task['id']}/corrections", correction)
+    [safe] = team.call("lead", "GET", team.path)["form"]["questions"]
+
+    states = []
+    for earlier_tasks in ("ask", "blank"):
+        team.change_form(questions=[safe, {"name": "size", "kind": "rating", "earlier_tasks": earlier_tasks}])
+        states.append(team.tasks()[0]["state"])
+    assert states == ["open", "settled"]
