@@ -658,6 +658,21 @@ CREATE TABLE join_request (
 );
 CREATE INDEX join_request_account ON join_request (account);
 
+-- One set of instructions of a chat model, and the name of the predictions that it made with them.
+CREATE TABLE judge_version (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    project INTEGER NOT NULL REFERENCES project (id),
+    judge TEXT NOT NULL,
+    number INTEGER NOT NULL CHECK (number > 0),
+    model TEXT NOT NULL,
+    prompt TEXT,
+    guidelines TEXT NOT NULL,
+    instructions TEXT NOT NULL,
+    fields TEXT NOT NULL,
+    created_at INTEGER NOT NULL,
+    UNIQUE (project, model)
+);
+
 -- What a label means, as annotators read it beside the label.
 CREATE TABLE label_description (
     project INTEGER NOT NULL REFERENCES project (id),
@@ -746,6 +761,7 @@ CREATE TABLE model (
     quorum_url TEXT,
     automatic INTEGER NOT NULL CHECK (automatic IN (0, 1)),
     max_tokens INTEGER CHECK (max_tokens > 0),
+    reasons INTEGER NOT NULL DEFAULT 0 CHECK (reasons IN (0, 1)),
     CHECK (sealed_key IS NULL OR key_variable IS NULL)
 );
 
@@ -798,7 +814,9 @@ CREATE TABLE model_run (
     created_at INTEGER NOT NULL,
     finished_at INTEGER,
     downloaded REAL,
-    silent INTEGER NOT NULL DEFAULT 0
+    silent INTEGER NOT NULL DEFAULT 0,
+    scope TEXT NOT NULL DEFAULT 'waiting' CHECK (scope IN ('waiting', 'labeled', 'all')),
+    first_model TEXT
 );
 CREATE INDEX model_run_leased ON model_run (project) WHERE leased_until IS NOT NULL;
 CREATE INDEX model_run_project ON model_run (project, id);
@@ -910,6 +928,7 @@ CREATE TABLE prediction (
     margin REAL CHECK (margin >= 0 AND margin <= 1),
     created_at INTEGER NOT NULL,
     words TEXT,
+    reason TEXT,
     CHECK ((entropy IS NULL) = (margin IS NULL))
 );
 CREATE INDEX prediction_task ON prediction (task, id);

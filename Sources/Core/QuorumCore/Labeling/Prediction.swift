@@ -2,6 +2,10 @@ public typealias PredictionID = Identifier<Prediction>
 
 /// A model's predicted label for a task. It is immutable once stored.
 public struct Prediction: Sendable, Hashable {
+    /// The score that thresholds assume for a prediction without one. Such predictions are taken all or none, and only
+    /// by the lowest threshold.
+    package static let missingScore = 0.0
+
     public let id: PredictionID
     public let task: TaskID
     public let model: String

@@ -26,6 +26,8 @@ package struct ModelSettings: Sendable, Hashable {
     package var version: String?
     /// Whisper's prompt, or instructions for a chat model in addition to the guidelines.
     package var prompt: String?
+    /// Whether a chat model writes a reason before its answer.
+    package var asksForReasons = false
     /// The labeling configuration for a Label Studio backend, or nil to derive it from the question.
     package var labelConfig: String?
     package var limits = ModelLimits()

@@ -301,7 +301,7 @@ extension DeclaredTable {
         DeclaredTable("assignment", [.item: "committed", .nothingPersonal: "state"], deleteWithTasks),
         DeclaredTable("offer_prediction", [:], deleteWithTasks(through: "prediction")),
         DeclaredTable("relabeled_prediction", [.item: "answer_key"], deleteWithTasks(through: "prediction")),
-        DeclaredTable("prediction", [.item: "label answer_key words", .setting: "model"], deleteWithTasks),
+        DeclaredTable("prediction", [.item: "label answer_key words reason", .setting: "model"], deleteWithTasks),
         DeclaredTable(
             "model_task", [.item: "problem_detail", .setting: "model", .nothingPersonal: "outcome problem"],
             deleteWithTasks),
@@ -430,6 +430,7 @@ extension DeclaredTable {
         DeclaredTable("random_sample", [.nothingPersonal: "unit"]),
         DeclaredTable("sample_look", [.nothingPersonal: "evidence"]),
         DeclaredTable("former_label", [.setting: "label successor"]),
+        DeclaredTable("judge_version", [.setting: "judge model prompt guidelines instructions fields"]),
         DeclaredTable("label_description", [.setting: "label description"]),
         DeclaredTable(
             "model",
@@ -440,7 +441,8 @@ extension DeclaredTable {
         DeclaredTable("model_debut", [.setting: "name"]),
         // A problem that may quote a task is kept with that task only.
         DeclaredTable(
-            "model_run", [.setting: "model problem_detail", .nothingPersonal: "state audio_token_hash problem"]),
+            "model_run",
+            [.setting: "model first_model problem_detail", .nothingPersonal: "state scope audio_token_hash problem"]),
         DeclaredTable("pause", [.nothingPersonal: "reason"]),
         DeclaredTable("project_error_kind", [.setting: "name"]),
         DeclaredTable("project_label", [.setting: "label"]),

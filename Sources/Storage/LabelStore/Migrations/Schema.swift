@@ -51,6 +51,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v95ReopenedTasks(db) },
         Migration { (db) throws(StoreError) in try v96StoredFiles(db) },
         Migration { (db) throws(StoreError) in try v97ClassifierProgress(db) },
+        sql(v98JudgeVersions),
     ]
 
     /// A migration that only runs statements.
