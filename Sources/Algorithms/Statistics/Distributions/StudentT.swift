@@ -6,6 +6,11 @@ package enum StudentT {
         return IncompleteBeta.value(freedom / 2, 0.5, freedom / (freedom + t * t))
     }
 
+    /// The 0.975 quantile.
+    static func t95(freedom: Double) -> Double {
+        (freedom / IncompleteBeta.inverse(freedom / 2, 0.5, 0.05) - freedom).squareRoot()
+    }
+
     /// The two-sided p-value of a correlation between `count` pairs. It is exact for Pearson's r on normal data and
     /// approximate for Spearman's rho.
     package static func twoSided(correlation r: Double, count: Int) -> Double? {
