@@ -183,8 +183,8 @@ let package = Package(
         .module(
             "Storage/LabelStore",
             uses: [
-                "Consensus", "CoreAlgorithms", "CPostgres", "CSQLiteSettings", "MediaStorage", "QuorumCore", .crypto,
-                .grdb, .grdbSQLite, .tracing,
+                "Consensus", "CoreAlgorithms", "CPostgres", "CSQLiteSettings", "MediaStorage", "QuorumCore",
+                "Statistics", .crypto, .grdb, .grdbSQLite, .tracing,
             ]),
         .module(
             "Storage/MediaStorage",

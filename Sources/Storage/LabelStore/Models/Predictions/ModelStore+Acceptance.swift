@@ -92,7 +92,7 @@ extension ModelStore {
     }
 }
 
-extension ModelStore.Transaction {
+extension ProjectReading {
     /// Whether a prediction could be the task's label: it answers every question, and has no retired label.
     func isAcceptable(
         _ label: String, for task: TaskID, in project: Project, labels: ProjectLabels
@@ -100,7 +100,9 @@ extension ModelStore.Transaction {
         guard labels.areCurrent(in: label, of: project.question) else { return false }
         return try isWholeLabel(label, of: task, in: project)
     }
+}
 
+extension ModelStore.Transaction {
     /// Accepts or holds out the confident predictions for one page of unstarted tasks (`turn IS NULL`).
     ///
     /// - Returns: The last task processed, or nil after the last page or if the acceptance was undone.

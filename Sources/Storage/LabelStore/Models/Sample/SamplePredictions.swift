@@ -12,6 +12,14 @@ package struct SamplePredictions: Sendable {
     package fileprivate(set) var mayKnowLabels = true
     /// The prediction with which the model last began to replace its earlier ones. Those are another model's.
     package fileprivate(set) var firstCurrent = PredictionID(0)
+    /// The time since which the model has answered as it does now, or nil if that is not known.
+    fileprivate(set) var knownSince: Timestamp?
+
+    /// SQL condition: `task t` had an answer or a decision at the time `$2`.
+    static let wasBegun = """
+        (EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.submitted_at <= $2 \(Dialect.perRow))
+         OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.created_at <= $2 \(Dialect.perRow)))
+        """
 }
 
 extension ModelStore {
@@ -25,7 +33,7 @@ extension ModelStore {
     }
 }
 
-extension ModelStore.Transaction {
+extension ProjectReading {
     func samplePredictions(
         by model: String, in project: Project, findsFirstCurrent: Bool = true
     ) throws(StoreError) -> SamplePredictions {
@@ -72,13 +80,10 @@ extension ModelStore.Transaction {
                 WHERE k.project = $1 AND k.version = $2 AND k.sample_revision = r.revision
                 """, project.id, version)
         } else if let knownSince {
+            found.knownSince = knownSince
             found.mayKnowLabels = try exists(
-                """
-                SELECT 1 FROM task t WHERE \(ofSample) AND (
-                    EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.submitted_at <= $2 \(Dialect.perRow))
-                    OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.created_at <= $2 \(Dialect.perRow)))
-                LIMIT 1
-                """, project.id, knownSince)
+                "SELECT 1 FROM task t WHERE \(ofSample) AND \(SamplePredictions.wasBegun) LIMIT 1", project.id,
+                knownSince)
         }
         return found
     }

@@ -37,6 +37,13 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
         values = try Self.values(relation, operand, of: question)
     }
 
+    /// The condition that a question has one of its `choices`.
+    package init(_ question: QuestionSettings, is value: String) {
+        description = "\(question.name)=\(value)"
+        self.question = question
+        values = [value]
+    }
+
     /// Returns whether the label of a whole task meets the condition. `Form.values(in:)` reads a stored label.
     package func matches(_ answer: FormAnswer) -> Bool {
         let given = answer[question].compactMap { $0 }

@@ -1,0 +1,74 @@
+internal import Consensus
+package import QuorumCore
+internal import Statistics
+
+/// How many of the rows that have a judge's verdict are bad.
+///
+/// With conditions, a row is bad if people's label would fail one of them. Without any, it is bad if its verdict is
+/// wrong.
+package struct JudgeErrors: Sendable, Hashable {
+    /// The rows with a verdict, by whether the verdict meets the conditions.
+    package struct Rows: Sendable, Hashable {
+        package var kept = 0
+        package var leftOut = 0
+
+        package init() {}
+    }
+
+    package let rows: Rows
+    /// The estimated number of bad rows among the kept ones. nil if the evidence has a problem.
+    package let expected: Int?
+    /// The one-sided 95 % upper bound of that number. It is also nil if the evidence flatters the judge.
+    package let bound: Int?
+    /// The estimated number of rows that are left out although people's label would meet the conditions.
+    package let goodLeftOut: Int?
+}
+
+extension JudgeEvidence {
+    private static let (bad, good) = (0, 1)
+
+    /// Estimates and bounds the errors of taking the judge's verdicts as labels.
+    ///
+    /// - Parameter rows: The rows in question, if they are only some of the tasks that nobody has answered.
+    package func errors(keeping conditions: [KeepCondition], of form: Form, among rows: JudgeErrors.Rows? = nil)
+        -> JudgeErrors
+    {
+        func isKept(_ key: String) -> Bool { conditions.matches(label: key, of: form) }
+        func isGood(_ label: String?, _ isCorrect: Bool?) -> Bool? {
+            conditions.isEmpty ? isCorrect : label.map(isKept)
+        }
+
+        var verdicts = [0, 0]
+        var unanswered = JudgeErrors.Rows()
+        var (unjudged, knownBad, excluded) = (0, 0, 0)
+        for (tally, tasks) in others {
+            guard let keeps = tally.verdict.map(isKept) else {
+                unjudged += tasks
+                continue
+            }
+            verdicts[keeps ? Self.good : Self.bad] += tasks
+            if tally.kind != .other { unanswered[keyPath: keeps ? \.kept : \.leftOut] += tasks }
+            if keeps, tally.kind == .excluded { excluded += tasks }
+            if keeps, isGood(tally.label, tally.isCorrect) == false { knownBad += tasks }
+        }
+        let rows = rows ?? unanswered
+        guard problem == nil else { return JudgeErrors(rows: rows, expected: nil, bound: nil, goodLeftOut: nil) }
+
+        let sample = drawn.map { task in
+            JudgedTasks.Drawn(
+                verdict: task.verdict.map { isKept($0) ? Self.good : Self.bad },
+                label: isGood(task.label, task.isCorrect).map { $0 ? Self.good : Self.bad }, unit: task.unit)
+        }
+        func badRows(among verdicts: [Int], unjudged: Int) -> BadRows {
+            JudgedTasks(answers: 2, verdicts: verdicts, unjudged: unjudged, drawn: sample, erased: erased)
+                .badRows(keeping: [Self.good])
+        }
+        let ofRows = badRows(among: [rows.leftOut, rows.kept], unjudged: 0)
+        // The sample stands for all other tasks. People or a filter may have chosen the rows among those, so the rows can
+        // have every bad task that people have not found.
+        let remaining = badRows(among: verdicts, unjudged: unjudged).bound - knownBad + excluded
+        return JudgeErrors(
+            rows: rows, expected: ofRows.expected, bound: flatters ? nil : min(rows.kept, max(ofRows.bound, remaining)),
+            goodLeftOut: ofRows.goodLeftOut)
+    }
+}

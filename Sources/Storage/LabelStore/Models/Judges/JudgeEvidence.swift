@@ -1,0 +1,81 @@
+internal import Consensus
+package import QuorumCore
+package import Statistics
+
+/// What a project's random sample says about a judge. The corrected figures, the preview of a version and the dataset
+/// card all take their numbers from it.
+package struct JudgeEvidence: Sendable {
+    /// Why the sample allows no statement about the judge.
+    package enum Problem: String, Sendable, Codable, CaseIterable {
+        case noSample = "no_sample"
+        case tooFewLabels = "too_few_labels"
+        case notRandom = "not_random"
+    }
+
+    /// A task of the sample.
+    package struct Drawn: Sendable {
+        /// nil in a version's evidence, unless the task has a label.
+        package let task: TaskID?
+        /// Equal for tasks that were drawn together.
+        package let unit: Int
+        /// The key of the judge's latest answer.
+        package let verdict: String?
+        /// The key of people's label, or nil if the task has no usable one.
+        package let label: String?
+        /// Whether the verdict is correct. nil unless the task has a verdict and a label.
+        package let isCorrect: Bool?
+    }
+
+    /// Tasks that the sample stands for, and that are alike in all of these properties.
+    package struct Tally: Sendable, Hashable {
+        package enum Kind: String, Sendable, CaseIterable {
+            /// Nobody has answered the tasks, so a version can take their verdict.
+            case unanswered
+            /// Like `unanswered`, but the tasks could not be drawn, so the sample says nothing about them.
+            case excluded
+            /// People have begun or labeled the tasks, or the tasks must not get a model's label.
+            case other
+        }
+
+        package let kind: Kind
+        package let verdict: String?
+        package let label: String?
+        package let isCorrect: Bool?
+    }
+
+    /// The tasks of the sample that count. Those that wait at the end of its random order do not, and neither do the
+    /// labels that are older than the judge's instructions, once there are enough newer ones.
+    package internal(set) var drawn: [Drawn] = []
+    /// The number of tasks that were drawn and then deleted.
+    package internal(set) var erased = 0
+    /// The number of tasks of each sort that are not among `drawn`, without gold and discarded ones.
+    package internal(set) var others: [Tally: Int] = [:]
+    package internal(set) var problem: Problem?
+    /// The labels of the sample that people began before this version of the instructions, or before this model.
+    package internal(set) var olderLabels = 0
+    /// Whether the instructions were changed after some of the labels in `drawn` existed.
+    package internal(set) var flatters = false
+    /// Whether a first version or an imported model is newer than labels of the sample.
+    package internal(set) var mayKnowLabels = false
+
+    /// The number of tasks in `drawn` that have a label.
+    package var labelCount: Int { drawn.count { $0.label != nil } }
+
+    /// Returns the tasks with their answers as indices.
+    ///
+    /// - Parameter index: The index of the answer in a key, or nil if the key has none.
+    package func judgedTasks(answers: Int, index: (String) -> Int?) -> JudgedTasks {
+        var verdicts = [Int](repeating: 0, count: answers)
+        var unjudged = 0
+        for (tally, tasks) in others {
+            if let verdict = tally.verdict.flatMap(index) { verdicts[verdict] += tasks } else { unjudged += tasks }
+        }
+        let drawn = drawn.map {
+            JudgedTasks.Drawn(verdict: $0.verdict.flatMap(index), label: $0.label.flatMap(index), unit: $0.unit)
+        }
+        return JudgedTasks(answers: answers, verdicts: verdicts, unjudged: unjudged, drawn: drawn, erased: erased)
+    }
+}
+
+extension JudgeEvidence.Problem: ColumnValue {}
+extension JudgeEvidence.Tally.Kind: ColumnValue {}
