@@ -1,7 +1,7 @@
 /// The factor by which drawing whole groups raises the variance of a mean (Kish 1965).
 package enum DesignEffect {
     /// The assumed sum of squares that is shared by whole groups. It decides only if the residuals are nearly all 0.
-    private static let priorSquares = 0.5
+    private static let priorSquares = 0.1
 
     /// Estimates the design effect from the residuals of values in 0...1. The result is at least 1.
     ///

@@ -23,6 +23,9 @@ package struct JudgedTasks: Sendable {
         }
     }
 
+    /// With fewer labels, an interval is too wide to be worth showing.
+    package static let minLabels = 20
+
     /// Whether the judge has answered enough tasks, in the sample and outside it, for the figures to use its answers.
     package let usesJudge: Bool
 
