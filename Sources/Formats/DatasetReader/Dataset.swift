@@ -94,7 +94,7 @@ public struct Dataset: Sendable {
         }
 
         /// Adds derived columns.
-        func deriving(_ columns: [Column]) -> Split {
+        package func deriving(_ columns: [Column]) -> Split {
             var split = Split(
                 name: name, path: path, sha256: sha256,
                 table: table.replacing(table.columns, derived: table.derived + columns),

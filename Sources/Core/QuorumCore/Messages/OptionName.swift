@@ -18,7 +18,8 @@ package enum OptionName: String, Sendable, CaseIterable {
     case ignore, ignoreGroups, importFrom, input, keep, kind, label, like, limitMemory, maxLoss, maxUpload, media,
         memory
     case method, missing, model, noHeader, noSplit, oidcClient, oidcIssuer, oidcTenants, oldData, on, option, out
-    case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question, rank
+    case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question,
+        randomSample, rank
     case ratios, recogniser, recogniserEndpoint, recording, records, reference, rows, scores, seed, separator, settings,
         shardSize
     case sheet, slice, split, subset, tags, target, task, temporary, test, text, thorough, tier, time, train,
@@ -45,7 +46,8 @@ package enum OptionName: String, Sendable, CaseIterable {
         case .cleanFormat: "out_format="
         case .noHeader: "header=False"
         case .noSplit: "divide=False"
-        case .header, .exactLabels, .thorough, .ignoreGroups, .updateBaseline: words(joinedBy: "_") + "=True"
+        case .header, .exactLabels, .thorough, .ignoreGroups, .randomSample, .updateBaseline:
+            words(joinedBy: "_") + "=True"
         case .acceptChanges, .audio, .checks, .compare, .config, .drop, .embed, .embedEndpoint, .encoding, .failOn,
             .group, .heard, .id,
             .input, .keep, .kind, .label, .maxLoss, .memory, .missing, .on, .out, .prediction, .probabilities,
