@@ -92,6 +92,7 @@ import Testing
         GET /api/v1/projects/:project/model/retraining: results, read
         GET /api/v1/projects/:project/model/runs/:run: results, read
         GET /api/v1/projects/:project/model/runs: results, read
+        GET /api/v1/projects/:project/model/versions: results, read
         GET /api/v1/projects/:project/model: results, read
         GET /api/v1/projects/:project/offers: results, read
         GET /api/v1/projects/:project/progress: see, annotate read

@@ -21,6 +21,8 @@ package struct PredictionRun: Sendable {
     var status: any PredictionStatus
     /// Whether each row also has the pauses of its chunk, from which captions estimate missing word times.
     var writesPauses = false
+    /// The versions of the judges in the project that the question comes from.
+    package var judgeVersions: [JudgeVersion] = []
 
     /// - Parameter out: The JSON Lines file to write or to continue. Captions choose their own.
     package init(
@@ -44,6 +46,11 @@ package struct PredictionRun: Sendable {
                 status.print("warning: Whisper does not know the language \(language), so the model chooses one")
             }
         }
+    }
+
+    /// Decides whether a chat model writes reasons. Without a choice, an output is continued as it was begun.
+    package mutating func askForReasons(_ choice: Bool?) {
+        settings.askForReasons(choice ?? PredictionFile.hasReasons(out))
     }
 
     /// What the question applies to.
@@ -131,7 +138,7 @@ package struct PredictionRun: Sendable {
             summary.stopped = PredictionSummary.Stop(error.problem)
             return summary
         }
-        let model = settings.predictionName(reportedVersion: version)
+        let model = versionedName(of: settings.predictionName(reportedVersion: version))
         let file = try PredictionFile(out, for: header(model), question: question, ids: ids)
         let spent = file.spending.cost
         let queue = FileQueue(
@@ -152,6 +159,15 @@ package struct PredictionRun: Sendable {
         }
     }
 
+    /// Returns the name for the predictions. Importing them must not mix them with another version of the project's judge.
+    private func versionedName(of judge: String) -> String {
+        guard judgeVersions.contains(where: { $0.judge == judge }),
+            let instructions = question.judgeInstructions(for: settings)
+        else { return judge }
+        let digest = UInt32(truncatingIfNeeded: [instructions.systemMessage, instructions.fields].stableHash)
+        return judgeVersions.version(of: judge, given: instructions)?.model ?? "\(judge)#x\(String(digest, radix: 16))"
+    }
+
     /// The address, the limits and the inputs may change between the runs that write one file.
     private func header(_ model: String) -> PredictionJournal.Header {
         let chunking = reading.chunking
@@ -167,6 +183,7 @@ package struct PredictionRun: Sendable {
             "chunking": media.contains(.audio)
                 ? [chunking.minimum, chunking.maximum, chunking.pause].map { "\($0)" } : [],
         ]
+        if settings.asksForReasons { dependencies[PredictionJournal.Header.reasonsSetting] = ["before the answer"] }
         if reading.sendsAllChunks { dependencies["choice of chunks"] = ["all"] }
         if settings.api == .chat, question.hidesFieldNames { dependencies["naming of compared fields"] = ["neutral"] }
         return PredictionJournal.Header(model: model, settings: dependencies)

@@ -36,7 +36,7 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
     let missingLabels: Int
     /// The number of tasks with a prediction that have not been served yet.
     let waiting: Int
-    /// How many of those predictions have a score.
+    /// How many of those predictions have a score. Only a threshold of 0 takes the others.
     let scored: Int
     /// One for each of the limits 1, 2, 5, 10 and 20% that a threshold meets.
     let recommendations: [Recommendation]
@@ -51,7 +51,7 @@ struct ModelAcceptanceJSON: Codable, Sendable, NamedSchema {
         minLabels = max(Self.minLabels, labels + (sample?.undecided.count ?? 0))
         missingLabels = minLabels - labels
         waiting = savings.waiting
-        scored = savings.waitingScores.count
+        scored = savings.scored
         recommendations = Self.maxErrorRates.compactMap { limit in
             guard let best = search?.best(maxErrorRate: limit) else { return nil }
             let rate = QualityJSON.Estimate(best.errorRate, best.interval)

@@ -36,8 +36,11 @@ struct ModelOnSample: Sendable {
             return
         }
         var histogram = ScoreHistogram()
-        for outcome in sample.outcomes(of: predictions, in: project) {
-            histogram.add(min(1, outcome.score), isError: outcome.isWrong)
+        let outcomes = sample.outcomes(of: predictions, in: project)
+        // A task without a prediction joins the highest scores. In a tier of its own, no waiting task would weigh it.
+        let highest = outcomes.map(\.score).filter(\.isFinite).max() ?? 1
+        for outcome in outcomes {
+            histogram.add(min(highest, outcome.score), isError: outcome.isWrong)
         }
         scores = histogram
     }

@@ -44,8 +44,10 @@ struct ModelSavings: Sendable {
     /// By holdout share. Pooling them would mistake a change over time for an effect of the drafts.
     var experiments: [Double: Experiment] = [:]
     var waitingScores = ScoreHistogram()
-    /// Includes the waiting tasks whose prediction has no score.
-    var waiting = 0
+    /// The number of waiting tasks whose prediction has a score.
+    var scored = 0
+
+    var waiting: Int { waitingScores.count }
 
     /// The experiment that measures differences most precisely.
     var bestExperiment: (key: Double, value: Experiment)? {
@@ -107,8 +109,8 @@ struct ProjectSavings: Sendable {
         model.latestPrediction = max(model.latestPrediction, prediction.id)
         model.predictions += 1
         if task.isAcceptable, !task.partial.contains(prediction.id) {
-            model.waiting += 1
-            if let score = prediction.score { model.waitingScores.add(score) }
+            model.waitingScores.add(prediction.score ?? Prediction.missingScore)
+            if prediction.score != nil { model.scored += 1 }
         }
         guard let comparison = comparison(of: prediction, on: task) else { return }
         model.accuracy.add(comparison)

@@ -58,6 +58,15 @@ struct ModelController: Controller {
         }
 
         Endpoint(
+            .get, "projects/:project/model/versions", name: "list_judge_versions",
+            summary: "List the versions of a chat model's instructions, newest first",
+            access: .member(.results, scopes: [.read]),
+            response: .json(JudgeVersionListJSON.self)
+        ) { _, context in
+            JudgeVersionListJSON(versions: try await models.judgeVersions(of: context.project))
+        }
+
+        Endpoint(
             .post, "projects/:project/model/trials", name: "try_model",
             summary: "Try a model's settings on a made-up item, without saving them",
             access: .member(.curate, scopes: [.manage]),
@@ -78,14 +87,15 @@ struct ModelController: Controller {
 
         Endpoint(
             .post, "projects/:project/model/runs", name: "start_model_run",
-            summary: "Send the waiting tasks to the model",
+            summary: "Send tasks to the model",
             access: .member(.curate, scopes: [.manage]),
             body: .json(ModelRunDraft.self),
             response: .json(ModelRunJSON.self, status: .accepted)
         ) { _, context, draft in
             ModelRunJSON(
                 try await models.startRun(
-                    maxTasks: draft.maxTasks, retriesFailed: draft.retryFailed ?? false, by: context))
+                    on: draft.tasks ?? .waiting, maxTasks: draft.maxTasks, retriesFailed: draft.retryFailed ?? false,
+                    by: context))
         }
 
         Endpoint(
@@ -121,7 +131,7 @@ struct ModelController: Controller {
 
         Endpoint(
             .get, "projects/:project/model/failures", name: "list_model_failures",
-            summary: "List the waiting tasks for which the model gave no prediction",
+            summary: "List the tasks for which the model gave no prediction",
             access: .member(.results, scopes: [.read]),
             query: [after, limit],
             response: .json(ModelFailurePageJSON.self)
@@ -182,7 +192,10 @@ struct ModelController: Controller {
 private struct ModelRunDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["max_tasks": .integer(minimum: 1)]
 
-    /// Omit it to send all waiting tasks.
+    /// Which tasks to send: those that are `waiting` for people (the default), those that people have `labeled`, or
+    /// `all`. Each choice includes the random sample and the gold tasks.
+    let tasks: RunScope?
+    /// Omit it to send all of those tasks.
     let maxTasks: Int?
     /// Whether to send the tasks that failed again, which may be billed again. The default is false.
     let retryFailed: Bool?

@@ -42,6 +42,9 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
     let key: String?
     let keyVariable: String?
     let prompt: String?
+    /// Whether a chat model writes a reason before its answer. The default is true, unless `limits.max_tokens` is
+    /// below 256.
+    let reasons: Bool?
     let labelConfig: String?
     let quorumUrl: String?
     let automatic: Bool?
@@ -66,6 +69,7 @@ extension ModelDraft {
         settings.prompt = try Self.text(prompt, field: "prompt")
         if api == .labelStudio { settings.labelConfig = try validatedLabelConfig(for: question.form) }
         settings.limits = try limits?.validated() ?? ModelLimits()
+        settings.askForReasons(reasons)
         settings.prices = try prices?.validated() ?? ModelPrices()
         if settings.limits.spending != nil, settings.prices.isFree {
             throw DomainError.invalid("limits.spending", "A spending limit needs prices; enter what the model costs.")

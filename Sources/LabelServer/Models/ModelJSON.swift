@@ -51,6 +51,8 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
     @Nullable var keyVariable: String?
     /// Whisper's prompt, or instructions for a chat model in addition to the guidelines.
     @Nullable var prompt: String?
+    /// Whether a chat model writes a reason before its answer.
+    let reasons: Bool
     /// The labeling configuration for a Label Studio backend, or null to derive it from the question.
     @Nullable var labelConfig: String?
     /// The address at which a Label Studio backend downloads audio from Quorum.
@@ -69,6 +71,7 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
         url = role.may(.curate) ? settings.url : settings.url.withoutUserInfo
         name = settings.name
         hasKey = model.sealedKey != nil
+        reasons = settings.asksForReasons
         automatic = model.isAutomatic
         limits = Limits(
             requestsPerMinute: settings.limits.requestsPerMinute, concurrency: settings.limits.concurrency,

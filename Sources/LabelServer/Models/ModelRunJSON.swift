@@ -10,6 +10,8 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
     let state: JobState
     /// Whether new tasks started the run, rather than a person.
     let automatic: Bool
+    /// Which tasks it sends: the `tasks` that it was started with.
+    let scope: RunScope
     /// The number of tasks that the run is limited to, or null.
     @Nullable var maxTasks: Int?
     /// The name of its predictions. null until the run has started.
@@ -40,6 +42,7 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
         id = run.id
         state = run.state
         automatic = run.isAutomatic
+        scope = run.scope
         predicted = run.predicted
         empty = run.empty
         silent = run.silent

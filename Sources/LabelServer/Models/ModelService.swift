@@ -73,14 +73,40 @@ struct ModelService: Sendable {
         }
     }
 
-    func startRun(maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext) async throws -> ModelRun {
+    func startRun(
+        on scope: RunScope, maxTasks: Int?, retriesFailed: Bool, by manager: MemberContext
+    ) async throws -> ModelRun {
         if let maxTasks, maxTasks < 1 {
             throw DomainError.invalid("max_tasks", "\"max_tasks\" must be at least 1; omit it to send all tasks.")
         }
         let run = try await store.models.startModelRun(
-            in: manager.project, maxTasks: maxTasks, retriesFailed: retriesFailed, by: manager.user.id, at: .now)
+            in: manager.project, scope: scope, maxTasks: maxTasks, retriesFailed: retriesFailed, by: manager.user.id,
+            at: .now)
         onRunQueued()
         return run
+    }
+
+    /// Returns the versions of the project's judges, newest first. They include the version that the next run creates.
+    func judgeVersions(of id: ProjectID) async throws -> [JudgeVersionJSON] {
+        let project = try await store.projects.project(id)
+        let question = ModelQuestion(of: project, guidelines: try await store.projects.instructions(for: project))
+        var unused: [JudgeVersionJSON] = []
+        var inUse: String?
+        if let settings = try await store.models.model(of: id)?.settings,
+            let instructions = question.judgeInstructions(for: settings)
+        {
+            let judge = settings.predictionName()
+            switch try await store.models.name(of: judge, given: instructions, in: id) {
+            case .used(let version): inUse = version.model
+            case .new(let number, let model):
+                inUse = model
+                unused = [JudgeVersionJSON(instructions, of: judge, number: number, as: model, isInUse: true)]
+            }
+        }
+        let used = try await store.models.judgeVersions(of: id)
+        // A run may have created the new version in the meantime.
+        return (used.contains { $0.model == inUse } ? [] : unused)
+            + used.map { JudgeVersionJSON($0, isInUse: $0.model == inUse) }
     }
 
     /// nil for a model that Quorum runs itself.

@@ -6,7 +6,7 @@ struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {
     static let constraints: [String: JSONSchema] = ["model": .nonEmptyString]
 
     let model: String
-    /// The minimum confidence score, from 0 to 1.
+    /// The minimum confidence score, from 0 to 1. Only 0 takes the predictions that have no score.
     let threshold: Double
     /// The fraction of tasks to hold out for annotators to spot-check.
     let checkedShare: Double?

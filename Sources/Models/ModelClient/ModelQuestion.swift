@@ -54,7 +54,8 @@ package struct ModelQuestion: Sendable, Hashable {
 }
 
 extension Form {
-    /// A chat model writes no comments. It cannot tell times, so it gets no segments, nor what depends on them.
+    /// A chat model writes its reason in place of comments. It cannot tell times, so it gets no segments, nor what
+    /// depends on them.
     var chatQuestions: [QuestionSettings] {
         var timed: Set<String> = []
         for question in questions {

@@ -12,6 +12,8 @@ package struct ModelAnswer: Sendable, Hashable {
     package var times: [WordTime] = []
     /// The words or segments whose start and end the model gave, from the start of their chunk.
     package var timing: [TimedText] = []
+    /// Why a chat model gave this answer, if it said so.
+    package var reason: PredictionReason?
 
     package init(label: String, score: Double? = nil, words: [WordConfidence] = []) {
         self.label = label

@@ -3,8 +3,11 @@ package enum ImportRole: String, Sendable, CaseIterable {
     case id, task, text, audio, a, b, group, label, annotator, at, prediction, score, scores, model
     case taskNumber = "task_number"
     /// These columns of predictions cannot be renamed.
-    case source, start, end, words
+    case source, start, end, words, reason
     case sourceSHA256 = "source_sha256"
+
+    /// The column of reasons where a form has a field or question that is called `reason`.
+    package static let otherReasonColumn = "model_reason"
 }
 
 extension ImportColumns {
@@ -29,7 +32,7 @@ extension ImportColumns {
         case .score: score
         case .scores: scores
         case .model: model
-        case .source, .sourceSHA256, .start, .end, .words: role.rawValue
+        case .source, .sourceSHA256, .start, .end, .words, .reason: role.rawValue
         }
     }
 }

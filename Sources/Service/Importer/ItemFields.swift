@@ -81,7 +81,7 @@ struct ItemFields {
     ///   - scores: a JSON object with a score for each label.
     func prediction(
         label: String?, score: String?, scores: String?, model: String?, words: [WordConfidence] = [],
-        labelField: String, row: Int
+        reason: String? = nil, labelField: String, row: Int
     ) throws(ImportError) -> NewPrediction {
         let model = try modelName(model, row)
         let probabilities = try scores.map { (text) throws(ImportError) in try self.scores(text, row) }
@@ -95,7 +95,7 @@ struct ItemFields {
         let own = probabilities.flatMap { scores in project.form.mainValue(in: answer).flatMap { scores[$0] } }
         return NewPrediction(
             model: model, label: answer, score: confidence ?? own, uncertainty: uncertainty,
-            words: words)
+            words: words, reason: reason.flatMap(PredictionReason.init))
     }
 
     func uncertainty(ofScore score: Double) -> PredictionUncertainty {

@@ -59,6 +59,11 @@ struct PredictCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "Captions") var cues: CaptionOptions
 
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Have a chat model write a reason before each answer (default: yes, or as the output was begun).")
+    var reasons: Bool?
+
     @Flag(help: "Also send what failed in an earlier run and may have been billed.")
     var retryFailed = false
 
@@ -143,16 +148,18 @@ struct PredictCommand: AsyncParsableCommand {
         }
         let folder = DataFolder(path: data, database: source.database)
         guard let version = source.version else {
-            let (project, instructions) = try await folder.withStore { store in
+            let (project, instructions, judges) = try await folder.withStore { store in
                 let project = try await store.project(idOrName: name)
-                return (project, try await store.projects.instructions(for: project))
+                return try await (
+                    project, store.projects.instructions(for: project), store.models.judgeVersions(of: project.id)
+                )
             }
-            return try await perform(makeRun(for: project, instructions: instructions, status))
+            return try await perform(makeRun(for: project, instructions: instructions, judges: judges, status))
         }
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
             let project = try await store.versions.project(of: frozen.id)
-            let run = try makeRun(for: project, status)
+            let run = try await makeRun(for: project, judges: store.models.judgeVersions(of: project.id), status)
             // Without recordings and pictures, the storage's credentials are not needed.
             let hasRecordings = try await store.sources.uploadedFiles(in: project.id).contains { $0.kind == .audio }
             guard hasRecordings || !project.form.fileFields.isEmpty else {
@@ -172,11 +179,16 @@ struct PredictCommand: AsyncParsableCommand {
         return try await CaptionOutput(path: out, limits: cues.limits, overwrites: overwrite).write(files[0], with: run)
     }
 
-    private func makeRun(for project: Project?, instructions: String? = nil, _ status: StatusLine) throws
+    private func makeRun(
+        for project: Project?, instructions: String? = nil, judges: [JudgeVersion] = [], _ status: StatusLine
+    ) throws
         -> PredictionRun
     {
-        try PredictionRun(
+        var run = try PredictionRun(
             model: model, limits: limits, question: question.question(of: project, instructions: instructions),
             reading: reading.settings(for: project), out: out ?? "", retriesFailed: retryFailed, status: status)
+        run.askForReasons(reasons)
+        run.judgeVersions = judges
+        return run
     }
 }

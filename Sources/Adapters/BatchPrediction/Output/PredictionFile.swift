@@ -51,6 +51,12 @@ final class PredictionFile {
         return "\(url.deletingLastPathComponent().path)/.\(url.lastPathComponent).chunks"
     }
 
+    /// Returns whether the rows of an earlier run have reasons, or nil if there is no output to continue.
+    static func hasReasons(_ path: String) -> Bool? {
+        guard FileManager.default.fileExists(atPath: path) else { return nil }
+        return (try? header(ofJournal: path + PredictionJournal.suffix))?.hasReasons
+    }
+
     /// Returns what earlier runs made of an item, or `visited` if this run has asked before.
     func visit(_ subject: PredictionSubject) -> State { states.updateValue(.visited, forKey: subject.key) ?? .open }
 

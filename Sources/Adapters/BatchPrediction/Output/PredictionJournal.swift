@@ -14,6 +14,8 @@ enum PredictionJournal {
 
     struct Header: Codable {
         private static let currentFormat = "quorum-predict-1"
+        /// The setting that only the header of an output with reasons has.
+        static let reasonsSetting = "choice of reasons"
 
         private let format: String
         let model: String
@@ -33,10 +35,12 @@ enum PredictionJournal {
             self = header
         }
 
+        var hasReasons: Bool { settings[Self.reasonsSetting] != nil }
+
         /// Names the first setting that differs, if any does.
         func difference(from earlier: Header) -> String? {
             guard model == earlier.model else { return "model (\(earlier.model))" }
-            return settings.keys.sorted().first { settings[$0] != earlier.settings[$0] }
+            return (settings.keys.sorted() + [Self.reasonsSetting]).first { settings[$0] != earlier.settings[$0] }
         }
     }
 

@@ -1,6 +1,7 @@
 import Consensus
 import CoreAlgorithms
 import DatasetReader
+import Importer
 import ModelClient
 import QuorumCore
 
@@ -64,6 +65,11 @@ struct PredictionSubject: Sendable {
         }
         let form = question.form
         members["words"] = answer.flatMap { words(of: $0, in: form) }
+        let reason = ImportRole.reason.rawValue
+        let isReasonTaken =
+            form.named.fields.contains { $0.name.lowercased() == reason }
+            || form.named.questions.contains { $0.name.lowercased() == reason }
+        members[isReasonTaken ? ImportRole.otherReasonColumn : reason] = answer?.reason.map { .string($0.text) }
         guard let sole = form.bareQuestion else {
             // An import takes a column with one of these names for the form's, so it can hold nothing else.
             let answers = FormAnswer(answer?.label ?? "").members

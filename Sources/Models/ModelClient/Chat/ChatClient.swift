@@ -37,7 +37,7 @@ final class ChatClient: Predictor {
 
     init(_ settings: ModelSettings, question: ModelQuestion, server: ModelServer, audio: any ModelAudio) {
         self.settings = settings
-        self.question = question.forChat(prompt: settings.prompt)
+        self.question = question.forChat(with: settings)
         self.server = server
         self.audio = audio
         isPaid = settings.isPaid(hasKey: server.key != nil)
@@ -214,11 +214,15 @@ final class ChatClient: Predictor {
         if choice.refusal != nil || choice.finishReason == "content_filter" {
             return .failed(failure(.refused, choice.refusal).problem)
         }
-        guard let field = AnswerField(named: question.field, in: Array(choice.content.utf8)) else {
+        let output = Array(choice.content.utf8)
+        guard let field = AnswerField(named: question.field, in: output) else {
             throw failure(.invalidResponse, "it has no JSON object with \"\(question.field)\"")
         }
         do {
-            return try question.outcome(of: field, tokens: choice.tokens, for: item)
+            let outcome = try question.outcome(of: field, tokens: choice.tokens, for: item)
+            guard question.asksForReason, case .answer(var answer) = outcome else { return outcome }
+            answer.reason = ChatReason.reason(in: output, isReversed: question.reversesOptions(of: item))
+            return .answer(answer)
         } catch {
             throw failure(.invalidResponse, error.message)
         }

@@ -3,21 +3,29 @@ import QuorumCore
 
 /// A form, which a chat model answers in one request.
 struct ChatForm: ChatQuestion {
+    let asksForReason: Bool
     private let original: Form
     /// For the items that are shown in the form's order, and for the swapped ones.
     private let variants: [(blind: BlindForm, instructions: String)]
 
-    init(_ form: Form, of question: ModelQuestion, prompt: String?) {
+    init(_ form: Form, of question: ModelQuestion, for model: ModelSettings) {
+        asksForReason = model.asksForReasons
         original = form
         variants = [false, true].map { isSwapped in
             let blind = BlindForm(form, isSwapped: isSwapped)
-            return (blind, question.instructions(Self.wording, details: Self.details(of: blind.form), prompt: prompt))
+            return (blind, question.instructions(Self.wording, details: Self.details(of: blind.form), for: model))
         }
     }
 
     var field: String { Self.wording.field }
 
-    func instructions(for item: ModelItem) -> String { variant(for: item).instructions }
+    func instructions(isSwapped: Bool) -> String { variants[isSwapped ? 1 : 0].instructions }
+
+    func reversesOptions(of item: ModelItem) -> Bool {
+        let task = shown(item)
+        return item.isSwapped && !original.comparedFields.isEmpty
+            || task.form.fields.contains { task.isReversed($0.name) }
+    }
 
     func message(for item: ModelItem) -> String { shown(item).message.text }
 

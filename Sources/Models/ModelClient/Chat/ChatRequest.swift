@@ -5,9 +5,9 @@ import QuorumCore
 struct ChatRequest {
     /// How the form of the answer is enforced, from the strictest way to none. The instructions always describe it.
     enum Format: Int {
-        /// A schema that limits the length of lists, which keeps small models from repeating themselves forever.
+        /// A schema that limits the length of lists and reasons, so that small models cannot repeat themselves forever.
         case boundedSchema
-        /// A schema without `maxItems`, which OpenAI's fine-tuned models and older versions of vLLM reject.
+        /// A schema without those limits, which OpenAI's fine-tuned models and older versions of vLLM reject.
         case schema
         case jsonObject
         case text
@@ -123,7 +123,7 @@ extension ChatRequest {
         guard let format = Format(rawValue: options.format.rawValue + 1) else { return nil }
         var next = self
         next.options.format = format
-        // Both schemas are the same unless the answer is a list.
+        // Both schemas are the same unless the answer has a list or a reason.
         return next.responseFormat == responseFormat ? next.withLooserFormat : next
     }
 }

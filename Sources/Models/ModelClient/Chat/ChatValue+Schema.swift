@@ -15,7 +15,7 @@ extension ChatValue {
         case .integer(let points): points.map { [$0.count] } ?? []
         case .list(let value, _), .nullable(let value): value.enumLengths
         case .object(let members): members.flatMap(\.value.enumLengths)
-        case .text: []
+        case .text, .reason: []
         }
     }
 
@@ -24,7 +24,8 @@ extension ChatValue {
         switch self {
         case .choice(let labels) where labels.count <= maxEnum && Self.fitInEnum(labels):
             return #"{"type":"string","enum":[\#(labels.map(\.quoted).joined(separator: ","))]}"#
-        case .text, .choice: return #"{"type":"string"}"#
+        case .reason where isBounded: return #"{"type":"string","maxLength":\#(ChatReason.maxLength)}"#
+        case .text, .reason, .choice: return #"{"type":"string"}"#
         case .integer(let points?) where points.count <= maxEnum:
             return #"{"type":"integer","enum":[\#(points.map { String($0) }.joined(separator: ","))]}"#
         case .integer: return #"{"type":"integer"}"#

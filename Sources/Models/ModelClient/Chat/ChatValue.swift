@@ -4,6 +4,8 @@ import QuorumCore
 /// What a chat model may write about one item: a `ValueType` with the lengths of its lists, and with quotes for spans.
 indirect enum ChatValue {
     case text(maxLength: Int)
+    /// The text that precedes the answer; see `ChatReason`.
+    case reason
     case choice([String])
     case integer(ClosedRange<Int>?)
     case list(ChatValue, count: ClosedRange<Int>)
@@ -34,7 +36,7 @@ indirect enum ChatValue {
     /// Describes it in the instructions, which also list the labels.
     var words: String {
         switch self {
-        case .text: "a text"
+        case .text, .reason: "a text"
         case .choice: "one of the labels"
         case .integer(let points):
             "a whole number" + (points.map { " from \($0.lowerBound) to \($0.upperBound)" } ?? "")
@@ -50,7 +52,7 @@ indirect enum ChatValue {
     /// Few texts have more than one span in ten words.
     var expectedTokens: Int {
         switch self {
-        case .text, .choice, .integer: Self.usualTokens
+        case .text, .reason, .choice, .integer: Self.usualTokens
         case .list(let element, let count): max(1, count.lowerBound) * element.expectedTokens
         case .quotes(_, let textBytes): Self.usualTokens + textBytes / 2
         case .object(let members): members.reduce(0) { $0 + $1.value.expectedTokens }
@@ -62,6 +64,7 @@ indirect enum ChatValue {
     var maxTokens: Int {
         switch self {
         case .text(let maxLength): maxLength
+        case .reason: ChatReason.maxLength
         case .choice(let labels): labels == TaskKind.pairwise.fixedLabels ? 0 : labels.map(\.utf8.count).max() ?? 0
         case .integer: 0
         case .list(.choice(let labels), let count) where count == 0...labels.count:

@@ -4,18 +4,22 @@ import QuorumCore
 /// The question of a project of one kind.
 struct SoleChatQuestion: ChatQuestion {
     let field: String
+    let asksForReason: Bool
     private let systemMessage: String
     private let settings: QuestionSettings
 
-    init(_ settings: QuestionSettings, of question: ModelQuestion, prompt: String?) {
+    init(_ settings: QuestionSettings, of question: ModelQuestion, for model: ModelSettings) {
+        asksForReason = model.asksForReasons
         self.settings = settings
         let wording = ChatWording(settings)
         field = wording.field
         systemMessage = question.instructions(
-            wording, details: [("Labels", settings.labels.map(\.quoted).joined(separator: "\n"))], prompt: prompt)
+            wording, details: [("Labels", settings.labels.map(\.quoted).joined(separator: "\n"))], for: model)
     }
 
-    func instructions(for item: ModelItem) -> String { systemMessage }
+    func instructions(isSwapped: Bool) -> String { systemMessage }
+
+    func reversesOptions(of item: ModelItem) -> Bool { item.isSwapped && item.text?.pair != nil }
 
     func message(for item: ModelItem) -> String {
         guard let text = item.text else { return "The item is this recording." }

@@ -92,12 +92,17 @@ package struct OfferService: Sendable {
             bound(for: largest, look: store.models.look(at: facts, in: project, records: false)), evidence, outcomes)
 
         let look = try await store.models.look(at: facts, in: project, records: true)
+        let hasScores = outcomes.contains { $0.prediction?.score != nil }
         var proposals: [Proposal] = []
         for budget in budgets {
             let chosen = bound(for: budget, look: look)
             guard chosen.allowedErrors != nil || budget == largest else { continue }
+            // A model without scores has nothing above its only tier.
+            let lowestScore = chosen.threshold(above: wrong).flatMap {
+                hasScores || $0 <= Prediction.missingScore ? $0 : nil
+            }
             let selection = Offer.Selection(
-                model: model, threshold: chosen.threshold(above: wrong),
+                model: model, threshold: lowestScore,
                 groupLimit: evidence.unitsBySize.keys.contains { $0 > chosen.unitLimit } ? chosen.unitLimit : nil,
                 firstPrediction: predictions.firstCurrent, lastPrediction: evidence.lastPrediction)
             let waiting = try await store.models.waitingPredictions(selection, in: evidence.project)
@@ -168,7 +173,7 @@ package struct OfferService: Sendable {
         guard outcomes.contains(where: { $0.prediction != nil }) else {
             throw DomainError(
                 .conflict,
-                "The suggestions of \"\(model)\" have no scores, or leave out a question; use another model.",
+                "The suggestions of \"\(model)\" leave out a question; use another model.",
                 field: "model")
         }
         guard predictions.mayKnowLabels else { return }

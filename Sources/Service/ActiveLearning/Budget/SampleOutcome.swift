@@ -40,9 +40,9 @@ extension LabeledSample {
                 return SampleOutcome(
                     unit: member.unit, prediction: nil, score: .infinity, isWrong: true, isLost: isLost)
             }
-            guard let score = prediction.score, !predictions.partial.contains(member.task) else { return nil }
+            guard !predictions.partial.contains(member.task) else { return nil }
             return SampleOutcome(
-                unit: member.unit, prediction: prediction, score: score,
+                unit: member.unit, prediction: prediction, score: prediction.score ?? Prediction.missingScore,
                 isWrong: member.label.map { !isRight(prediction.key, truth: $0) } ?? true, isLost: isLost)
         }
         return existing + deleted

@@ -39,7 +39,7 @@ struct OptionResolver {
             items[index].predictions = try item.predictions.map {
                 NewPrediction(
                     model: $0.model, label: try resolved($0.label, names, item.row), score: $0.score,
-                    uncertainty: $0.uncertainty, words: $0.words)
+                    uncertainty: $0.uncertainty, words: $0.words, reason: $0.reason)
             }
         }
     }

@@ -41,7 +41,8 @@ extension ItemFields {
             } else {
                 try prediction(
                     label: label, score: columns.score?.cell(index), scores: scores, model: model,
-                    words: words.confidences(), labelField: settings.columns.label, row: row)
+                    words: words.confidences(), reason: columns.reason?.cell(index), labelField: settings.columns.label,
+                    row: row)
             }
         let pair = columns.a?.cell(index).flatMap { a in columns.b?.cell(index).map { TextPair(a: a, b: $0) } }
         let text = columns.text?.cell(index)

@@ -14,8 +14,9 @@ extension ItemColumns {
             (id, "IDs"), (text, "texts"), (group, "groups"), (a, "first texts"), (b, "second texts"),
         ]
         switch subject {
-        case .items: uses += [(prediction, "predictions"), (scores, "scores")]
-        case .predictions: uses += [(label, "predictions"), (scores, "scores")]
+        case .items:
+            uses += [(prediction, "predictions"), (scores, "scores"), (prediction == nil ? nil : reason, "reasons")]
+        case .predictions: uses += [(label, "predictions"), (scores, "scores"), (reason, "reasons")]
         case .annotations:
             uses += [(label, "answers"), (annotator, "annotators")] + perAnnotator.map { ($0, "answers") }
         case .gold: uses += [(label, "gold answers")]

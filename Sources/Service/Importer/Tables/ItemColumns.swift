@@ -8,7 +8,7 @@ internal import TableIO
 /// It is a class because it is passed on for each row, and a copy would retain all its columns.
 final class ItemColumns {
     let id, task, taskNumber, text, a, b, group, label, annotator, at, prediction, score, scores, model: Column?
-    let source, sourceSHA256, start, end, words: Column?
+    let source, sourceSHA256, start, end, words, reason: Column?
     /// In a table without a column of annotators, those with the answers of one annotator each, such as `rater_1`.
     let perAnnotator: [Column]
 
@@ -19,8 +19,8 @@ final class ItemColumns {
     func names(of subject: ImportSubject) -> Set<String> {
         let subjectColumns: [Column?] =
             switch subject {
-            case .items: [prediction, score, scores, model]
-            case .predictions: [label, score, scores, model]
+            case .items: [prediction, score, scores, model, prediction == nil ? nil : reason]
+            case .predictions: [label, score, scores, model, reason]
             case .annotations: [label, annotator, at] + perAnnotator
             case .gold: [label]
             }
@@ -70,6 +70,7 @@ final class ItemColumns {
         start = column(.start)
         end = column(.end)
         words = column(.words)
+        reason = column(.reason, or: [ImportRole.otherReasonColumn])
     }
 }
 

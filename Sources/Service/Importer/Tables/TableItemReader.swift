@@ -264,7 +264,7 @@ final class TableItemReader: SynchronousItemReader {
         let words = try? fields.words(columns.words?.cell(index), of: fields.transcript(in: label), row: row)
         let prediction = try fields.prediction(
             label: label, score: columns.score?.cell(index), scores: scores, model: columns.model?.cell(index),
-            words: words?.confidences() ?? [], labelField: field, row: row)
+            words: words?.confidences() ?? [], reason: columns.reason?.cell(index), labelField: field, row: row)
         item.predictions = [prediction]
         if let words, !words.isEmpty { item.timings = [words.timing(in: fields.transcript(in: label))] }
     }

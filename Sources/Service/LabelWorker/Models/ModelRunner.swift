@@ -116,7 +116,8 @@ struct ModelRunner: Service {
             try await store.models.report(problem, of: claim, retryAt: Timestamp.now.advanced(by: delay))
         }
         let queue = try await WaitingTasks(
-            of: claim, model: model.settings.predictionName(reportedVersion: version), store: store)
+            of: claim, model: model.settings.predictionName(reportedVersion: version),
+            instructions: question.judgeInstructions(for: prompted), store: store)
         return try await PredictionLoop(
             predictor, settings: model.settings, policy: Self.retryPolicy,
             queue: queue.preparingSpeech(for: question, api: model.settings.api, audio: audio),

@@ -13,30 +13,64 @@ actor WaitingTasks: PredictionQueue {
     private let claim: ModelRunClaim
     /// The name of the predictions.
     private let model: String
+    private let selection: UnpredictedTasks
+    /// The run leaves out this task and all earlier ones.
+    private let start: TaskID
     private var cursor: TaskID
     private var remaining: Int
+    /// A judge gets the sample first, so that it can be measured early. An ASR model needs adjacent chunks together.
+    private var isInSample: Bool
+    /// The tasks that were read with the sample, and may not have been sent yet.
+    private var sampled: Set<TaskID> = []
 
     /// Counts the run's tasks, and records that it has begun.
-    init(of claim: ModelRunClaim, model: String, store: LabelStore) async throws {
+    ///
+    /// - Parameter instructions: What the model is told under this claim, if it is a judge. They decide its version.
+    init(of claim: ModelRunClaim, model name: String, instructions: JudgeInstructions?, store: LabelStore) async throws
+    {
         let run = claim.run
         self.store = store
         self.claim = claim
+        var model = name
+        if let instructions {
+            do {
+                model = try await store.models.useJudge(name, given: instructions, under: claim, at: .now)
+            } catch {
+                throw error.code == .stale ? CancellationError() : error
+            }
+        }
         self.model = model
-        cursor = TaskID(try await store.models.includeLeftoverTasks(in: claim, model: model).value - 1)
-        let waiting = try await store.models.countUnpredictedTasks(in: run.project, by: model, after: cursor)
+        isInSample = instructions != nil
+        let start = TaskID(try await store.models.includeLeftoverTasks(in: claim, model: model).value - 1)
+        self.start = start
+        cursor = start
+        let selection = try await store.models.unpredictedTasks(of: run, by: model)
+        self.selection = selection
+        let waiting = try await store.models.count(selection, after: start)
         // Tasks that arrive later are left to the next run.
         remaining = min(waiting, run.maxTasks.map { max(0, $0 - run.finishedTasks) } ?? waiting)
         try await store.models.begin(claim, model: model, tasks: run.finishedTasks + remaining)
     }
 
     func nextItems() async throws -> [ModelItem] {
-        guard remaining > 0 else { return [] }
-        let tasks = try await store.models.unpredictedTasks(
-            in: claim.run.project, by: model, after: cursor, limit: min(Self.pageSize, remaining))
-        cursor = tasks.last?.id ?? cursor
-        remaining -= tasks.count
-        // The IDs of recordings that were chunked at the same time can interleave.
-        return tasks.sorted { ($0.chunk.source, $0.id) < ($1.chunk.source, $1.id) }.map(ModelItem.init)
+        while remaining > 0 {
+            let page = try await store.models.page(
+                of: selection, onlySample: isInSample, after: cursor, limit: Self.pageSize)
+            guard let last = page.last else {
+                guard isInSample else { break }
+                isInSample = false
+                cursor = start
+                continue
+            }
+            cursor = last.id
+            let tasks = page.filter { !sampled.contains($0.id) }.prefix(remaining)
+            guard !tasks.isEmpty else { continue }
+            if isInSample { sampled.formUnion(tasks.map(\.id)) }
+            remaining -= tasks.count
+            // The IDs of recordings that were chunked at the same time can interleave.
+            return tasks.sorted { ($0.chunk.source, $0.id) < ($1.chunk.source, $1.id) }.map(ModelItem.init)
+        }
+        return []
     }
 
     func willSend(_ items: [ModelItem], charging estimate: ModelUsage) async throws -> Set<Int64> {
@@ -91,7 +125,9 @@ extension ModelTaskOutcome {
     fileprivate init(_ outcome: ModelOutcome) {
         switch outcome {
         case .answer(let answer):
-            self = .predicted(label: answer.label, score: answer.score, words: answer.words, timing: answer.timing)
+            self = .predicted(
+                label: answer.label, score: answer.score, words: answer.words, timing: answer.timing,
+                reason: answer.reason)
         case .empty: self = .empty
         case .silent: self = .silent
         case .failed(let problem): self = .failed(problem)

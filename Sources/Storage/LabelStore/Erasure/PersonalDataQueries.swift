@@ -132,7 +132,7 @@ enum PersonalDataQueries {
             "comment", "f.task f.reason m.text m.created_at",
             "\(tasks) JOIN flag f ON f.task = t.id JOIN flag_comment m ON m.flag = f.id \(isSpeaker) ORDER BY m.id"),
         Query(
-            "prediction", "p.task p.model p.label",
+            "prediction", "p.task p.model p.label p.reason",
             "\(tasks) JOIN prediction p ON p.task = t.id \(isSpeaker) ORDER BY p.id"),
         Query(
             "gold", "g.task g.answer g.created_at", "\(tasks) JOIN gold g ON g.task = t.id \(isSpeaker) ORDER BY g.id"),

@@ -37,7 +37,7 @@ extension ModelAPI: ColumnValue {}
 extension ConnectedModel: RowRecord {
     /// Columns of `model`.
     static let columns: ColumnList = """
-        api, url, name, version, prompt, label_config, requests_per_minute, concurrency, timeout, batch_size, \
+        api, url, name, version, prompt, reasons, label_config, requests_per_minute, concurrency, timeout, batch_size, \
         window_seconds, max_tokens, spending_limit, currency, request_price, audio_price, input_price, output_price, \
         sealed_key, key_variable, quorum_url, automatic
         """
@@ -46,8 +46,9 @@ extension ConnectedModel: RowRecord {
     var values: [any SQLConvertible] {
         let (limits, prices) = (settings.limits, settings.prices)
         return [
-            settings.api.rawValue, settings.url, settings.name, settings.version, settings.prompt, settings.labelConfig,
-            limits.requestsPerMinute, limits.concurrency, limits.timeout, limits.batchSize, limits.window,
+            settings.api.rawValue, settings.url, settings.name, settings.version, settings.prompt,
+            settings.asksForReasons, settings.labelConfig, limits.requestsPerMinute, limits.concurrency, limits.timeout,
+            limits.batchSize, limits.window,
             limits.maxTokens, limits.spending, prices.currency, prices.request, prices.audioMinute,
             prices.millionInputTokens, prices.millionOutputTokens, sealedKey, keyVariable, quorumURL, isAutomatic,
         ]
@@ -57,6 +58,7 @@ extension ConnectedModel: RowRecord {
         var settings = try ModelSettings(api: row.next(), url: row.next(), name: row.next())
         settings.version = try row.next()
         settings.prompt = try row.next()
+        settings.asksForReasons = try row.next()
         settings.labelConfig = try row.next()
         settings.limits.requestsPerMinute = try row.next()
         settings.limits.concurrency = try row.next()

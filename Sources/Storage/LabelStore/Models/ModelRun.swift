@@ -2,7 +2,7 @@ package import QuorumCore
 
 package typealias ModelRunID = Identifier<ModelRun>
 
-/// A background job that sends a project's waiting tasks to its model.
+/// A background job that sends a project's tasks to its model.
 package struct ModelRun: Sendable, Hashable {
     package let id: ModelRunID
     package let project: ProjectID
@@ -31,6 +31,9 @@ package struct ModelRun: Sendable, Hashable {
     package let downloaded: Double?
     /// The empty tasks that were not sent, because nobody speaks in them.
     package let silent: Int
+    package let scope: RunScope
+    /// The name of its first predictions. It differs from `model` if the model or its instructions changed under way.
+    let firstModel: String?
 
     /// The number of tasks that have an outcome.
     package var finishedTasks: Int { predicted + empty + failed }
@@ -41,7 +44,7 @@ extension ModelRun: RowRecord {
     static let columns: ColumnList = """
         r.id, r.project, r.state, r.automatic, r.first_task, r.max_tasks, r.model, r.tasks, r.predicted, r.empty, \
         r.failed, \(ModelUsage.columns), r.cost, \(ModelProblem.columns), r.retry_at, r.created_at, r.finished_at, \
-        r.downloaded, r.silent
+        r.downloaded, r.silent, r.scope, r.first_model
         """
 
     init(row: inout Row) throws(StoreError) {
@@ -49,7 +52,8 @@ extension ModelRun: RowRecord {
             id: row.next(), project: row.next(), state: row.next(), isAutomatic: row.next(), firstTask: row.next(),
             maxTasks: row.next(), model: row.next(), tasks: row.next(), predicted: row.next(), empty: row.next(),
             failed: row.next(), usage: row.next(), cost: row.next(), problem: row.next(), retryAt: row.next(),
-            createdAt: row.next(), finishedAt: row.next(), downloaded: row.next(), silent: row.next())
+            createdAt: row.next(), finishedAt: row.next(), downloaded: row.next(), silent: row.next(),
+            scope: row.next(), firstModel: row.next())
     }
 }
 

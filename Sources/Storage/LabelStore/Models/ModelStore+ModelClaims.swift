@@ -10,6 +10,9 @@ package struct ModelRunClaim: Sendable {
     let attempt: Int
     /// Identifies the holder of the lease, who may outlast the claim to collect responses.
     let audioTokenHash: String
+
+    /// The error for a step that needs the claim after it has ended.
+    var stopped: StoreError { StoreError(.stale, "Run \(run.id) has been stopped.") }
 }
 
 extension ModelStore {
@@ -92,8 +95,10 @@ extension ModelStore {
     /// Records the name of the run's predictions, and how many tasks it has in all.
     package func begin(_ claim: ModelRunClaim, model: String, tasks: Int) async throws(StoreError) {
         try await writeStatement(
-            "UPDATE model_run SET model = $3, tasks = $4, \(ModelRun.noProblem) WHERE \(ModelRun.isClaimed)",
-            claim.run.id, claim.attempt, model, tasks)
+            """
+            UPDATE model_run SET model = $3, first_model = COALESCE(first_model, $3), tasks = $4, \(ModelRun.noProblem)
+            WHERE \(ModelRun.isClaimed)
+            """, claim.run.id, claim.attempt, model, tasks)
     }
 
     /// Records the share of its model that the run has downloaded.

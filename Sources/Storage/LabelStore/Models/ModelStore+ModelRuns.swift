@@ -7,19 +7,19 @@ package struct ModelSpending: Sendable, Hashable {
     package let predictions: Int
 }
 
-/// A waiting task for which the model gave no prediction.
+/// A task for which the model gave no prediction.
 package struct ModelFailure: Sendable, Hashable {
     package let task: TaskID
     package let problem: ModelProblem
 }
 
 extension ModelStore {
-    /// Queues a run over all waiting tasks that the model has not been sent yet.
+    /// Queues a run over the tasks of a scope that the model has not been sent yet.
     ///
     /// - Parameter retriesFailed: Whether to send the tasks that failed again, even if they were billed.
     /// - Throws: `.notFound` if there is no model, or `.conflict` if a person's run is unfinished.
     package func startModelRun(
-        in project: ProjectID, maxTasks: Int?, retriesFailed: Bool, by manager: UserID, at: Timestamp
+        in project: ProjectID, scope: RunScope, maxTasks: Int?, retriesFailed: Bool, by manager: UserID, at: Timestamp
     ) async throws(StoreError) -> ModelRun {
         try await write { (db) throws(StoreError) in
             try db.lockProject(project)
@@ -32,9 +32,9 @@ extension ModelStore {
             if retriesFailed { try db.run("DELETE FROM model_task WHERE project = $1 AND outcome = 'failed'", project) }
             let id: ModelRunID = try db.fetchOne(
                 """
-                INSERT INTO model_run (project, state, automatic, first_task, max_tasks, created_at)
-                VALUES ($1, 'queued', 0, 0, $2, $3) RETURNING id
-                """, project, maxTasks, at)
+                INSERT INTO model_run (project, state, automatic, first_task, max_tasks, created_at, scope)
+                VALUES ($1, 'queued', 0, 0, $2, $3, $4) RETURNING id
+                """, project, maxTasks, at, scope.rawValue)
             db.audit("model.started", "project \(project)", detail: "run \(id)", by: manager, at: at)
             return try db.modelRun(id, in: project)
         }
@@ -102,14 +102,18 @@ extension ModelStore {
         }
     }
 
-    /// Returns a page of the waiting tasks that failed with the model of the latest run, and how many there are.
+    /// Returns a page of the tasks that failed with the model of the latest run, and how many there are.
+    ///
+    /// A task that failed while it was waiting is listed only as long as it waits.
     package func modelFailures(
         in project: ProjectID, after: TaskID?, limit: Int
     ) async throws(StoreError) -> (failures: [ModelFailure], total: Int) {
         try await read { (db) throws(StoreError) in
             let failures = """
                 FROM model_task m CROSS JOIN task t
-                WHERE m.project = $1 AND m.outcome = 'failed' AND t.id = m.task AND \(LabelingTask.awaitsAnswers)
+                WHERE m.project = $1 AND m.outcome = 'failed' AND t.id = m.task
+                    AND (\(RunScope.waiting.hasTask) OR t.discarded = 0 AND EXISTS (
+                        SELECT 1 FROM model_run r WHERE r.id = m.run AND r.scope <> 'waiting'))
                     AND m.model = (SELECT r.model FROM model_run r WHERE r.project = $1 AND r.model IS NOT NULL
                                    ORDER BY r.id DESC LIMIT 1)
                 """

@@ -1,7 +1,7 @@
 internal import Consensus
 package import QuorumCore
 
-/// A waiting task that a model has not answered yet.
+/// A task that a model has not answered yet.
 package struct UnpredictedTask: Sendable {
     package let id: TaskID
     package let chunk: Chunk
@@ -12,60 +12,80 @@ package struct UnpredictedTask: Sendable {
 /// What became of a task that was sent to a model.
 package enum ModelTaskOutcome: Sendable {
     /// - Parameter timing: In seconds of the task's chunk.
-    case predicted(label: String, score: Double?, words: [WordConfidence], timing: [TimedText])
+    case predicted(
+        label: String, score: Double?, words: [WordConfidence], timing: [TimedText], reason: PredictionReason?)
     case empty
     /// It was not sent, because nobody speaks in it. It counts as empty too.
     case silent
     case failed(ModelProblem)
 }
 
-extension LabelingTask {
-    /// Conditions on `task t`, each with its own index. Gold tasks are included, or their lack of a suggestion would
-    /// give them away. So is the whole sample, on which the model is measured.
-    fileprivate static let waysToWait = [
-        "t.state = 'open' AND t.discarded = 0", "t.gold = 1",
-        "\(RandomSample.hasTask) AND t.state <> 'open' AND t.discarded = 0 AND t.gold = 0",
-    ]
-    static let awaitsAnswers = "(\(waysToWait.joined(separator: " OR ")))"
+/// Selects the tasks that a run still has to send.
+package struct UnpredictedTasks: Sendable {
+    fileprivate let run: ModelRun
+    /// The name of the run's predictions.
+    fileprivate let model: String
+    /// The version that the run began with, if the judge's instructions have changed since.
+    fileprivate let earlierVersion: String?
 
-    /// SQL for the tasks of project `$1` after `$2` that model `$3` has neither been sent nor predicted.
-    fileprivate static func unpredicted(and condition: String) -> String {
+    /// SQL from `FROM` on, for `arguments(after:)`.
+    fileprivate static func sql(_ condition: String) -> String {
         """
         FROM task t CROSS JOIN chunk c CROSS JOIN source s
         WHERE t.project = $1 AND \(condition) AND t.id > $2 AND c.id = t.chunk AND s.id = c.source
             AND \(VersionExample.hasContent) AND NOT \(Privacy.isWithheld)
-            AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = $3)
-            AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model = $3
+            AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND (m.model IN ($3, $4) OR m.run = $5))
+            AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model IN ($3, $4)
                             AND p.id > s.last_outdated_prediction)
         """
+    }
+
+    fileprivate func arguments(after: TaskID) -> [any SQLConvertible] {
+        [run.project, after, model, earlierVersion ?? model, earlierVersion == nil ? ModelRunID(0) : run.id]
     }
 }
 
 extension ModelStore {
-    package func countUnpredictedTasks(
-        in project: ProjectID, by model: String, after: TaskID
-    ) async throws(StoreError) -> Int {
+    /// Selects the tasks of a run's scope that the model has neither been sent nor predicted.
+    ///
+    /// If a judge's instructions change under way, the run goes on with the tasks that it had left. Only a new run sends
+    /// the others again, so an edit never raises the cost of a run.
+    ///
+    /// - Parameter model: The name of the run's predictions.
+    package func unpredictedTasks(of run: ModelRun, by model: String) async throws(StoreError) -> UnpredictedTasks {
         try await read { (db) throws(StoreError) in
-            try LabelingTask.waysToWait.map { (condition) throws(StoreError) in
-                try db.one("SELECT COUNT(*) \(LabelingTask.unpredicted(and: condition))", project, after, model)
-                    .decode(Int.self)
+            var earlierVersion: String?
+            if let first = run.firstModel, let current = try db.judgeVersion(named: model, in: run.project),
+                try (db.judgeVersion(named: first, in: run.project)?.judge ?? first) == current.judge
+            {
+                earlierVersion = first
+            }
+            return UnpredictedTasks(run: run, model: model, earlierVersion: earlierVersion)
+        }
+    }
+
+    package func count(_ selection: UnpredictedTasks, after: TaskID) async throws(StoreError) -> Int {
+        try await read { (db) throws(StoreError) in
+            try selection.run.scope.conditions.map { (condition) throws(StoreError) in
+                try db.query("SELECT COUNT(*) \(UnpredictedTasks.sql(condition))", selection.arguments(after: after))
+                    .decodeAll(Int.self)[0]
             }.reduce(0, +)
         }
     }
 
-    /// Returns a page of the waiting tasks that a model has not answered, by ID.
-    package func unpredictedTasks(
-        in project: ProjectID, by model: String, after: TaskID, limit: Int
+    /// Returns a page of the selected tasks, by ID.
+    package func page(
+        of selection: UnpredictedTasks, onlySample: Bool, after: TaskID, limit: Int
     ) async throws(StoreError) -> [UnpredictedTask] {
         try await read { (db) throws(StoreError) in
             var tasks: [UnpredictedTask] = []
-            for condition in LabelingTask.waysToWait {
-                tasks += try db.all(
+            for condition in onlySample ? [RunScope.sample] : selection.run.scope.conditions {
+                tasks += try db.query(
                     """
                     SELECT t.id, \(Chunk.columns), s.language, s.detected_language
-                    \(LabelingTask.unpredicted(and: condition))
-                    ORDER BY t.id LIMIT $4
-                    """, project, after, model, limit
+                    \(UnpredictedTasks.sql(condition))
+                    ORDER BY t.id LIMIT $6
+                    """, selection.arguments(after: after) + [limit]
                 ).decodeAll { (row) throws(StoreError) in
                     try UnpredictedTask(
                         id: row.next(), chunk: row.next(), language: row.next(), detectedLanguage: row.next())
@@ -77,7 +97,7 @@ extension ModelStore {
 
     /// Records that tasks are about to be sent, and adds the request's estimate to the run.
     ///
-    /// - Returns: The tasks that no longer wait. Unless it is empty, nothing was recorded.
+    /// - Returns: The tasks that have left the run's scope. Unless it is empty, nothing was recorded.
     /// - Throws: `.stale` if the claim is no longer valid, or if the project's possible answers have changed.
     package func willSend(
         _ tasks: [TaskID], to model: String, charging estimate: ModelUsage, under claim: ModelRunClaim
@@ -88,9 +108,9 @@ extension ModelStore {
             guard try db.isValid(claim), case let current = try db.lockProjectSettings(claim.run.project),
                 current.answers == asked.answers,
                 current.form.withoutWording.storedJSON == asked.form.withoutWording.storedJSON
-            else { throw StoreError(.stale, "Run \(claim.run.id) has been stopped.") }
+            else { throw claim.stopped }
             let waiting = try db.query(tasks) {
-                "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(LabelingTask.awaitsAnswers) \(db.dialect.forKeyShare)"
+                "SELECT t.id FROM task t WHERE t.id IN \($0) AND \(claim.run.scope.hasTask) \(db.dialect.forKeyShare)"
             }.decodeAll(TaskID.self)
             let obsolete = Set(tasks).subtracting(waiting)
             guard obsolete.isEmpty else { return obsolete }
@@ -170,14 +190,14 @@ extension ModelStore.Transaction {
             case .empty: break
             case .silent: silent += 1
             case .failed(let reason): problem = reason
-            case .predicted(let label, let score, let words, let timing):
+            case .predicted(let label, let score, let words, let timing, let reason):
                 // This is the model's best answer, so a score below chance does not mean that it is sure of another.
                 let choices = (project.form.plainQuestion?.schema ?? project.answers).choices
                 let uncertainty = score.map {
                     PredictionUncertainty(score: max($0, 1 / Double(choices)), among: choices)
                 }
                 let prediction = NewPrediction(
-                    model: model, label: label, score: score, uncertainty: uncertainty, words: words)
+                    model: model, label: label, score: score, uncertainty: uncertainty, words: words, reason: reason)
                 do throws(StoreError) {
                     // The project's labels may have changed since the request was made.
                     var seenItems = SeenItems()

@@ -88,7 +88,8 @@ extension ModelStore {
                     """
                     SELECT t.id, p.id, p.label, \(SettledTasks.group), CASE WHEN \(Acceptance.mayTakeTask) THEN 1 ELSE 0 END
                     FROM task t CROSS JOIN prediction p CROSS JOIN chunk c CROSS JOIN source s
-                    WHERE t.project = $1 AND t.id > $2 AND t.id <= $3 AND t.chunk <> 0 AND t.sample = 0 AND p.score >= $5
+                    WHERE t.project = $1 AND t.id > $2 AND t.id <= $3 AND t.chunk <> 0 AND t.sample = 0
+                        AND \(Prediction.thresholdScore) >= $5
                         AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $4 AND q.id <= $6)
                         AND p.id >= $7 AND c.id = t.chunk AND s.id = c.source
                     ORDER BY t.id

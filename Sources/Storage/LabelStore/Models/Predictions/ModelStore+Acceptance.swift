@@ -124,7 +124,7 @@ extension ModelStore.Transaction {
             """
             SELECT t.id, p.id, p.label, p.answer_key FROM task t JOIN prediction p ON p.task = t.id
             WHERE t.project = $1 AND t.id > $2 AND t.id <= $5 AND \(Acceptance.mayTakeTask)
-                AND p.model = $3 AND p.score >= $4
+                AND p.model = $3 AND \(Prediction.thresholdScore) >= $4
                 AND p.id = (SELECT MAX(q.id) FROM prediction q WHERE q.task = t.id AND q.model = $3)
             ORDER BY t.id \(dialect.forUpdate(of: "t"))
             """, project, after, rule.model, rule.threshold, last)

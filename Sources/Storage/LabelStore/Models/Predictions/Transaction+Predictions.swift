@@ -2,6 +2,8 @@ internal import QuorumCore
 
 extension PredictionWriting {
     /// Adds predictions, skipping any that equal the model's latest one, and reorders unstarted tasks accordingly.
+    ///
+    /// A skipped prediction still leaves its reason, because a second row would look like a change of mind.
     func addPredictions(
         of items: [ValidatedItem], in project: Project, _ counts: inout ImportCounts, at: Timestamp
     ) throws(StoreError) {
@@ -12,20 +14,25 @@ extension PredictionWriting {
         // Drawing the sample has placed the new tasks as if they had no prediction.
         let hasSample = try randomSample(of: project.id) != nil
         var rows: [[SQLValue]] = []
+        var newReasons: [PredictionID: String] = [:]
         var uncertainties: [TaskID: PredictionUncertainty] = [:]
         for item in predictedItems {
             guard let task = item.task else { throw StoreError(.corrupt, "A row that was just added is missing.") }
             for (prediction, key) in item.predictions {
-                let scoredLabel = ScoredLabel(label: prediction.label, score: prediction.score)
-                guard latest[task]?[prediction.model] != scoredLabel else {
+                let reason = prediction.reason?.text
+                if let last = latest[task]?[prediction.model], last.label == prediction.label,
+                    last.score == prediction.score
+                {
+                    if let id = last.id, let reason { newReasons[id] = reason }
                     counts.predictionsPresent += 1
                     continue
                 }
-                latest[task, default: [:]][prediction.model] = scoredLabel
+                latest[task, default: [:]][prediction.model] = ScoredLabel(
+                    label: prediction.label, score: prediction.score)
                 rows.append([
                     task.sql, prediction.model.sql, prediction.label.sql, key.sql, prediction.score.sql,
                     (prediction.uncertainty?.entropy).sql, (prediction.uncertainty?.margin).sql,
-                    prediction.words.stored.sql, at.sql,
+                    prediction.words.stored.sql, reason.sql, at.sql,
                 ])
             }
             if !item.isNew || hasSample, let uncertainty = item.predictions.last?.prediction.uncertainty {
@@ -35,7 +42,10 @@ extension PredictionWriting {
         try reposition(uncertainties.sorted { $0.key < $1.key }, in: project)
         try insert(
             rows, into: "prediction",
-            ["task", "model", "label", "answer_key", "score", "entropy", "margin", "words", "created_at"])
+            ["task", "model", "label", "answer_key", "score", "entropy", "margin", "words", "reason", "created_at"])
+        for (id, reason) in newReasons.sorted(by: { $0.key < $1.key }) {
+            try run("UPDATE prediction SET reason = $2 WHERE id = $1 AND (reason IS NULL OR reason <> $2)", id, reason)
+        }
         try recordDebuts(of: predictedItems.flatMap { $0.predictions.map(\.prediction.model) }, in: project.id, at: at)
         counts.predictions = rows.count
     }
@@ -44,11 +54,11 @@ extension PredictionWriting {
     private func lastPredictions(of tasks: [TaskID]) throws(StoreError) -> [TaskID: [String: ScoredLabel]] {
         var latest: [TaskID: [String: ScoredLabel]] = [:]
         let rows = try query(tasks) {
-            "SELECT p.task, p.model, p.label, p.score FROM prediction p WHERE p.task IN \($0) ORDER BY p.id"
+            "SELECT \(Prediction.columns) FROM prediction p WHERE p.task IN \($0) ORDER BY p.id"
         }
-        for row in rows {
-            let (task, model, label, score) = try row.decode(TaskID.self, String.self, String.self, Double?.self)
-            latest[task, default: [:]][model] = ScoredLabel(label: label, score: score)
+        for stored in try rows.decodeAll(Prediction.self) {
+            latest[stored.task, default: [:]][stored.model] = ScoredLabel(
+                id: stored.id, label: stored.label, score: stored.score)
         }
         return latest
     }
@@ -64,6 +74,8 @@ extension PredictionWriting {
 extension Prediction: RowRecord {
     /// Columns of `prediction p`.
     static let columns: ColumnList = "p.id, p.task, p.model, p.label, p.answer_key, p.score"
+    /// SQL for the score of `prediction p` that is compared with a threshold.
+    static let thresholdScore = "COALESCE(p.score, \(missingScore))"
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
@@ -80,7 +92,9 @@ extension PredictionUncertainty: RowRecord {
     }
 }
 
-private struct ScoredLabel: Equatable {
+private struct ScoredLabel {
+    /// nil until the prediction is stored.
+    var id: PredictionID?
     let label: String
     let score: Double?
 }

@@ -119,15 +119,18 @@ package struct NewPrediction: Sendable, Hashable {
     package let uncertainty: PredictionUncertainty?
     /// The confidence in each word of a transcript, if the model gave any.
     package let words: [WordConfidence]
+    package let reason: PredictionReason?
 
     package init(
-        model: String, label: String, score: Double?, uncertainty: PredictionUncertainty?, words: [WordConfidence] = []
+        model: String, label: String, score: Double?, uncertainty: PredictionUncertainty?, words: [WordConfidence] = [],
+        reason: PredictionReason? = nil
     ) {
         self.model = model
         self.label = label
         self.score = score
         self.uncertainty = uncertainty
         self.words = words
+        self.reason = reason
     }
 }
 

@@ -221,7 +221,7 @@ extension ValidatedItem {
             let (label, key) = try canonical(prediction.label, as: .prediction, field: "prediction")
             let stored = NewPrediction(
                 model: prediction.model, label: label, score: prediction.score, uncertainty: prediction.uncertainty,
-                words: prediction.words)
+                words: prediction.words, reason: prediction.reason)
             return (stored, key)
         }
         annotations = try item.annotations.map { (annotation) throws(StoreError) in
