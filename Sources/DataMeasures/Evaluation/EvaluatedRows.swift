@@ -77,7 +77,7 @@ struct EvaluatedRows {
     }
 
     /// A column, or one of the `fields`.
-    private func cells(_ name: String) -> [String?]? {
+    func cells(_ name: String) -> [String?]? {
         if let column = split.table[name] { return rows.map { column.text($0).flatMap { $0.isEmpty ? nil : $0 } } }
         let values = fields.map { row in row?[name].map { $0.text ?? $0.json } }
         return values.contains { $0 != nil } ? values : nil
@@ -89,7 +89,8 @@ struct EvaluatedRows {
         return split.columnNames + names.subtracting(split.columnNames).sorted()
     }
 
-    private static func binned(_ values: [String?]) -> [String?] {
+    /// Divides many different numbers into quartiles. Other values stay as they are.
+    static func binned(_ values: [String?]) -> [String?] {
         let texts = values.compactMap { $0 }
         let sorted = texts.compactMap { text in Double(text).map { (number: $0, text: text) } }.sorted { $0 < $1 }
         guard sorted.count == texts.count, Set(texts).count > maxNumbers else { return values }

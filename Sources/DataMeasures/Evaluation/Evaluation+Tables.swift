@@ -9,7 +9,8 @@ extension Evaluation {
         "'\(truth.column.name)' in \(Wording.count(evaluated.rows.count, "row")) of \(evaluated.split.name)"
     }
 
-    /// A sentence for each model with and without the leaked rows, one about terms and one about slices.
+    /// The corrected figures, a sentence for each model with and without the leaked rows, one about terms and one about
+    /// slices.
     var conclusions: [String] {
         let decisive = scores.filter {
             $0.metric == truth.decisiveMetric && $0.subset != .leaked && ($0.change != nil || models.count == 1)
@@ -23,6 +24,7 @@ extension Evaluation {
             let points = score.metric.points(change.estimate.value) + (score.metric.isShare ? " points" : "")
             return "\(start) \(relation) \(models[0].name)\(scope) (\(value), \(points))"
         }
+        sentences.insert(contentsOf: figures.flatMap(\.conclusions), at: 0)
         if let termConclusion { sentences.append(termConclusion) }
         guard models.count > 1, !slices.isEmpty else { return sentences }
         return sentences + [

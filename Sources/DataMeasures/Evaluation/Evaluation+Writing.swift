@@ -4,7 +4,7 @@ internal import Scoring
 internal import TableIO
 
 extension Evaluation {
-    private struct Section {
+    struct Section {
         let title: String
         let headings: [String]
         let rows: [[String]]
@@ -39,6 +39,9 @@ extension Evaluation {
             "warnings": .list(warnings.map { .text($0.encoded) }), "notes": .list(notes.map(ReportValue.text)),
             "models": modelTable.values(models.indices), "scores": scoreTable.values(scores),
             "slices": sliceTable.values(slices), "leakage": checkTable.values(leaks.checks),
+            "recall": recallTable.values(labelRows), "confusion": confusionValues,
+            "agreement": agreementTable.values(agreements),
+            "figures": figureTable(showsSlices: true).values(figures.flatMap(\.estimates)),
         ]
         return value.json()
     }
@@ -55,6 +58,7 @@ extension Evaluation {
             </header>
             <section><h2>Scores</h2>
             \(scoreSections.map(\.html))
+            \(judgeSections(maxLabels: 100).map(\.html))
             \(exampleSections.prefix(20).map(\.html))
             </section>
             <section><h2>What was compared</h2>
@@ -69,7 +73,7 @@ extension Evaluation {
         var output = ReportLines(style: style)
         output.add("Scored against \(subject).")
         for note in notes { output.add(note + ".", indent: 2, hanging: 2) }
-        for section in scoreSections {
+        for section in scoreSections + judgeSections(maxLabels: 10) {
             output.addBlank()
             output.add(section.title)
             output.addTable([section.headings] + section.rows)

@@ -24,6 +24,13 @@ package struct Evaluation {
     let roles: ColumnRoles
     let options: EvaluationOptions
     let settings: MeasureSettings
+    /// Several people's answers to each task, if a plain file has them.
+    let votes: RowVotes?
+    /// For each model, its errors by label. It is empty unless each row has one label or rating.
+    private(set) var confusions: [ConfusionTable] = []
+    private(set) var agreements: [AgreementRow] = []
+    /// For each model, its figures over all rows. It is empty unless the labeled rows are a random sample.
+    private(set) var figures: [CorrectedFigures] = []
     private(set) var scores: [Score] = []
     private(set) var slices: [SliceScore] = []
     private(set) var terms: [[TermScore]] = []
@@ -33,11 +40,23 @@ package struct Evaluation {
     ) throws {
         let question = try data.scoredQuestion(named: options.question)
         let form = data.form
-        let data = question.map { data.asking($0) } ?? data
+        var data = question.map { data.asking($0) } ?? data
+        var options = options
         let index = try Self.split(named: options.split, of: data)
+        var votes =
+            form != nil || !options.details.isEmpty
+            ? nil : RowVotes(data.splits[index], roles: data.roles, predictionColumns: predictions.compactMap(\.column))
+        if options.isRandomSample { data = votes?.settle(data, split: index, options: &options) ?? data }
         let split = data.splits[index]
         var truth = try TrueAnswers(
             split, roles: data.roles, options: options, question: question ?? data.votes?.question, of: form)
+        guard truth.hasSingleAnswers || !options.isRandomSample else {
+            throw DatasetError(
+                "not_supported", split.path ?? split.name,
+                "\(option: .randomSample) needs one label or rating for each row, but '\(truth.column.name)' was read as "
+                    + "\(truth.kind.rawValue); choose the column with \(option: .label), or add \(option: .kind, "class")"
+            )
+        }
         let keys = [data.roles.text?.column, "a", "source", "source_sha256"].compactMap { $0 }
             .filter { $0 != truth.column.name }
         let files = try predictions.map {
@@ -75,15 +94,24 @@ package struct Evaluation {
         }
         let groups = options.ignoresGroups ? [] : data.roles.groups.map(\.column)
         evaluated = EvaluatedRows(rows, of: split, groupColumns: groups, details: options.details)
-        let parts = try evaluated.slices(chosen: options.slices, roles: data.roles)
+        // Corrected figures can also be sliced by a column that only the predictions have.
+        let chosen = options.slices.filter { [evaluated] in !options.isRandomSample || evaluated.cells($0) != nil }
+        let parts = try evaluated.slices(chosen: chosen, roles: data.roles)
         leaks = try SplitLeaks(data, split: index, settings: settings)
         self.truth = truth
         roles = data.roles
         self.options = options
         self.settings = settings
+        self.votes = votes
         scores = Subset.allCases.flatMap(score)
         slices = score(parts)
         terms = scoreTerms()
+        guard truth.hasSingleAnswers else { return }
+        confusions = models.map { ConfusionTable(truth, rows: rows, predictions: $0.match.answers) }
+        guard votes != nil || options.isRandomSample else { return }
+        let all = EvaluatedRows(Array(0..<split.rowCount), of: split, groupColumns: [], details: options.details)
+        agreements = agreementRows(split: all)
+        if options.isRandomSample { figures = try correctedFigures(files: files, split: all) }
     }
 
     private static func split(named name: String?, of data: Dataset) throws -> Int {
@@ -111,14 +139,14 @@ package struct Evaluation {
         }
         let ignored = options.normalisation.isEmpty ? "nothing" : options.normalisation.names.joined(separator: ", ")
         return sources + (truth.kind == .text ? ["Normalised in the texts: \(ignored)"] : [])
-            + ["Intervals (95 %) and tests draw \(units)", leaks.note]
+            + ["Intervals (95 %) and tests draw \(units)", leaks.note] + judgeNotes
     }
 
     /// What may make the scores misleading.
     var warnings: [Message] {
         var warnings = [options.testOrigin?.warning?.withoutPeriod].compactMap(\.self) + leaks.warnings
         let unlabeled = evaluated.split.rowCount - truth.rows.count
-        if unlabeled > 0 {
+        if unlabeled > 0, !options.isRandomSample {
             warnings.append("Left out for lack of a true answer: \(Wording.count(unlabeled)) row\(plural: unlabeled)")
         }
         let predicted = evaluated.details.count { $0?.isPredicted == true }
@@ -135,8 +163,11 @@ package struct Evaluation {
             if truth.rows.allSatisfy({ model.match.answers[$0].map(truth.value) == "" }) {
                 warnings.append("\(model.name) has only empty predictions in '\(model.column)'")
             }
-            if let first = model.match.surplus.first {
-                let surplus = model.match.surplus.count
+            // With a random sample, the predictions for further rows are what the corrected figures are about.
+            let used = Set(options.isRandomSample ? model.match.unknown : [])
+            let unused = model.match.surplus.filter { !used.contains($0) }
+            if let first = unused.first, votes == nil || !options.isRandomSample {
+                let surplus = unused.count
                 warnings.append(
                     "\(model.name) has \(Wording.count(surplus)) surplus prediction\(plural: surplus), "
                         + "first in its row \(first)")
@@ -151,6 +182,7 @@ package struct Evaluation {
                 "'\(column)' has only \(unitCount) groups, so the intervals are too narrow and the tests weak; if only "
                     + "these groups matter, add \(option: .ignoreGroups)")
         }
+        for warning in figures.flatMap(\.warnings) where !warnings.contains(warning) { warnings.append(warning) }
         return warnings
     }
 }

@@ -43,6 +43,8 @@ package struct EvaluationOptions: Sendable {
     package var normalisation = TextNormalisation.default
     package var exactLabels = false
     package var ignoresGroups = false
+    /// Whether the labeled rows are a random sample of all predicted rows, so that they can correct a model's figures.
+    package var isRandomSample = false
 
     package init() {}
 }

@@ -59,13 +59,18 @@ extension TrueAnswers {
         }
     }
 
-    /// A regression model's fractions are rounded to the scale.
+    /// Returns nil for an empty cell.
     func rating(_ cell: String, row: Int, path: String) throws -> Int? {
         guard !cell.isEmpty else { return nil }
-        guard let number = Double(LabelSpellings.key(cell)).flatMap({ Int32(exactly: $0.rounded()) }) else {
+        guard let number = Self.rating(in: cell) else {
             throw invalid(cell, row: row, path: path, give: "a number, or add \(option: .kind, "class")")
         }
-        return Int(number)
+        return number
+    }
+
+    /// A regression model's fractions are rounded to the scale.
+    static func rating(in cell: String) -> Int? {
+        Double(LabelSpellings.key(cell)).flatMap { Int32(exactly: $0.rounded()) }.map(Int.init)
     }
 
     func rankings(of pair: AnswerPair, path: String) throws -> (predicted: Ranking?, truth: Ranking) {

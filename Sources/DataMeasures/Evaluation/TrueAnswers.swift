@@ -34,6 +34,9 @@ struct TrueAnswers {
     /// The metric for conclusions and slices.
     var decisiveMetric: ScoreMetric { kind == .rating ? .mae : metrics[0] }
 
+    /// Whether a row's answer is one label or one rating.
+    var hasSingleAnswers: Bool { [.class, .rating].contains(kind) && question?.each == nil }
+
     /// Whether the project counts answers as correct that are not equal to the truth.
     private var isLenient: Bool {
         guard let question, kind == EvaluationOptions.Kind(question.kind) else { return false }
@@ -70,7 +73,7 @@ struct TrueAnswers {
                     TaskKind(ofParts: Array(lists.joined()))
                         ?? (lists.joined().contains { LabeledSpan(part: $0) != nil } ? .span : .multilabel))
             } else if column.name == label || !column.isUTF8 {
-                column.isNumeric && QuestionAgreement.Metric(ofColumn: column.name, []) == .ordinal ? .rating : .class
+                Self.holdsRatings(column) ? .rating : .class
             } else {
                 .text
             }
@@ -149,6 +152,20 @@ struct TrueAnswers {
                     + "\"\(Excerpt.of(other))\"; write them alike, or choose the column with \(option: .prediction)")
         }
         return ScoredAnswers(labels: predicted, truth: expected, classes: &classes)
+    }
+
+    static func holdsRatings(_ column: Column) -> Bool {
+        column.isNumeric && QuestionAgreement.Metric(ofColumn: column.name, []) == .ordinal
+    }
+
+    /// Returns the label or rating in a cell, as it is compared and as it is shown, or nil if the cell has none.
+    func singleAnswer(in cell: String) -> (key: String, name: String)? {
+        let answer = value(in: cell)
+        guard !answer.isEmpty else { return nil }
+        guard kind != .rating else { return Self.rating(in: answer).map { ("\($0)", "\($0)") } }
+        let name = name(of: .string(answer))
+        let key = options.exactLabels ? name : LabelSpellings.key(name)
+        return (key, Int(key) == nil ? name : key)
     }
 
     func invalid(_ cell: String, row: Int, path: String, give form: String) -> DatasetError {

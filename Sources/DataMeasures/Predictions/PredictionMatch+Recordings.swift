@@ -39,6 +39,7 @@ extension PredictionMatch {
             }
         }
         match.surplus = unused.values.joined().sorted()
+        match.unknown = unused.values.map { $0[0] }
         return match
     }
 }

@@ -12,8 +12,14 @@ struct PredictionMatch {
     var surplus: [Int] = []
     /// The number of predictions for other splits.
     var elsewhere = 0
+    /// The `surplus` rows that are about further examples, without those that only repeat an ID.
+    var unknown: [Int] = []
+    /// The row of the file that each answer is from. It is empty if answers were joined from several rows.
+    var lines: [Int?] = []
 
     var missing: Int { answers.count { $0 == nil } }
+
+    func line(of row: Int) -> Int? { lines.isEmpty ? nil : lines[row] }
 }
 
 extension PredictionMatch {
@@ -54,7 +60,7 @@ extension PredictionMatch {
         // Splits that come from one file may alternate in it.
         let positions = splits.flatMap { data.splits[$0].fileRows ?? [] }
         let order = positions.sorted().elementsEqual(0..<count) ? positions : Array(0..<count)
-        self = PredictionMatch(method: "order", answers: order.map(file.answer))
+        self = PredictionMatch(method: "order", answers: order.map(file.answer), lines: order)
     }
 
     /// Refuses a file with a column that lists the data's IDs or row numbers in another order.
@@ -126,6 +132,8 @@ extension PredictionMatch {
             }
         }
         var match = Self(method: name(of: key), answers: Array(repeating: nil, count: count))
+        match.lines = Array(repeating: nil, count: count)
+        let isID = key.contains { $0.data == data.roles.id?.column }
         // Rows with the same input can share or swap predictions. Rows with merely the same name cannot.
         let inputs =
             data.roles.schema.input.map(\.source) + [data.roles.text, data.roles.audio].compactMap { $0?.column }
@@ -133,7 +141,12 @@ extension PredictionMatch {
         let offered = rows(by: key.map { file.table[$0.file] }, count: file.table.rowCount)
         for (value, lines) in offered.sorted(by: { $0.value[0] < $1.value[0] }) {
             guard let rows = wanted[value] else {
-                if others.contains(value) { match.elsewhere += lines.count } else { match.surplus += lines }
+                if others.contains(value) {
+                    match.elsewhere += lines.count
+                } else {
+                    match.surplus += lines
+                    match.unknown += isID && !value.contains("") ? [lines[0]] : lines
+                }
                 continue
             }
             let answers = lines.map(file.answer)
@@ -145,9 +158,15 @@ extension PredictionMatch {
             }
             for (index, row) in rows.enumerated() where isInput || index < lines.count {
                 match.answers[row] = answers[min(index, answers.count - 1)]
+                match.lines[row] = lines[min(index, lines.count - 1)]
             }
             let spare = lines.dropFirst(rows.count)
-            if others.contains(value) { match.elsewhere += spare.count } else { match.surplus += spare }
+            if others.contains(value) {
+                match.elsewhere += spare.count
+            } else {
+                match.surplus += spare
+                if isInput, !isID { match.unknown += spare }
+            }
         }
         return match
     }

@@ -21,6 +21,11 @@ struct EvaluateCommand: AsyncParsableCommand {
               quorum evaluate predictions.csv --train train.csv --test test.csv
               quorum evaluate --data quorum-data --project Talks --version v1 base.jsonl tuned.jsonl
 
+            If an LLM judge has graded all rows and people have labeled a random sample, --random-sample gives each \
+            label's share, the mean rating or the win rate over all rows, corrected by the sample:
+
+              quorum evaluate sample.csv verdicts.csv --random-sample --slice topic
+
             Exits with 0 whatever the scores are, and 2 if the predictions do not match the data.
             """)
 
@@ -62,6 +67,9 @@ struct EvaluateCommand: AsyncParsableCommand {
     @Flag(help: "Treat rows as independent. The result then says nothing about new speakers or other groups.")
     var ignoreGroups = false
 
+    @Flag(help: "Declare that the labeled rows were drawn at random, and correct the models' figures for all rows.")
+    var randomSample = false
+
     @Flag(help: "Search all rows for leaks, even where that takes over a minute.")
     var thorough = false
 
@@ -87,6 +95,8 @@ struct EvaluateCommand: AsyncParsableCommand {
                 files.insert(first, at: 0)
                 data.file = nil
             }
+            // A single table can hold both the labels and the predictions.
+            if files.isEmpty, model.isEmpty, prediction != nil, let file = data.file { files = [file] }
             let options = try options(files: model.count + files.count)
             let isSilent = try ReportOptions.check([("--html", html), ("--json", json)])
             let threads = ProcessInfo.processInfo.activeProcessorCount
@@ -123,6 +133,11 @@ struct EvaluateCommand: AsyncParsableCommand {
         guard model.isEmpty || data.frozen.isSpecified else {
             throw CommandFailure("usage", "--model: only a project holds predictions; give a file of them instead")
         }
+        guard !randomSample || !data.frozen.isSpecified else {
+            throw CommandFailure(
+                "usage",
+                "--random-sample is for plain files; a project's Model page corrects a judge with its own sample")
+        }
         guard name.isEmpty || name.count == files && Set(name).count == files else {
             throw CommandFailure("usage", "--name: give a different one for each file of predictions")
         }
@@ -140,6 +155,7 @@ struct EvaluateCommand: AsyncParsableCommand {
         options.normalisation = normalisation
         options.exactLabels = data.exactLabels
         options.ignoresGroups = ignoreGroups
+        options.isRandomSample = randomSample
         options.question = question
         return options
     }

@@ -54,6 +54,51 @@ class Evaluation(Generic[FrameT]):
         """
         return self._frame(self._document["slices"])
 
+    @property
+    def recall(self) -> FrameT:
+        """A row for each model and true label, with the share of its rows that the model got right.
+
+        Example:
+            >>> result = quorum_data.evaluate(pd.DataFrame({"label": [1, 0]}), [1, 1])
+            >>> result.recall.recall.tolist()
+            [0.0, 1.0]
+        """
+        return self._frame(self._document["recall"])
+
+    @property
+    def confusion(self) -> FrameT:
+        """The confusion matrix, as a row for each model, true label and prediction that occur together.
+
+        Example:
+            >>> result = quorum_data.evaluate(pd.DataFrame({"label": [1, 0]}), [1, 1])
+            >>> result.confusion[["label", "prediction", "rows"]].values.tolist()
+            [['0', '1', 1], ['1', '1', 1]]
+        """
+        return self._frame(self._document["confusion"])
+
+    @property
+    def agreement(self) -> FrameT:
+        """A row for each model, with its and a person's agreement with the other people, if the data has their answers.
+
+        Example:
+            >>> test = pd.DataFrame({"label": [1, 0], "rater_1": [1, 0], "rater_2": [1, 0]})
+            >>> quorum_data.evaluate(test, [1, 1]).agreement[["person", "judge"]].values.tolist()
+            [[1.0, 0.5]]
+        """
+        return self._frame(self._document["agreement"])
+
+    @property
+    def figures(self) -> FrameT:
+        """With `random_sample`, a row for each model, slice and figure: a label's share, the mean or the win rate.
+
+        Example:
+            >>> chats = pd.DataFrame({"label": ["pass", "fail"] * 20 + [None] * 160})
+            >>> result = quorum_data.evaluate(chats, ["pass"] * 200, random_sample=True)
+            >>> result.figures[["label", "value", "judge"]].values.tolist()
+            [['fail', 0.5, 0.0], ['pass', 0.5, 1.0]]
+        """
+        return self._frame(self._document["figures"])
+
     def to_dict(self) -> dict[str, Any]:
         """Return the command's JSON, which also has the examples.
 
@@ -99,6 +144,7 @@ def evaluate(
     term: str | Sequence[str] | None = None,
     normalise: str | Sequence[str] | None = None,
     ignore_groups: bool = False,
+    random_sample: bool = False,
     reference: References | None = None,
     target: Column | None = None,
     label: Column | None = None,
@@ -130,6 +176,8 @@ def evaluate(
         term: Names and terms to score in transcripts.
         normalise: What to ignore in texts, or `"none"`. The default is case, punctuation and space.
         ignore_groups: Treat rows as independent.
+        random_sample: Declare that the labeled rows were drawn at random from all predicted rows. `figures` then has
+            the models' figures for all rows, corrected by the labels.
 
     Raises:
         CommandError: The predictions do not match the data.
@@ -149,6 +197,7 @@ def evaluate(
         command.add_options(term=[term] if isinstance(term, str) else list(term or []))
         command.add_options(slice=list(map(column_name, column_list(slice))), normalise=comma_separated(normalise))
         command.add_options(question=question)
+        command.add_flags(random_sample=random_sample)
         command.add_flags(ignore_groups=ignore_groups, exact_labels=exact_labels, thorough=thorough)
         html = command.folder / "evaluation.html"
         command.add_options(examples=examples, json="-", html=html)

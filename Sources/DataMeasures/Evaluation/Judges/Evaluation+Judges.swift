@@ -1,0 +1,42 @@
+internal import Consensus
+internal import DatasetReader
+internal import QuorumCore
+
+/// Treats the models as judges that stand in for people.
+extension Evaluation {
+    /// Corrects each model's figures with the labeled rows, which the user has declared to be a random sample.
+    ///
+    /// - Parameter split: All rows of the split, with or without a label.
+    func correctedFigures(files: [PredictionTable], split: EvaluatedRows) throws -> [CorrectedFigures] {
+        let answered = Set(votes?.tasks.filter { !$0.answers.isEmpty }.map(\.row) ?? [])
+        return try zip(models, files).map { model, file in
+            try CorrectedFigures(
+                JudgedRows(truth, split: split, answered: answered, file: file, match: model.match), of: model,
+                truth: truth, slices: options.slices,
+                groupColumns: options.ignoresGroups ? [] : roles.groups.map(\.column))
+        }
+    }
+
+    /// Measures each model against the people who answered the same tasks.
+    func agreementRows(split: EvaluatedRows) -> [AgreementRow] {
+        let groups = evaluated.groupColumn.flatMap(split.cells)
+        return models.compactMap { model in
+            votes?.agreement(with: model.match.answers, of: truth, groups: groups).map { (model.name, $0) }
+        }
+    }
+
+    /// Says how the sample and people's answers were read, or why there is no corrected figure.
+    var judgeNotes: [String] {
+        guard truth.hasSingleAnswers else { return [] }
+        let notes = (votes?.notes ?? []) + figures.map(\.note)
+        let unlabeled = models.map { $0.match.unknown.count + $0.match.answers.count { $0 != nil } - truth.rows.count }
+        guard !options.isRandomSample, options.details.isEmpty, let count = unlabeled.max(), count > 0 else {
+            return notes
+        }
+        return notes + [
+            "There is no corrected figure that includes the \(Wording.count(count, "predicted row")) without a label, "
+                + "because that takes a random sample; if the labeled rows were drawn at random, add "
+                + "\(option: .randomSample)"
+        ]
+    }
+}
