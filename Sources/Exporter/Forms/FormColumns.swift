@@ -116,7 +116,8 @@ struct FormColumns {
         _ suffix: String, of question: QuestionSettings, _ type: ColumnType, _ meaning: String,
         values: @escaping @Sendable (FormTask) -> [ColumnValue?]
     ) -> ExportColumn {
-        let scope = question.each.map { "for each part of \(Markdown.code($0)), " } ?? ""
+        let part = question.isAboutCalls ? "tool call" : "part"
+        let scope = question.each.map { "for each \(part) of \(Markdown.code($0)), " } ?? ""
         return ExportColumn(question.name + suffix, question.each == nil ? type : .list(of: type), scope + meaning) {
             record in
             let cells = values(record.example.task)

@@ -145,6 +145,6 @@ final class FormTask: Sendable {
 
     private func elementCount(of question: QuestionSettings) -> Int {
         guard let list = question.each else { return 1 }
-        return answer.members[list]?.elements?.count ?? fields.elements(of: list, role: question.role).count
+        return answer.members[list]?.elements?.count ?? fields.elements(askedBy: question).count
     }
 }

@@ -80,7 +80,7 @@ enum ExplainingColumn: Sendable {
 
     private static func markedWords(of question: QuestionSettings, in row: Row) -> [String] {
         guard let field = question.on else { return [] }
-        let elements = question.each == field ? row.fields.elements(of: field, role: question.role) : nil
+        let elements = question.each == field ? row.fields.elements(askedBy: question) : nil
         return row.label[question].enumerated().flatMap { index, answer -> [String] in
             let marked = elements == nil ? row.fields.values[field] : elements?.dropFirst(index).first
             let scalars = Array((TaskFields.text(of: marked) ?? "").unicodeScalars)

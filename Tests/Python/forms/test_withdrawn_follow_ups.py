@@ -2,12 +2,9 @@
 
 import json
 
-import pytest
-
 from support.forms import FormTeam, choice
 
 
-@pytest.mark.xfail(strict=True, reason="A task that has a reviewer's label and no answers stays open.")
 def test_a_corrected_model_label_returns_when_the_added_question_stays_blank(site):
     rows = [{"id": "a", "text": "One"}]
     team = FormTeam(site, [choice("safe")], rows, [{"name": "text"}], "2/2", adjudication={"experts": 2})

@@ -51,7 +51,7 @@ extension Form {
 
     /// The questions that the label of a task needs.
     ///
-    /// - Parameter first: The task's first answer.
+    /// - Parameter first: The task's first answer, or its label if nobody has answered it.
     package func neededQuestions(after first: FormAnswer?) -> [QuestionSettings] {
         let asked = questions.filter { !$0.isRetired }
         let needed = asked.filter { $0.earlierTasks != .blank || first?.covers($0, of: self) ?? true }
@@ -119,7 +119,7 @@ extension FormQuestion {
         -> Rounds
     {
         let given = answers.map { FormAnswer($0.answer) }
-        let needed = form.neededQuestions(after: given.first)
+        let needed = form.neededQuestions(after: given.first ?? settled?.wholeLabel)
         let isEarlier = form.followUps.compactMap(\.addedAt).contains { $0 > begunAt ?? $0 }
         let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
         guard !form.followUps.isEmpty, settled != nil || isEarlier || !isUniform else {

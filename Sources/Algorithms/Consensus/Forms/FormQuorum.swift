@@ -30,7 +30,8 @@ struct FormQuorum {
         var asked = form.questions
         var limit = policy.max
         if form.hasGrown {
-            asked = form.neededQuestions(after: self.answers.first?.answer) + form.questions.filter(\.isRetired)
+            let first = self.answers.first?.answer ?? settled?.wholeLabel
+            asked = form.neededQuestions(after: first) + form.questions.filter(\.isRetired)
             limit -= form.extraSlots(after: self.answers.map(\.answer))
         }
         if let settled {
@@ -73,7 +74,7 @@ struct FormQuorum {
             }
         }
         // One person writes before the others verify.
-        if answers.isEmpty, form.showsDrafts { wanted = 1 }
+        if answers.isEmpty, !ballots.isEmpty, form.showsDrafts { wanted = 1 }
         if wanted > 0 { return QuorumDecision(.open(wanted: wanted), by: .formQuorum) }
         if isContested { return QuorumDecision(.contested, by: .formQuorum) }
         return QuorumDecision(.settled(key: key.json, support: support), label: label.json, by: .formQuorum)
@@ -102,7 +103,7 @@ struct FormQuorum {
             return votes(on: settings, of: answers, about: parent, regions)
         }
         // While no answer has a value for any element, one ballot stands for them all.
-        let siblings = form.questions.filter { $0.each != nil && ($0.each, $0.role) == (settings.each, settings.role) }
+        let siblings = form.questions.filter { $0.each != nil && $0.hasSameElements(as: settings) }
         let counts = siblings.flatMap { sibling in
             answers.compactMap { $0.answer.members[sibling.name]?.elements?.count }
         }

@@ -67,15 +67,17 @@ struct FormValidation {
         if let positions = submittedRegions(of: question) {
             elements = positions.map { Element(position: $0, text: text) }
         } else {
-            elements = fields.elements(of: list, role: question.role).enumerated().map {
+            elements = fields.elements(askedBy: question).enumerated().map {
                 Element(position: $0, text: question.on == list ? TaskFields.text(of: $1) : text)
             }
         }
         if let value = submitted.members[question.name], value.elements?.count != elements.count {
+            let (name, count) = (question.name, elements.count)
             throw AnswerError(
-                "answer.\(question.name)",
-                "\"\(question.name)\" is asked about each part of \"\(list)\"; send a list of \(elements.count) values."
-            )
+                "answer.\(name)",
+                question.isAboutCalls
+                    ? "\"\(name)\" is asked about each tool call of \"\(list)\"; send a list of \(count) values."
+                    : "\"\(name)\" is asked about each part of \"\(list)\"; send a list of \(count) values.")
         }
         return elements
     }

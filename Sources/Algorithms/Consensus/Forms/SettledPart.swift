@@ -8,6 +8,9 @@ package struct SettledPart: Sendable, Equatable {
     let keys: FormAnswer
     let label: TaskVerdict.Label
 
+    /// The label as it was, including the questions that are voted on again.
+    var wholeLabel: FormAnswer { FormAnswer(label.text) }
+
     /// - Parameter questions: The follow-ups that the label lacks are taken out of them.
     package init(_ label: TaskVerdict.Label, for questions: QuestionSet = .all, of form: Form) {
         let whole = FormAnswer(label.text)

@@ -85,6 +85,7 @@ extension QuestionSettings {
         members["earlier_tasks"] = earlierTasks.map { .string($0.rawValue) }
         members["restored_at"] = restoredAt.map { JSONTree(integer: Int($0.milliseconds)) }
         members["added_at"] = addedAt.map { JSONTree(integer: Int($0.milliseconds)) }
+        members["calls"] = .bool(isAboutCalls)
         members["retired"] = .bool(isRetired)
         members["leaves"] = .bool(matching.needsLeaves)
         members["symmetric"] = .bool(matching.isSymmetric)
@@ -128,6 +129,7 @@ extension QuestionSettings {
         isOptional = tree["optional"] == .bool(true)
         self.each = tree["each"]?.text
         role = tree["role"]?.text
+        isAboutCalls = tree["calls"] == .bool(true)
         earlierTasks = tree["earlier_tasks"]?.text.flatMap(EarlierTasks.init)
         restoredAt = tree["restored_at"]?.integer.map { Timestamp(milliseconds: Int64($0)) }
         addedAt = tree["added_at"]?.integer.map { Timestamp(milliseconds: Int64($0)) }

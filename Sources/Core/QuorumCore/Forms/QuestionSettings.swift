@@ -28,6 +28,8 @@ package struct QuestionSettings: Sendable, Hashable {
     package var each: String?
     /// Limits `each` to the turns of this role.
     package var role: String?
+    /// Whether `each` means the tool calls of a chat instead of its turns.
+    package var isAboutCalls = false
     /// nil unless it was added to a project that had answers.
     package var earlierTasks: EarlierTasks?
     package var addedAt: Timestamp?
@@ -56,6 +58,18 @@ package struct QuestionSettings: Sendable, Hashable {
     package var isVoted: Bool { matching.match != .unvoted }
 
     package var isFollowUp: Bool { earlierTasks == .ask && !isRetired }
+
+    /// Returns whether both questions are asked about the same items, turns, calls or regions.
+    package func hasSameElements(as other: QuestionSettings) -> Bool {
+        self.each == other.each && role == other.role && isAboutCalls == other.isAboutCalls
+    }
+
+    /// Returns the items, turns or tool calls of the field `each` that the question is asked about, in order.
+    package func elements(in value: JSONTree?) -> [JSONTree] {
+        let elements = value?.elements ?? []
+        if isAboutCalls { return elements.flatMap { $0["tool_calls"]?.elements ?? [] } }
+        return elements.filter { role == nil || $0["role"]?.text == role }
+    }
 
     /// Whether its answers are free text.
     package var hasWords: Bool { kind.answerShape == .text }

@@ -21,8 +21,11 @@ package struct TaskFields: Sendable, Equatable {
     }
 
     /// The items of a list, or the turns of a chat.
-    package func elements(of field: String, role: String? = nil) -> [JSONTree] {
-        (values[field]?.elements ?? []).filter { role == nil || $0["role"]?.text == role }
+    package func elements(of field: String) -> [JSONTree] { values[field]?.elements ?? [] }
+
+    /// The items, turns or tool calls that a question is asked about, if its `each` names a field.
+    package func elements(askedBy question: QuestionSettings) -> [JSONTree] {
+        question.elements(in: question.each.flatMap { values[$0] })
     }
 
     /// What a question compares, ranks or chooses from in this task.

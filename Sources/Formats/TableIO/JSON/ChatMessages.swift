@@ -35,7 +35,7 @@ package struct ChatTurn {
         case reasoning([UInt8])
         case call(ToolCall)
         /// What a tool returned.
-        case result([UInt8])
+        case result([UInt8], callID: String?)
         /// The address or the encoded bytes of a picture, a recording or a file.
         case attachment(type: String, location: [UInt8])
         case unknown(NestedCell)
@@ -79,6 +79,33 @@ package struct ChatTurn {
         }
     }
 
+    /// The message in OpenAI's layout, where each result of a tool is a message of its own.
+    package var separatingResults: [ChatTurn] {
+        var turns: [ChatTurn] = []
+        var isInResult = false
+        for part in parts {
+            switch part {
+            case .result(_, let id):
+                if !isInResult || id == nil || id != turns.last?.callID {
+                    turns.append(ChatTurn(role: "tool"))
+                    turns[turns.count - 1].callID = id
+                }
+                isInResult = true
+            // A tool may return an image.
+            case .attachment where isInResult: break
+            default:
+                if isInResult || turns.isEmpty {
+                    turns.append(ChatTurn(role: statedRole))
+                    turns[turns.count - 1].name = name
+                    turns[turns.count - 1].weight = weight
+                }
+                isInResult = false
+            }
+            turns[turns.count - 1].parts.append(part)
+        }
+        return turns.count > 1 ? turns : [self]
+    }
+
     /// Whether the role itself says that the message is a call, as in ShareGPT.
     var isCall: Bool { role == "function_call" || role == "tool_call" }
 
@@ -109,7 +136,7 @@ package struct ChatTurn {
                 switch part {
                 case .text(let text), .reasoning(let text): text
                 case .call(let call): Array(call.name.utf8) + [0x20] + Self.values(in: call.arguments)
-                case .result(let result): Self.values(in: result)
+                case .result(let result, _): Self.values(in: result)
                 case .unknown(let value): value.text(separator: " ")
                 case .attachment: []
                 }

@@ -1,13 +1,15 @@
 internal import QuorumCore
 
-/// Reads the messages of OpenAI and Anthropic (`role`, `content`), ShareGPT (`from`, `value`), Gemini (`role`, `parts`)
-/// and dialogue corpora (`speaker`, `utterance`), with their attachments, tool calls and reasoning.
+/// Reads the messages of OpenAI and Anthropic (`role`, `content`), ShareGPT (`from`, `value`), Gemini and OpenTelemetry
+/// (`role`, `parts`) and dialogue corpora (`speaker`, `utterance`), with their attachments, tool calls and reasoning.
 extension ChatTurn {
     private static let roleKeys = ["role", "from", "speaker", "author"]
     private static let contentKeys = ["content", "value", "text", "parts", "output", "utterance", "message", "refusal"]
     private static let reasoningKeys = ["reasoning_content", "reasoning", "thinking"]
     private static let callKeys = ["tool_calls", "function_call"]
     private static let otherKeys = ["type", "name", "id", "tool_call_id", "call_id", "weight"]
+    private static let callTypes = ["tool_use", "tool_call", "tool-call", "server_tool_call"]
+    private static let resultTypes = ["tool_call_response", "tool-result", "server_tool_call_response"]
     private static let mediaTypes = ["image", "audio", "video", "file", "document"]
     private static let mediaKeys = [
         "image_url", "image", "inline_data", "inlineData", "file_data", "fileData", "source", "input_audio", "audio",
@@ -15,14 +17,16 @@ extension ChatTurn {
     ]
 
     /// - Throws: If the message has no role, or has its text under a key that is not known. It is never read as empty.
-    init(_ value: NestedCell) throws {
+    package init(_ value: NestedCell) throws {
         let message = Members(value)
         let type = try message.string(["type"])
-        // OpenAI's Responses API lists calls and their results as items without a role.
+        // OpenAI's Responses API lists calls and their results as items without a role. LangChain's type is the role.
         let implied: String? =
             switch type {
             case "function_call", "reasoning": "assistant"
             case "function_call_output": "tool"
+            case "human", "ai", "system", "tool":
+                message[["content"]] == nil ? nil : type == "ai" ? "assistant" : type
             default: nil
             }
         let speaker = message[Self.roleKeys].flatMap { $0.isObject ? Members($0) : nil }
@@ -49,7 +53,8 @@ extension ChatTurn {
                 try add(content)
             }
         }
-        if let listed = message[Self.callKeys]?.unpacked, try listed.cell().contains(where: { $0 > 0x20 }) {
+        let calls = message[Self.callKeys] ?? message[["additional_kwargs"]].flatMap { Members($0)[Self.callKeys] }
+        if let listed = calls?.unpacked, try listed.cell().contains(where: { $0 > 0x20 }) {
             for call in listed.children { try addCall(call) }
         }
         var known: [String] { Self.roleKeys + Self.otherKeys + Self.callKeys + Self.reasoningKeys }
@@ -94,7 +99,7 @@ extension ChatTurn {
             return
         }
         guard value.isObject else {
-            return parts.append(isResult ? .result(try value.cell()) : .text(try value.cell()))
+            return parts.append(isResult ? .result(try value.cell(), callID: callID) : .text(try value.cell()))
         }
         let part = Members(value)
         let type = try part.string(["type"]) ?? ""
@@ -102,12 +107,18 @@ extension ChatTurn {
         let location = part[Self.mediaKeys]?.text(separator: " ")
         if let call = part[["functionCall", "function_call"]] {
             try addCall(call)
-        } else if type == "tool_use" || type == "tool_call" {
+        } else if Self.callTypes.contains(type) {
             try addCall(value)
+        } else if Self.resultTypes.contains(type) {
+            let result = part[["response", "result", "output", "server_tool_call_response"]]
+            try addResult(result, to: part.string(["id", "toolCallId"]))
         } else if let result = part[["functionResponse", "function_response"]] {
-            parts.append(.result(try (Members(result)[["response"]] ?? result).cell()))
+            try addResult(Members(result)[["response"]] ?? result, to: Members(result).string(["id"]))
         } else if try type == "thinking" || type == "reasoning" || part.string(["thought"]) == "true" {
-            parts.append(.reasoning(try part[["thinking", "text"]]?.cell() ?? []))
+            parts.append(.reasoning(try part[["thinking", "text", "content"]]?.cell() ?? []))
+        } else if try type == "blob" || type == "uri" || part.string(["modality"]) != nil && type != "text" {
+            let location = try part[["uri", "file_id", "content"]]?.cell() ?? []
+            parts.append(.attachment(type: try part.string(["modality"]) ?? "", location: location))
         } else if Self.mediaTypes.contains(where: { type.contains($0) }) || content == nil && location != nil {
             parts.append(.attachment(type: type, location: location ?? content?.text(separator: " ") ?? []))
             if location != nil, let content { try add(content) }
@@ -120,13 +131,19 @@ extension ChatTurn {
         }
     }
 
+    private mutating func addResult(_ value: NestedCell?, to call: String?) throws {
+        callID = call ?? callID
+        parts.append(.result(try value?.cell() ?? [], callID: call))
+    }
+
     private mutating func addCall(_ value: NestedCell) throws {
         let call = Members(value)
         let function = call[["function"]].map(Members.init) ?? call
-        let name = try function.string(["name"])
-        let arguments =
-            try function[["arguments", "args", "input"]]?.cell() ?? (name == nil ? value.cell() : Array("{}".utf8))
-        parts.append(.call(ToolCall(id: try call.string(["call_id", "id"]), name: name ?? "", arguments: arguments)))
+        let name = try function.string(["name", "toolName"])
+        let given = function[["arguments", "args", "input", "server_tool_call"]]
+        let arguments = try given?.cell() ?? (name == nil ? value.cell() : Array("{}".utf8))
+        let id = try call.string(["call_id", "id", "toolCallId"])
+        parts.append(.call(ToolCall(id: id, name: name ?? "", arguments: arguments)))
     }
 }
 

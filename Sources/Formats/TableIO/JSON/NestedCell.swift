@@ -32,7 +32,7 @@ package struct NestedCell {
     package var isList: Bool { json.first == UInt8(ascii: "[") }
 
     package var isObject: Bool { json.first == UInt8(ascii: "{") }
-    var isNull: Bool { json.first == UInt8(ascii: "n") }
+    package var isNull: Bool { json.first == UInt8(ascii: "n") }
 
     /// The strings and numbers in it, however deeply they are nested.
     package func text(separator: Unicode.Scalar) -> [UInt8] {
@@ -72,7 +72,7 @@ package struct NestedCell {
     /// The content of a string, and the JSON of anything else.
     ///
     /// - Throws: If the string has an escape that stands for no character.
-    func cell() throws(JSONError) -> [UInt8] {
+    package func cell() throws(JSONError) -> [UInt8] {
         guard json.first == .quote else { return json }
         return try json.withUnsafeBufferPointer { (bytes) throws(JSONError) in
             var (cursor, text) = (JSONCursor(bytes), [UInt8]())
@@ -82,7 +82,7 @@ package struct NestedCell {
     }
 
     /// The list or object that a string holds, or else the value itself.
-    var unpacked: NestedCell {
+    package var unpacked: NestedCell {
         guard json.first == .quote, let text = try? cell() else { return self }
         return Array(text.drop { $0 <= 0x20 }.reversed().drop { $0 <= 0x20 }.reversed()).withUnsafeBytes {
             NestedCell($0)

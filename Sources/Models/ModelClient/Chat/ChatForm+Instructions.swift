@@ -34,7 +34,8 @@ extension ChatForm {
             value = "\(sides) for the better \(subject), or \(tie.quoted) if neither is better. Their order is random"
         }
         if let list = question.each {
-            let element = question.role.map { "turn with the role \($0.quoted)" } ?? "element"
+            let turn = question.role.map { "turn with the role \($0.quoted)" }
+            let element = question.isAboutCalls ? #"tool call (in "tool_calls")"# : turn ?? "element"
             lines.append("Give a list with one value for each \(element) of \(list.quoted), in the same order.")
         }
         lines.append("\(question.each == nil ? "The" : "Each") value is \(value).")

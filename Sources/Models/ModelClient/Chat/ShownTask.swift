@@ -61,7 +61,7 @@ struct ShownTask {
     func texts(of question: QuestionSettings) -> [String] {
         let text = TaskFields.text(of: question.on.flatMap { fields.values[$0] }) ?? ""
         guard let list = question.each, form[field: list] != nil else { return [text] }
-        return fields.elements(of: list, role: question.role).map {
+        return fields.elements(askedBy: question).map {
             question.on == list ? TaskFields.text(of: $0) ?? "" : text
         }
     }

@@ -36,7 +36,7 @@ extension ChatTurn {
             return [ChatTurn(role: "user", text: Array(cell.utf8)).stored]
         }
         guard turns.allSatisfy({ $0.hasContent || !$0.parts.isEmpty }) else { throw noChat }
-        return turns.map(\.stored)
+        return turns.flatMap(\.separatingResults).map(\.stored)
     }
 
     /// Returns nil unless every turn has its text under that key.
@@ -53,7 +53,7 @@ extension ChatTurn {
         var reasoning = [String]()
         for part in parts {
             switch part {
-            case .text(let text), .result(let text): texts.append(string(text))
+            case .text(let text), .result(let text, _): texts.append(string(text))
             case .reasoning(let text): reasoning.append(string(text))
             case .attachment(let type, _): texts.append("[\(type.isEmpty ? "file" : type)]")
             case .unknown(let value): texts.append(JSONTree(string(value.json))?.json ?? string(value.json))

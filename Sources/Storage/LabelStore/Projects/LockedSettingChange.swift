@@ -28,7 +28,7 @@ struct LockedSettingChange {
                 (matching.similarity, matching.collar) = (0, 0)
                 return [
                     question.kind, matching, question.on, question.options, question.prefill, question.when,
-                    question.isOptional, question.each, question.role,
+                    question.isOptional, question.each, question.role, question.isAboutCalls,
                 ]
             }
             if structure(new) != structure(old) { return comparisonSetting(path.first ?? "form") }

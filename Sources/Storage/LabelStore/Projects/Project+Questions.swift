@@ -78,6 +78,7 @@ extension ProjectReading {
         if purpose == .label, let form = (question as? FormQuestion)?.form, form.hasGrown {
             var first = try countedAnswers(to: task).first?.answer
             if first == nil { first = try fetchFirst("SELECT label FROM consensus WHERE task = $1", task) }
+            if first == nil { first = try fetchFirst("SELECT label FROM settled_part WHERE task = $1", task) }
             context.asked = Set(form.neededQuestions(after: first.map(FormAnswer.init)).map(\.name))
         }
         return context

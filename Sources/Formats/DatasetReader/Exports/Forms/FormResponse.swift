@@ -108,6 +108,12 @@ package struct FormResponse {
             }
             return [JSONTree.array(parts).json]
         }
+        if question.isAboutCalls {
+            guard regions.isEmpty else {
+                throw CellError("an answer to \"\(question.name)\" is about no part of \"\(list)\"")
+            }
+            return []
+        }
         let byIdentity = Dictionary(grouping: regions, by: Self.identity)
         var groups: [(regions: [JSONTree], text: String?)] = []
         for region in marked[list] ?? [] { groups.append((byIdentity[Self.identity(of: region)] ?? [], nil)) }

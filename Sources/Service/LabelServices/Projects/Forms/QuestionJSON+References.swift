@@ -14,9 +14,13 @@ extension QuestionJSON {
         let list = question.each.flatMap { form[field: $0] }
         question.role = try FieldRules.optionalName(role, field: "role", maxLength: LabelLimits.list.length)
         if question.role != nil, list?.isList != false { throw Self.inapplicable("role") }
+        question.isAboutCalls = calls == true
+        if question.isAboutCalls { try checkCalls(in: list) }
 
         // The field that it is asked about comes first, to be the default. One element of it counts as one text.
-        let single = (list.map { [$0] } ?? []) + form.fields.filter { !$0.hasElements }
+        // A tool call has no text to mark or correct.
+        let own = question.isAboutCalls ? nil : list
+        let single = (own.map { [$0] } ?? []) + form.fields.filter { !$0.hasElements }
         let texts = single.filter { $0.type.isText || $0.type == .chat && !$0.isList }.map(\.name)
         let medium = question.kind.hasTextPair ? nil : question.kind.medium
         var subjects = medium == nil ? [] : medium == .text ? texts : single.filter { $0.type == .audio }.map(\.name)
@@ -52,6 +56,16 @@ extension QuestionJSON {
         question.matching.match = .answer
     }
 
+    /// - Parameter list: The field that `each` names.
+    private func checkCalls(in list: FormField?) throws {
+        guard let list, list.type == .chat, !list.isList else {
+            throw DomainError.invalid("calls", "Only a chat has tool calls; set \"each\" to a field of the type chat.")
+        }
+        guard role == nil else {
+            throw DomainError.invalid("calls", "A question is about tool calls or about turns; leave out \"role\".")
+        }
+    }
+
     private func optionFields(of question: QuestionSettings, in form: Form) throws -> [String] {
         guard let counts = question.kind.optionCounts, question.labels.isEmpty else {
             guard options == nil else { throw Self.inapplicable("options") }
@@ -76,7 +90,7 @@ extension QuestionJSON {
         on name: String, _ values: [String], of question: QuestionSettings, in form: Form
     ) throws -> [String] {
         let parents = form.questions.filter {
-            !$0.conditionValues.isEmpty && ($0.each == nil || ($0.each, $0.role) == (question.each, question.role))
+            !$0.conditionValues.isEmpty && ($0.each == nil || $0.hasSameElements(as: question))
         }
         guard let parent = parents.first(where: { $0.name == name }) else {
             throw DomainError.invalid(

@@ -61,6 +61,8 @@ struct QuestionJSON: Codable, Sendable, NamedSchema, ConstrainedSchema {
     var each: String?
     /// Limits `each` to the turns of this role.
     var role: String?
+    /// Whether `each` means the tool calls of a chat instead of its turns. It excludes `role`.
+    var calls: Bool?
     /// For a question that is added to a project with answers, what becomes of the tasks that have any: they leave it
     /// `blank`, which is the default, or are served again to `ask` only this question.
     var earlierTasks: String?
@@ -75,8 +77,8 @@ extension QuestionJSON {
             name: question.name, kind: question.kind.rawValue, title: wording.question, match: matching.match.rawValue,
             agree: question.agree, about: wording.about, on: question.on, prefill: question.prefill,
             optional: question.isOptional,
-            each: question.each, role: question.role, earlierTasks: question.earlierTasks?.rawValue,
-            retired: question.isRetired ? true : nil)
+            each: question.each, role: question.role, calls: question.isAboutCalls ? true : nil,
+            earlierTasks: question.earlierTasks?.rawValue, retired: question.isRetired ? true : nil)
         if !question.labels.isEmpty { (labels, labelDescriptions) = (question.labels, wording.labelDescriptions) }
         if let points = question.scale {
             scale = .init(lowest: points.lowest, highest: points.highest)

@@ -60,7 +60,7 @@ extension Form {
         let first = questions.filter { $0.isVoted && $0.when.isEmpty }
         let isAnyAsked = first.contains { question in
             guard let list = question.each else { return true }
-            return (values[list]?.elements ?? []).contains { question.role == nil || $0["role"]?.text == question.role }
+            return !question.elements(in: values[list]).isEmpty
         }
         guard !isAnyAsked, let list = first.first?.each else { return nil }
         return (list, "it has nothing that the questions ask about; fill it in, or leave the row out")

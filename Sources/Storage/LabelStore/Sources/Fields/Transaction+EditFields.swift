@@ -36,7 +36,8 @@ extension ProjectStore.Transaction {
         }
         func references(_ form: Form) -> [[String?]] {
             form.questions.map {
-                [$0.on, $0.each, $0.role, $0.prefill, $0.kind.optionCounts?.description] + $0.options.map(Optional.some)
+                [$0.on, $0.each, $0.role, $0.prefill, $0.kind.optionCounts?.description, "\($0.isAboutCalls)"]
+                    + $0.options.map(Optional.some)
             }
         }
         guard !added.isEmpty || references(new) != references(old) else { return }
