@@ -55,6 +55,8 @@ struct ProposedForm: Codable, Sendable, NamedSchema {
     let first: PreviewedRow
     /// Whether a project of one kind would hide or garble something.
     let needed: Bool
+    /// True if one of the first rows has a tool call in a proposed chat, and otherwise omitted.
+    let calls: Bool?
 }
 
 /// An object of any values. Unlike `JSONValue`, it can be decoded, because it is small.

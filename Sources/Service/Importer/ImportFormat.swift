@@ -12,7 +12,7 @@ package struct ImportFormat: Sendable {
 
             // Other labeling tools.
             .conll,
-        ] + tools + [.squad, .untimedText, .lines]
+        ] + tools + [.traces, .exchanges, .squad, .untimedText, .lines]
 
     private static let all = TableFormat.allCases.map(table) + detectable
 
@@ -26,6 +26,8 @@ package struct ImportFormat: Sendable {
     var kind: TaskKind?
     /// Whether a table of texts can look the same, so that it is detected only where a transcript is expected.
     var resemblesTable = false
+    /// Whether a file that matches is meant to be read in this format for this project.
+    var suits: @Sendable (ImportInput, ImportContext) -> Bool = { _, _ in true }
     /// Decides from the name and the start of the file. The subject is what the user says that the file holds.
     let matches: @Sendable (ImportInput, ImportSubject) -> Bool
     /// Called once for each pass over the file. It may throw `ImportError`, `TableError` or `StoreError`.
@@ -50,7 +52,7 @@ extension ImportFormat {
             || context.store == nil && context.isPreview
         if let format = Self.detectable.first(where: {
             ($0.kind == nil || $0.kind == kind) && (expectsTranscripts || !$0.resemblesTable)
-                && $0.matches(input, settings.subject)
+                && $0.matches(input, settings.subject) && $0.suits(input, context)
         }) {
             self = format
         } else if expectsTranscripts, let found = FileKind(path: input.path, name: input.name),

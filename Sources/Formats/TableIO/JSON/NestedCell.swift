@@ -1,4 +1,4 @@
-internal import QuorumCore
+package import QuorumCore
 
 /// A list or an object in a cell: JSON, or what Python prints, as in a CSV file from pandas.
 package struct NestedCell {

@@ -47,7 +47,7 @@ extension ChatTurn {
         return turns.map { ChatTurn(role: $0[keys.role]?.cell ?? "", text: Array(($0[keys.content]?.cell ?? "").utf8)) }
     }
 
-    private var stored: JSONTree {
+    var stored: JSONTree {
         func string(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
         var texts = [String]()
         var reasoning = [String]()

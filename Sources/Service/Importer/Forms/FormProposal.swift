@@ -31,11 +31,14 @@ struct FormProposal: Encodable, Sendable {
     }
 
     private static let sampleRoom = 30_000
+    private static let maxSearchedRows = 200
 
     private(set) var fields: [Field] = []
     private(set) var first: [String: Sample] = [:]
     /// Whether a project of one kind would hide or garble something.
     private(set) var needed = false
+    /// True if one of the first rows has a tool call in a proposed chat, and otherwise nil.
+    private(set) var calls: Bool?
 
     /// - Parameter recording: The name of a main recording that the table lacks.
     init(_ table: Table, recording: String? = nil) {
@@ -51,6 +54,8 @@ struct FormProposal: Encodable, Sendable {
         needed =
             rest.contains { $0.isList || !$0.type.isText }
             || rest.count { !isPair || !["a", "b"].contains($0.name) } > 1
+        let chats = shown.filter { $0.type == .chat }.compactMap { table[$0.name] }
+        if chats.contains(where: Self.hasCalls) { calls = true }
         guard let row = (0..<table.rowCount).first(where: { !table.isEmpty(row: $0) }) else { return }
         for field in detected.all {
             let cell = field.type.isFile ? nil : table[field.name]?.cell(row).map(JSONTree.string)
@@ -58,6 +63,16 @@ struct FormProposal: Encodable, Sendable {
             first[field.name] = Sample(value: value ?? .null, room: Self.sampleRoom / detected.all.count)
         }
     }
+
+    private static func hasCalls(_ column: Column) -> Bool {
+        (0..<min(column.count, maxSearchedRows)).contains { row in
+            let turns = column.cell(row).flatMap { try? ChatTurn.stored(in: $0, keys: nil) { _ in } }
+            return turns?.contains { $0["tool_calls"] != nil } == true
+        }
+    }
+
+    /// Proposes only this field.
+    mutating func keepOnly(_ name: String) { fields.removeAll { $0.name != name } }
 
     init(records: [[String: JSONTree]], recording: String? = nil) {
         let columns = Set(records.flatMap(\.keys)).sorted().prefix(ImportPreview.maxColumns).map { name in

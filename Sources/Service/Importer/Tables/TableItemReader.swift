@@ -20,6 +20,7 @@ final class TableItemReader: SynchronousItemReader {
         case file(TableBatches)
         /// A file that is not a table, as one. The table is nil once it has been read.
         case converted(Table?, format: String)
+        case chats(ChatTables)
     }
 
     private var source: Source
@@ -54,6 +55,12 @@ final class TableItemReader: SynchronousItemReader {
         resolver = OptionResolver(fields, store: context.store)
     }
 
+    init(_ chats: ChatTables, _ input: ImportInput, _ context: ImportContext) {
+        source = .chats(chats)
+        fields = ItemFields(path: input.path, project: context.project, settings: context.settings)
+        resolver = OptionResolver(fields, store: context.store)
+    }
+
     private var keepsTable: Bool { fields.settings.keepsTable && fields.settings.subject == .items }
 
     nonisolated(nonsending) func next() async throws -> [ImportedItem]? {
@@ -77,7 +84,13 @@ final class TableItemReader: SynchronousItemReader {
             // Skip empty rows, which spreadsheets leave at the end.
             guard !batch.table.isEmpty(row: index) else { continue }
             account.records += 1
-            if let item = try item(batch, index) { items.append(item) }
+            do {
+                if let item = try item(batch, index) { items.append(item) }
+            } catch {
+                guard case .chats(let chats) = source, chats.isRenumbered, let trace = batch.columns.id?.cell(index)
+                else { throw error }
+                throw ImportError(error.code, error.path, "trace \(trace): \(error.message)")
+            }
         }
         return items
     }
@@ -89,23 +102,33 @@ final class TableItemReader: SynchronousItemReader {
 
     func preview() throws -> ImportPreview {
         switch source {
-        case .file(let batches): ImportPreview(try TableStart(batches, path: fields.path), fields.settings)
+        case .file(let batches): return ImportPreview(try TableStart(batches, path: fields.path), fields.settings)
         case .converted(let table, let format):
-            ImportPreview(TableStart(whole: table ?? Table(columns: [])), format: format, fields.settings)
+            return ImportPreview(TableStart(whole: table ?? Table(columns: [])), format: format, fields.settings)
+        case .chats(let chats):
+            let start = try TableStart(chats, path: fields.path)
+            var preview = ImportPreview(start, fields.settings)
+            // The other columns of a span describe the call, and are nothing to show to annotators.
+            if chats.isGrouped { preview.form?.keepOnly(chats.column) }
+            return preview
         }
     }
 
     private func nextTable() throws(ImportError) -> Table? {
-        switch source {
-        case .converted(let table, let format):
-            source = .converted(nil, format: format)
-            return table
-        case .file(let batches):
-            do throws(TableError) {
-                return try batches.next()
-            } catch {
-                throw ImportError(error)
+        do throws(TableError) {
+            switch source {
+            case .converted(let table, let format):
+                source = .converted(nil, format: format)
+                return table
+            case .file(let batches): return try batches.next()
+            case .chats(let chats):
+                if let table = try chats.next() { return table }
+                account.leftOut.notes += chats.omissions.lines
+                source = .converted(nil, format: "")
+                return nil
             }
+        } catch {
+            throw ImportError(error)
         }
     }
 

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -5,7 +6,7 @@ internal import TableIO
 struct TableStart {
     private static let maxRows = 20_000
     /// Each is about a megabyte of the file.
-    private static let maxBatches = 32
+    static let maxBatches = 32
 
     let table: Table
     /// Whether these are all of its rows.
@@ -14,6 +15,21 @@ struct TableStart {
     init(whole table: Table) {
         self.table = table
         isWhole = true
+    }
+
+    /// Reads the chats, without the rows that have none.
+    init(_ chats: ChatTables, path: String) throws {
+        var tables: [Table] = []
+        while let table = try chats.next() {
+            let rows = (0..<table.rowCount).filter { !table.isEmpty(row: $0) }
+            if !rows.isEmpty { tables.append(Table(columns: table.columns.map { $0.rows(rows) })) }
+        }
+        guard !tables.isEmpty else {
+            let reasons = [Message("there are no rows to import")] + chats.omissions.lines
+            throw ImportError("empty", path, reasons.joined(by: "; "))
+        }
+        table = Table.joined(tables)
+        isWhole = !chats.isTruncated
     }
 
     init(_ batches: TableBatches, path: String) throws {

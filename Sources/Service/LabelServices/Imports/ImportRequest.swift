@@ -41,7 +41,8 @@ package struct ImportRequest: Sendable {
     private static let formats: [String] =
         [
             "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
-            "squad", "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
+            "traces", "input-output", "squad", "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid",
+            "eaf", "ctm", "stm", "rttm",
             "audacity", "chat", "trs", "ass",
         ] + TableFormat.allCases.filter(\.isText).map(\.rawValue) + ["untimed-text"]
     private static let maxLength = 255
