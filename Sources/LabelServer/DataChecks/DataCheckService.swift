@@ -230,7 +230,7 @@ struct DataCheckService: Sendable {
         repeat {
             let page = try await store.review.searchTasks(
                 in: project, matching: filter, order: TaskOrder(), after: cursor, limit: Self.pageSize,
-                revealing: true, model: nil, for: reader.viewer)
+                revealing: true, predictions: nil, for: reader.viewer)
             for task in page.tasks { if let item = task.item { labels[item] = task.detail.consensus?.label } }
             cursor = page.next
         } while cursor != nil

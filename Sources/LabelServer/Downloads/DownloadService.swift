@@ -17,13 +17,15 @@ struct DownloadService: Sendable {
     let project: Project
     let filter: TaskFilter
     let isRevealing: Bool
+    /// The model whose verdicts and reasons are added.
+    let model: String?
     let names: UserNames
 
     /// Reading a page writes that its tasks were seen, and a failure after the header could only cut the file short. So the
     /// first page is read at once, and on a disk with little room all others are too.
     func body(as format: TaskDownload.Format, separator: TaskDownload.Separator) async throws -> ResponseBody {
         let download = try await layout(format, separator: separator)
-        let workbook = format == .xlsx ? try WorkbookWriter(header: download.table.names) : nil
+        let workbook = format == .xlsx ? try WorkbookWriter(header: download.columnNames) : nil
         let first = try await page(of: download, after: nil)
         if try await blocking({ DiskSpace(at: data.path)?.freeBytes ?? .max }) < Self.ampleFreeBytes {
             var cursor = first.next
@@ -68,7 +70,7 @@ struct DownloadService: Sendable {
         let table = try await LabeledTable(
             headers, imported: columns, numbers: numbers, of: project,
             hasModelLabels: store.statistics.modelLabelCount(in: project.id) > 0)
-        return TaskDownload(format: format, separator: separator, form: project.form, columns: columns, table: table)
+        return TaskDownload(format: format, separator: separator, form: project.form, columns: columns, table: table, hasVerdicts: model != nil)
     }
 
     /// The next matches in ID order, without private ones. They are recorded as seen.
@@ -77,7 +79,7 @@ struct DownloadService: Sendable {
     ) async throws -> (rows: [[JSONValue]], next: TaskCursor?) {
         let store = search.store
         let page = try await search.search(
-            filter, order: TaskOrder(), after: cursor, limit: Self.pageSize, revealing: isRevealing, isBulk: true,
+            filter, order: TaskOrder(), after: cursor, limit: Self.pageSize, revealing: isRevealing, predictions: model.map { .verdicts(of: $0) }, isBulk: true,
             for: reader)
         let withheld = try await store.labeling.privateTasks(among: page.tasks.map(\.detail.task.id))
         let tasks = page.tasks.filter { !withheld.contains($0.detail.task.id) }

@@ -1,3 +1,4 @@
+import Consensus
 import Exporter
 import Foundation
 import LabelServices
@@ -33,13 +34,15 @@ struct TaskDownload: Sendable {
     /// The imported columns, which follow the others in a CSV file.
     let columns: [String]
     let table: LabeledTable
+    /// Whether a model's verdict and reason follow all other columns.
+    let hasVerdicts: Bool
 
     private static let names = [
         "task", "item", "state", "file", "group", "start", "end", "text", "a", "b", "label", "support", "votes",
         "method", "answered_at", "flags", "answers",
     ]
 
-    /// The column of the number that the pages show. It is the last one, after the imported columns.
+    /// The column of the number that the pages show. It follows the imported columns.
     private static let numberName = "task_number"
 
     /// The part of `names`, from `text` to `label`, in whose place a form has its fields and questions.
@@ -55,18 +58,34 @@ struct TaskDownload: Sendable {
         return names
     }
 
+    /// The names of the cells of each row.
+    var columnNames: [String] {
+        let imported = columns.map { ownNames.contains($0) || $0 == Self.numberName ? "metadata.\($0)" : $0 }
+        let names =
+            format.isLabeledTable
+            ? table.names : ownNames + (format == .jsonl ? ["metadata"] : imported) + [Self.numberName]
+        guard hasVerdicts else { return names }
+        let verdicts = form.encoding == .bare ? ["prediction"] : votedQuestions.map { "prediction.\($0.name)" }
+        return names
+            + (verdicts + ["prediction_reason"]).map { wanted in
+                var name = wanted
+                while names.contains(where: { $0.lowercased() == name.lowercased() }) { name = "new_" + name }
+                return name
+            }
+    }
+
+    private var votedQuestions: [QuestionSettings] { form.questions.filter(\.isVoted) }
+
     /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
     var header: [UInt8] {
         guard format == .csv || format == .table else { return [] }
-        let imported = columns.map { ownNames.contains($0) || $0 == Self.numberName ? "metadata.\($0)" : $0 }
-        let names = format == .table ? table.names : ownNames + imported + [Self.numberName]
-        return Array("\u{FEFF}".utf8) + csvLine(names.map(JSONValue.string))
+        return Array("\u{FEFF}".utf8) + csvLine(columnNames.map(JSONValue.string))
     }
 
     /// Lists and objects become JSON texts, except in JSON Lines.
     func rows(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [[JSONValue]] {
         let rows = tasks.filter { !format.isLabeledTable || $0.detail.task.state != .discarded }
-            .map { cells(of: $0, partial: partialLabels[$0.detail.task.id], names: names) }
+            .map { cells(of: $0, partial: partialLabels[$0.detail.task.id], names: names) + verdictCells(of: $0) }
         guard format != .jsonl else { return rows }
         let encoder = JSONEncoder.api
         return try rows.map { row in
@@ -82,7 +101,7 @@ struct TaskDownload: Sendable {
     func lines(of rows: [[JSONValue]]) throws -> [UInt8] {
         guard format == .jsonl else { return rows.flatMap(csvLine) }
         let encoder = JSONEncoder.api
-        let keys = ownNames + ["metadata", Self.numberName]
+        let keys = columnNames
         var bytes: [UInt8] = []
         for row in rows {
             bytes += try encoder.encode(JSONValue.object(Dictionary(zip(keys, row)) { first, _ in first }))
@@ -108,6 +127,15 @@ struct TaskDownload: Sendable {
         guard format == .csv else { return values + [row.chunk.metadata ?? .null, number] }
         let metadata = row.chunk.metadata?.members ?? [:]
         return values + columns.map { metadata[$0] ?? .null } + [number]
+    }
+
+    /// The verdict for each question and the reason. They are null if the prediction is missing or hidden.
+    private func verdictCells(of task: FoundTask) -> [JSONValue] {
+        guard hasVerdicts else { return [] }
+        let reason = task.prediction?.reason.map(JSONValue.string) ?? .null
+        guard form.encoding == .object else { return [task.prediction.map { .string($0.label) } ?? .null, reason] }
+        let verdict = task.prediction.map { form.values(in: $0.label) }
+        return votedQuestions.map { JSONValue(verdict?.members[$0.name] ?? .null) } + [reason]
     }
 
     /// The values for all of `names` but the last.

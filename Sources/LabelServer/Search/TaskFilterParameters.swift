@@ -23,13 +23,18 @@ struct TaskFilterParameters: Sendable {
     private let omitsMarks = QueryParameter.choice("omits_marks", of: Switch.self).ignoringEmptyValue
     private let tasks = QueryParameter.string("tasks")
     private let byNumber = QueryParameter.choice("by_number", of: Switch.self).ignoringEmptyValue
+    private let sample = QueryParameter.choice("sample", of: Switch.self).ignoringEmptyValue
+    private let model = QueryParameter.string("model")
+    private let verdict = QueryParameter.string("verdict")
+    private let reveal = QueryParameter.choice("reveal", of: Switch.self)
     /// A JSON list of `TaskFilterJSON.Column`.
     private let columns = QueryParameter.string("columns")
 
     var all: [any QueryParameterProtocol] {
         [
             q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
-            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks,
+            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks, sample, model, verdict,
+            reveal,
         ]
     }
 
@@ -54,6 +59,10 @@ struct TaskFilterParameters: Sendable {
         filter.omitsMarks = try request[omitsMarks].map { $0 == .true }
         filter.tasks = try request[tasks].map(Self.parseTasks)
         filter.byNumber = try request[byNumber].map { $0 == .true }
+        filter.sample = try request[sample].map { $0 == .true }
+        filter.model = try request[model]
+        filter.verdict = try request[verdict]
+        filter.reveal = try request[reveal].map { $0 == .true }
         return filter
     }
 

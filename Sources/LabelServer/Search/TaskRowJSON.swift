@@ -25,6 +25,12 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         let differs: Bool
         /// The questions in which it differs. Only for a form that has its label.
         var questions: [String]?
+        /// The model's name. Only for a prediction.
+        var model: String?
+        /// The model's verdict, which is the same as `answer`. Only for a prediction.
+        var label: String?
+        /// Why the model gave its verdict. null unless the search names `model` and the model gave a reason.
+        @Nullable var reason: String?
     }
 
     let id: TaskID
@@ -54,13 +60,13 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
     @Nullable var consensus: TaskJSON.Consensus?
     /// The most frequent answer. null for a settled task, and if there are no answers or they are hidden.
     @Nullable var leading: Leading?
-    /// Whether the task has others' answers or a gold label that the caller has not seen and did not ask for.
+    /// Whether the task has others' answers, a gold label or a verdict that the caller has not seen and did not ask for.
     let hidden: Bool
     /// The caller's answer, which is never hidden.
     @Nullable var ownAnswer: String?
     /// The answer of `show_annotator`. null if there is none, or it is hidden.
     @Nullable var answer: Compared?
-    /// The latest prediction of `show_model`.
+    /// The latest prediction of `model` or `show_model`. null if there is none, or it is hidden.
     @Nullable var prediction: Compared?
     /// Whether the task is flagged as private, and is served to nobody until an expert decides.
     let withheld: Bool
@@ -91,7 +97,7 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         annotators = detail.annotations.map(\.annotator).sorted().map { names[$0] }
         answeredAt = detail.annotations.map(\.submittedAt).max()?.dateTime
         flags = found.openFlags
-        hidden = detail.isHidden
+        hidden = detail.isHidden || found.hidesPrediction
         withheld = found.isWithheld
         skips = found.skips
         extraAgree = detail.extraAgree
@@ -104,11 +110,17 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
             return Compared(answer: answer, differs: !names.isEmpty, questions: names)
         }
         ownAnswer = detail.annotations.first { $0.annotator == reader }?.answer
-        prediction = found.prediction.map { compared($0.label, key: $0.key, isPartial: true) }
-        if !hidden || annotator == reader {
+        prediction = found.prediction.map { found in
+            var verdict = compared(found.label, key: found.key, isPartial: true)
+            verdict.model = found.model
+            verdict.label = found.label
+            verdict.reason = found.reason
+            return verdict
+        }
+        if !detail.isHidden || annotator == reader {
             answer = detail.annotations.first { $0.annotator == annotator }.map { compared($0.answer, key: $0.key) }
         }
-        guard !hidden else { return }
+        guard !detail.isHidden else { return }
         if let label = detail.consensus {
             consensus = TaskJSON.Consensus(
                 label: label.label, support: label.support, votes: label.votes, agreement: label.agreement,

@@ -18,7 +18,6 @@ struct TaskSearchController: Controller {
     private let sortColumn = QueryParameter.string("sort_column")
     private let sortQuestion = QueryParameter.string("sort_question")
     private let direction = QueryParameter.choice("order", of: Direction.self).ignoringEmptyValue
-    private let reveal = QueryParameter.choice("reveal", of: TaskFilterParameters.Switch.self)
     private let showModel = QueryParameter.string("show_model")
     private let showAnnotator = QueryParameter.optionalInteger("show_annotator", in: 1...Int.max)
     private let after = QueryParameter.string("after")
@@ -33,15 +32,14 @@ struct TaskSearchController: Controller {
             summary: "Filter and sort a project's tasks",
             access: .member(.results, scopes: [.read]),
             query: filters.all + [
-                sort, sortColumn, direction, reveal, after, limit, showModel, showAnnotator, sortQuestion,
+                sort, sortColumn, direction, after, limit, showModel, showAnnotator, sortQuestion,
             ],
             response: .json(TaskRowPageJSON.self)
         ) { request, context in
+            let filter = try filters.filter(of: request)
             let page = try await search.search(
-                filters.filter(of: request).validated(), order: order(of: request), after: cursor(of: request),
-                limit: request[limit], revealing: request[reveal] == .true,
-                model: request[showModel].map { try FieldRules.text($0, field: "show_model", maxLength: 1000) },
-                for: context)
+                filter.validated(), order: order(of: request), after: cursor(of: request), limit: request[limit],
+                revealing: filter.reveal == true, predictions: predictions(of: request, filter), for: context)
             let annotator = try request[showAnnotator].map { UserID(Int64($0)) }
             let names = try await search.store.accounts.userNames()
             let project = try await search.store.projects.project(context.project)
@@ -78,7 +76,7 @@ struct TaskSearchController: Controller {
             .get, "projects/:project/task-search/download", name: "download_tasks",
             summary: "Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels",
             access: .member(.results, scopes: [.read]),
-            query: filters.all + [format, separator, reveal],
+            query: filters.all + [format, separator],
             response: .file("*/*")
         ) { request, context in
             try await download(request, context)
@@ -90,7 +88,7 @@ struct TaskSearchController: Controller {
             access: .member(.results, scopes: [.read]),
             response: .json(TableSummaryJSON.self)
         ) { _, context in
-            try await downloads(matching: TaskFilter(), revealing: false, for: context).summary()
+            try await downloads(matching: TaskFilterJSON(), for: context).summary()
         }
 
         Endpoint(
@@ -116,6 +114,14 @@ struct TaskSearchController: Controller {
         return TaskOrder(by: key, column: column ?? "", question: question, descending: try request[direction] == .desc)
     }
 
+    /// The predictions to list. `show_model` wins if it names another model than `model`.
+    private func predictions(of request: Request, _ filter: TaskFilterJSON) throws -> FoundPrediction.Request? {
+        let judge = try filter.validatedModel()
+        let shown = try request[showModel].map { try FieldRules.text($0, field: "show_model", maxLength: 1000) }
+        if let shown, shown != judge { return .suggestions(of: shown) }
+        return judge.map { .verdicts(of: $0) }
+    }
+
     private func cursor(of request: Request) throws -> TaskCursor? {
         guard let text = try request[after] else { return nil }
         guard let cursor = TaskCursor(text) else {
@@ -124,19 +130,17 @@ struct TaskSearchController: Controller {
         return cursor
     }
 
-    private func downloads(matching filter: TaskFilter, revealing: Bool, for reader: MemberContext) async throws
-        -> DownloadService
-    {
+    private func downloads(matching draft: TaskFilterJSON, for reader: MemberContext) async throws -> DownloadService {
+        let filter = try draft.validated()
         let project = try await search.store.projects.project(reader.project)
         try filter.subject(in: project)
         return DownloadService(
-            search: search, data: data, reader: reader, project: project, filter: filter, isRevealing: revealing,
-            names: try await search.store.accounts.userNames())
+            search: search, data: data, reader: reader, project: project, filter: filter,
+            isRevealing: draft.reveal == true, model: try draft.validatedModel(), names: try await search.store.accounts.userNames())
     }
 
     private func download(_ request: Request, _ context: MemberContext) async throws -> Response {
-        let service = try await downloads(
-            matching: filters.filter(of: request).validated(), revealing: request[reveal] == .true, for: context)
+        let service = try await downloads(matching: filters.filter(of: request), for: context)
         let format = try request[self.format] ?? .csv
         let separator = try request[self.separator] ?? .comma
         // A page names the labeled table after its project, which it can only do if the header has no name.

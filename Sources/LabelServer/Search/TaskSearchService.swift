@@ -20,14 +20,14 @@ struct TaskSearchService: Sendable {
     ///   - isBulk: Whether the page is one of many that nobody waits for singly.
     func search(
         _ filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int, revealing: Bool,
-        model: String? = nil, isBulk: Bool = false, for reader: MemberContext
+        predictions: FoundPrediction.Request?, isBulk: Bool = false, for reader: MemberContext
     ) async throws -> (tasks: [FoundTask], next: TaskCursor?) {
         let project = try await store.projects.project(reader.project)
         let (viewer, revealing) = (reader.user.viewer, revealing || !reader.role.may(.label))
         let page = try await lanes.withLock((isBulk ? Lane.background : .page).rawValue) {
             try await store.review.searchTasks(
                 in: project, matching: filter, order: order, after: cursor, limit: limit, revealing: revealing,
-                model: model, for: viewer)
+                predictions: predictions, for: viewer)
         }
         return (page.tasks, page.next)
     }

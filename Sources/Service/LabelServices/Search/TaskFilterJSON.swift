@@ -32,7 +32,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var q: String?
     /// The label of a settled task, or one of its labels.
     package var label: String?
-    /// The question of a form that `label`, `differs_from_model` and `differs_from_annotator` are about.
+    /// The question of a form that `label`, `verdict`, `differs_from_model` and `differs_from_annotator` are about.
     package var question: String?
     /// The state of the task.
     package var state: TaskState?
@@ -65,6 +65,15 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var columns: [Column]?
     /// Whether `q` names a task by its `number` instead of its ID.
     package var byNumber: Bool?
+    /// Whether the task is in the random sample.
+    package var sample: Bool?
+    /// The model that `verdict` is about. A search and a download add its verdicts and reasons to the tasks.
+    package var model: String?
+    /// What that model's latest prediction says to `question`. Only settled tasks match, unless `reveal` is set.
+    package var verdict: String?
+    /// Whether to show the answers, verdicts and reasons of unsettled tasks, which you are then no longer asked. `verdict`
+    /// then matches unsettled tasks too, except for those of the random sample.
+    package var reveal: Bool?
 
     package init() {}
 
@@ -75,6 +84,13 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         filter.usesNumbers = byNumber == true && filter.text != nil
         filter.label = try Self.text(label, field: "label")
         filter.question = try Self.text(question, field: "question")
+        filter.isSampled = sample
+        if let verdict = try Self.text(verdict, field: "verdict") {
+            guard let model = try validatedModel() else {
+                throw DomainError.invalid("model", "\"verdict\" needs \"model\"; name the model whose verdict it is.")
+            }
+            filter.verdict = TaskFilter.Verdict(verdict, by: model, includesUnsettled: reveal == true)
+        }
         filter.state = state
         filter.source = source
         filter.group = try Self.text(group, field: "group")
@@ -107,6 +123,8 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         }
         return filter
     }
+
+    package func validatedModel() throws -> String? { try Self.text(model, field: "model") }
 
     /// The filter for a version, or nil if it selects every settled task.
     func versionFilter() throws -> VersionFilter? {

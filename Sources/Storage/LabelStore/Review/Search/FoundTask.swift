@@ -13,8 +13,12 @@ package struct FoundTask: Sendable {
     package let skips: Int
     /// Whether it is open for the second look of the expert who sent it back.
     package let awaitsSecondLook: Bool
+    /// Whether the reader may still vote on it, and has not asked to see what others say.
+    let isBlind: Bool
     /// The latest prediction of the model that the search asked for.
-    package internal(set) var prediction: (label: String, key: String)?
+    package internal(set) var prediction: FoundPrediction?
+    /// Whether it has such a prediction that the reader must not see.
+    package internal(set) var hidesPrediction = false
 }
 
 extension ReviewStore {
@@ -58,31 +62,20 @@ extension ReviewStore.Transaction {
             let id: TaskID = try row.next()
             facts[id] = try (row.next(), row.next(), row.next(), row.next(), row.next(), row.next(), row.next())
         }
-        let details = try details(of: Array(facts.keys)) { detail in
+        func isBlind(_ detail: TaskDetail) -> Bool {
             // An expert can send a contested task back for more answers.
             let isUnsettled = [.open, .contested].contains(detail.task.state)
             let isGold = detail.consensus?.method == ConsensusLabel.gold
             return !revealing && (isUnsettled || isGold) && facts[detail.task.id]?.wasSeen != true
         }
+        let details = try details(of: Array(facts.keys), hiding: isBlind)
         return ids.compactMap { id in
             guard let detail = details[id], let fact = facts[id] else { return nil }
             return FoundTask(
                 detail: detail, item: fact.item, group: fact.group, openFlags: fact.openFlags,
-                isWithheld: fact.isWithheld, skips: fact.skips, awaitsSecondLook: fact.awaitsSecondLook)
+                isWithheld: fact.isWithheld, skips: fact.skips, awaitsSecondLook: fact.awaitsSecondLook,
+                isBlind: isBlind(detail))
         }
-    }
-
-    /// Adds a model's latest predictions. They are no answers, so seeing them bars nobody from a task.
-    func addPredictions(of model: String, to tasks: inout [FoundTask]) throws(StoreError) {
-        var latest: [TaskID: (label: String, key: String)] = [:]
-        for row in try query(
-            tasks.map(\.detail.task.id), after: [model],
-            { "SELECT task, label, answer_key FROM prediction WHERE model = $1 AND task IN \($0) ORDER BY id" })
-        {
-            let (task, label, key) = try row.decode(TaskID.self, String.self, String.self)
-            latest[task] = (label, key)
-        }
-        for index in tasks.indices { tasks[index].prediction = latest[tasks[index].detail.task.id] }
     }
 
     private func details(

@@ -24,10 +24,10 @@ extension ReviewStore {
     ///
     /// - Parameters:
     ///   - revealing: Whether to show the answers to the tasks that the viewer could still be served.
-    ///   - model: The model whose predictions to add.
+    ///   - predictions: Whose predictions to add.
     package func searchTasks(
         in project: Project, matching filter: TaskFilter, order: TaskOrder, after cursor: TaskCursor?, limit: Int,
-        revealing: Bool, model: String?, for viewer: Viewer
+        revealing: Bool, predictions: FoundPrediction.Request?, for viewer: Viewer
     ) async throws(StoreError) -> TaskPage {
         try await read(for: viewer) { (db) throws(StoreError) in
             let isByID = order.key == .id && !order.isDescending
@@ -37,7 +37,12 @@ extension ReviewStore {
             let matches = try query.page(in: order, after: cursor, limit: limit + 1, db: db)
             var tasks = try db.foundTasks(
                 matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id)
-            if let model { try db.addPredictions(of: model, to: &tasks) }
+            if let predictions { try db.addPredictions(predictions, to: &tasks) }
+            if filter.verdict?.includesUnsettled == true {
+                // The tasks that do not match can give their verdicts away too.
+                try db.showLabels(countedBy: filter, in: project)
+                try db.show(tasks.map(\.detail.task.id))
+            }
             return TaskPage(
                 tasks: tasks,
                 next: matches.count > limit ? matches[limit - 1] : nil)
@@ -108,12 +113,17 @@ extension ReviewStore.Transaction {
     /// A count among more tasks than this says next to nothing about any one of them.
     private static let maxTellingCount = 200
 
-    /// Notes the labels that a count gives away: those of the few tasks that it is taken among, or else of its few
-    /// matches.
+    /// Notes the labels and verdicts that a count gives away: those of the few tasks that it is taken among, or else of
+    /// its few matches.
     fileprivate func showLabels(countedBy filter: TaskFilter, in project: Project) throws(StoreError) {
+        // Conditions on the label match only settled tasks, whatever the verdict's condition allows.
+        var ofLabels = filter
+        ofLabels.verdict = nil
+        let includesUnsettled = filter.verdict?.includesUnsettled == true && !ofLabels.revealsLabels
         for var candidate in [filter.withoutLabels, filter] {
-            candidate.state = .settled
+            candidate.state = includesUnsettled ? nil : .settled
             var query = try TaskQuery(listing: candidate, in: project, db: self)
+            if includesUnsettled { query.require(TaskQuery.isOpenToVerdicts) }
             if let indexed = try indexedMatches(of: candidate, in: project) { query.require(among: indexed) }
             query.require("t.gold = 0")
             let tasks = try query.page(in: TaskOrder(), after: nil, limit: Self.maxTellingCount + 1, db: self)

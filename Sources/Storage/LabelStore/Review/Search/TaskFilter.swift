@@ -24,6 +24,21 @@ package struct TaskFilter: Sendable, Hashable {
         }
     }
 
+    /// A condition on a model's latest prediction.
+    package struct Verdict: Sendable, Hashable {
+        let model: String
+        let value: String
+        /// Whether tasks without a label can match. Those of the random sample never do, because a task's absence from
+        /// the matches would give its verdict away.
+        let includesUnsettled: Bool
+
+        package init(_ value: String, by model: String, includesUnsettled: Bool) {
+            self.model = model
+            self.value = value
+            self.includesUnsettled = includesUnsettled
+        }
+    }
+
     /// Words and "quoted phrases" that must all occur in the task's text or transcript, in any case. The task with this
     /// ID or item ID matches too, and `#` before either selects that task alone.
     package var text: String?
@@ -31,8 +46,11 @@ package struct TaskFilter: Sendable, Hashable {
     package var usesNumbers = false
     /// The label of a settled task, or one of its labels.
     package var label: String?
-    /// The question of a form that `label` and the differences are about.
+    /// The question of a form that `label`, `verdict` and the differences are about.
     package var question: String?
+    package var verdict: Verdict?
+    /// Whether the task is in the random sample.
+    package var isSampled: Bool?
     package var state: TaskState?
     package var source: SourceID?
     /// The speaker or other group of the item or its source.
@@ -65,7 +83,7 @@ package struct TaskFilter: Sendable, Hashable {
     /// - Throws: `.invalid` unless the project asks it.
     @discardableResult
     package func subject(in project: Project) throws(StoreError) -> QuestionSettings? {
-        guard label != nil || question != nil else { return nil }
+        guard label != nil || verdict != nil || question != nil else { return nil }
         return try project.votedQuestion(named: question)
     }
 }
@@ -82,12 +100,13 @@ package struct VersionFilter: Sendable {
 }
 
 extension TaskFilter {
-    /// Whether a match says something about a task's label.
+    /// Whether a match says something about a task's label, or about a model's verdict on it.
     var revealsLabels: Bool { self != withoutLabels }
 
     var withoutLabels: TaskFilter {
         var filter = self
         filter.label = nil
+        filter.verdict = nil
         filter.differingModel = nil
         filter.differingAnnotator = nil
         return filter

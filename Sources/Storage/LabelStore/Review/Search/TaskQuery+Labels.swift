@@ -3,6 +3,9 @@ internal import QuorumCore
 
 /// Conditions on the label of a task, or on one question of it.
 extension TaskQuery {
+    /// SQL condition: `task t` is no task of the random sample that waits for its label.
+    static let isOpenToVerdicts = "t.state = 'settled' OR NOT \(RandomSample.hasTask)"
+
     /// A stored answer to a form as JSON. PostgreSQL could otherwise parse the labels of other projects too.
     func object(_ answer: String) -> String {
         dialect.isSQLite ? answer : "CAST(CASE WHEN t.project = $1 THEN \(answer) END AS JSON)"
@@ -16,7 +19,19 @@ extension TaskQuery {
     }
 
     mutating func requireLabel(_ label: String, of question: QuestionSettings) {
-        let value = member(question, of: "d.label")
+        require(answer("d.label", gives: label, to: question), joining: .consensus)
+    }
+
+    mutating func requireVerdict(_ verdict: TaskFilter.Verdict, on question: QuestionSettings) {
+        require("t.gold = 0")
+        require(verdict.includesUnsettled ? Self.isOpenToVerdicts : "t.state = 'settled'")
+        let prediction = JudgeEvidence.latest("label", by: bind(verdict.model))
+        require(answer(prediction, gives: verdict.value, to: question))
+    }
+
+    /// The condition that a stored answer has this label for a question.
+    private mutating func answer(_ stored: String, gives label: String, to question: QuestionSettings) -> String {
+        let value = member(question, of: stored)
         let parts = question.memberType.fragments(with: label, isNested: false)
         var tests = parts.map { dialect.text(value, contains: bind($0)) }
         if tests.isEmpty { tests = ["\(value) = \(bind(label))"] }
@@ -28,16 +43,13 @@ extension TaskQuery {
                 tests.append(dialect.text(value, contains: bind(String(start.dropLast()))))
             }
         }
-        require(tests.joined(separator: " OR "), joining: .consensus)
+        return tests.joined(separator: " OR ")
     }
 
     /// - Parameter question: nil to compare all. One that a prediction leaves out is no difference.
     mutating func requireDifferences(of filter: TaskFilter, in question: QuestionSettings?) {
         if let model = filter.differingModel {
-            let key = """
-                (SELECT p.answer_key FROM prediction p WHERE p.task = t.id AND p.model = \(bind(model))
-                 ORDER BY p.id DESC LIMIT 1)
-                """
+            let key = JudgeEvidence.latest("answer_key", by: bind(model))
             let compared = question.map { [$0] } ?? project.questions
             let tests = compared.map { differs(key, in: $0) }
             require(tests.joined(separator: " OR "), joining: .consensus)

@@ -48,12 +48,14 @@ struct TaskQuery {
                 """
             require(isSkipped ? skipped : "NOT (\(skipped))")
         }
+        if let isSampled = filter.isSampled { require(isSampled ? RandomSample.hasTask : "NOT \(RandomSample.hasTask)") }
         requireAnswers(of: filter)
         let subject = try filter.subject(in: project)
         requireDifferences(of: filter, in: subject)
         if let source = filter.source { require("c.source = \(bind(source))", joining: .chunk) }
         if let group = filter.group { require("\(Self.group) = \(bind(group))", joining: .chunk, .source) }
         if let label = filter.label, let subject { requireLabel(label, of: subject) }
+        if let verdict = filter.verdict, let subject { requireVerdict(verdict, on: subject) }
         if let min = filter.minAgreement { require("\(Self.agreement) >= \(bind(min * 100))", joining: .consensus) }
         if let max = filter.maxAgreement {
             require("\(Self.agreement) < \(bind(max * 100 + 100))", joining: .consensus)
