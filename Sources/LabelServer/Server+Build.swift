@@ -151,7 +151,7 @@ func buildControllers(
         SampleController(store: store.models),
         ClassifierController(store: store),
         OfferController(store: store),
-        ModelReportController(service: ModelReportService(store: store)),
+        ModelReportController(service: ModelReportService(store: store, figures: FigureService(store: store))),
         PlanningController(store: store),
         AllocationController(store: store),
         VersionController(store: store, versions: versions),

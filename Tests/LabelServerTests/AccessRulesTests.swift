@@ -87,6 +87,7 @@ import Testing
         GET /api/v1/projects/:project/members/:user: people, read
         GET /api/v1/projects/:project/members: people, read
         GET /api/v1/projects/:project/model/failures: results, read
+        GET /api/v1/projects/:project/model/figures: results, read
         GET /api/v1/projects/:project/model/local: curate, manage
         GET /api/v1/projects/:project/model/report: results, read
         GET /api/v1/projects/:project/model/retraining: results, read

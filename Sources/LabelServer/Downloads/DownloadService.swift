@@ -70,7 +70,9 @@ struct DownloadService: Sendable {
         let table = try await LabeledTable(
             headers, imported: columns, numbers: numbers, of: project,
             hasModelLabels: store.statistics.modelLabelCount(in: project.id) > 0)
-        return TaskDownload(format: format, separator: separator, form: project.form, columns: columns, table: table, hasVerdicts: model != nil)
+        return TaskDownload(
+            format: format, separator: separator, form: project.form, columns: columns, table: table,
+            hasVerdicts: model != nil)
     }
 
     /// The next matches in ID order, without private ones. They are recorded as seen.
@@ -79,7 +81,8 @@ struct DownloadService: Sendable {
     ) async throws -> (rows: [[JSONValue]], next: TaskCursor?) {
         let store = search.store
         let page = try await search.search(
-            filter, order: TaskOrder(), after: cursor, limit: Self.pageSize, revealing: isRevealing, predictions: model.map { .verdicts(of: $0) }, isBulk: true,
+            filter, order: TaskOrder(), after: cursor, limit: Self.pageSize, revealing: isRevealing,
+            predictions: model.map { .verdicts(of: $0) }, isBulk: true,
             for: reader)
         let withheld = try await store.labeling.privateTasks(among: page.tasks.map(\.detail.task.id))
         let tasks = page.tasks.filter { !withheld.contains($0.detail.task.id) }

@@ -7,6 +7,8 @@ extension QualityJSON.Estimate {
         self.init(value: value, interval: interval.map { Interval(low: $0.low, high: $0.high) })
     }
 
+    init(_ value: Double, within range: ClosedRange<Double>) { self.init(value, (range.lowerBound, range.upperBound)) }
+
     /// The difference between independent estimates.
     ///
     /// Its interval combines theirs by the method of variance estimates recovery (Zou and Donner 2008). For two Wilson

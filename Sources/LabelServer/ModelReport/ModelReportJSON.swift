@@ -97,6 +97,8 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
     @Nullable var holdout: ModelHoldoutJSON?
     /// From which confidence on its predictions can be accepted as labels. null for a sample.
     @Nullable var acceptance: ModelAcceptanceJSON?
+    /// The corrected figures for each question with one label, a rating or a comparison. null for a sample.
+    @Nullable var questions: [QuestionFiguresJSON]?
 
     init(_ savings: ModelSavings, named name: String, in project: ProjectSavings, onSample: ModelOnSample?) {
         let edits = savings.edits
@@ -114,6 +116,7 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         speakers = Groups(savings.speakers)
         holdout = savings.bestExperiment.map { ModelHoldoutJSON($0.value, share: $0.key) }
         acceptance = nil
+        questions = nil
     }
 }
 

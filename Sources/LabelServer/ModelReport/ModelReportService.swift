@@ -10,6 +10,7 @@ struct ModelReportService: Sendable {
     private static let sample = (runs: 40, tasksPerRun: 50)
 
     let store: LabelStore
+    let figures: FigureService
     private let cache = QualityCache<ModelReportJSON>(size: \.tasks)
 
     /// - Parameter allowsSample: Whether to measure a large project on a sample, whose size is bounded.
@@ -43,7 +44,10 @@ struct ModelReportService: Sendable {
             savings = try await Self.adding(page.tasks, to: savings)
             cursor = page.next
         } while cursor != nil
-        return try await report(savings, of: project, isSample: false)
+        var report = try await report(savings, of: project, isSample: false)
+        let questions = try await figures.figures(of: report.models.map(\.model), in: project)
+        for index in report.models.indices { report.models[index].questions = questions[index] }
+        return report
     }
 
     private func measureSample(of project: Project) async throws -> ModelReportJSON {

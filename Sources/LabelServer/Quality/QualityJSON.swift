@@ -108,6 +108,9 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
         let days: [Day]
         /// Their word error rate. Only for text answers.
         @Nullable var wordErrorRate: Estimate?
+        /// How often the model and a person agree with the other people. Only these two figures can be compared, because
+        /// an annotator's `labels` and `score` count their own vote. null without tasks of several answers.
+        @Nullable var agreement: AlikeAgreementJSON?
     }
 
     struct Day: Codable, Sendable {
@@ -141,7 +144,7 @@ struct QualityJSON: Codable, Sendable, NamedSchema {
     /// The accuracy of each annotator.
     var annotators: [Annotator]
     /// The accuracy of each model.
-    let models: [Model]
+    var models: [Model]
     /// The extent of the sample. Only if the statistics come from one.
     var sample: Sample?
     /// The quality of each question that is voted on. Only for a form, whose other statistics compare whole answers.

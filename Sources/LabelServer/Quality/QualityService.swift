@@ -55,6 +55,8 @@ struct QualityService: Sendable {
         let gold = work.people.flatMap(\.latest).map(\.evaluated).filter { $0.isCorrect != nil }
         let questions = try await self.questions(
             form, adding: Set(work.votes.map(\.task) + gold.map(\.task)), of: project)
+        let voted = models.isEmpty ? [] : Set(work.votes.map(\.task)).sorted().suffix(BlindAnswers.maxTasks)
+        let answers = try await store.statistics.blindAnswers(to: Array(voted))
         return try await blocking { [models] in
             var quality = QualityJSON(
                 ProjectVotes(project, sample: work), models: models)
@@ -62,7 +64,7 @@ struct QualityService: Sendable {
             quality.sample = QualityJSON.Sample(
                 tasks: Set(work.votes.map(\.task)).count,
                 answersPerPerson: work.people.map(\.latest.count).max() ?? 0, people: work.peopleCount)
-            return quality
+            return quality.addingAgreement(on: answers, in: project)
         }
     }
 
@@ -97,7 +99,9 @@ struct QualityService: Sendable {
             QualityJSON(votes, models: models)
         }
         quality.questions = try await questions(form, adding: tasks, of: project)
-        return quality
+        guard !models.isEmpty else { return quality }
+        let answers = try await store.statistics.latestBlindAnswers(in: project.id, onlyOfSample: false)
+        return try await blocking { [quality] in quality.addingAgreement(on: answers, in: project) }
     }
 
     private func questions(

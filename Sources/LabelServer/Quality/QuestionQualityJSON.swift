@@ -21,6 +21,9 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
         let model: String
         /// How many of its values match the label that people gave.
         let labels: QualityJSON.Share
+        /// How often the model and a person agree with the other people. null without tasks of several answers, and for
+        /// a question with `each`.
+        @Nullable var agreement: AlikeAgreementJSON?
     }
 
     /// The question's name.
@@ -30,7 +33,7 @@ struct QuestionQualityJSON: Codable, Sendable, NamedSchema {
     /// The accuracy of each annotator whose answers can be compared.
     let annotators: [Annotator]
     /// The same for each model.
-    let models: [Model]
+    var models: [Model]
     /// How well annotators agree. null for a text that is verified, because they see each other's.
     @Nullable var agreement: QualityJSON.Agreement?
     /// Of the distinct texts where the vote has ended, those that a quorum accepted. Only for a text that is verified.

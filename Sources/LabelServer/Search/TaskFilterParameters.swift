@@ -26,6 +26,7 @@ struct TaskFilterParameters: Sendable {
     private let sample = QueryParameter.choice("sample", of: Switch.self).ignoringEmptyValue
     private let model = QueryParameter.string("model")
     private let verdict = QueryParameter.string("verdict")
+    private let newerThanModel = QueryParameter.string("newer_than_model")
     private let reveal = QueryParameter.choice("reveal", of: Switch.self)
     /// A JSON list of `TaskFilterJSON.Column`.
     private let columns = QueryParameter.string("columns")
@@ -33,8 +34,9 @@ struct TaskFilterParameters: Sendable {
     var all: [any QueryParameterProtocol] {
         [
             q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
-            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks, sample, model, verdict,
-            reveal,
+            skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks, sample, model,
+            verdict,
+            newerThanModel, reveal,
         ]
     }
 
@@ -62,6 +64,7 @@ struct TaskFilterParameters: Sendable {
         filter.sample = try request[sample].map { $0 == .true }
         filter.model = try request[model]
         filter.verdict = try request[verdict]
+        filter.newerThanModel = try request[newerThanModel]
         filter.reveal = try request[reveal].map { $0 == .true }
         return filter
     }

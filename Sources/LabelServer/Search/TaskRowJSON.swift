@@ -25,12 +25,12 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         let differs: Bool
         /// The questions in which it differs. Only for a form that has its label.
         var questions: [String]?
-        /// The model's name. Only for a prediction.
+        /// The model's name. Only for a prediction of `model`.
         var model: String?
-        /// The model's verdict, which is the same as `answer`. Only for a prediction.
+        /// The model's verdict, which is the same as `answer`. Only for a prediction of `model`.
         var label: String?
-        /// Why the model gave its verdict. null unless the search names `model` and the model gave a reason.
-        @Nullable var reason: String?
+        /// Why the model gave its verdict, or null if it did not say. Only for a prediction of `model`.
+        var reason: Nullable<String>?
     }
 
     let id: TaskID
@@ -112,9 +112,10 @@ struct TaskRowJSON: Codable, Sendable, NamedSchema {
         ownAnswer = detail.annotations.first { $0.annotator == reader }?.answer
         prediction = found.prediction.map { found in
             var verdict = compared(found.label, key: found.key, isPartial: true)
-            verdict.model = found.model
+            guard found.request.hasReasons else { return verdict }
+            verdict.model = found.request.model
             verdict.label = found.label
-            verdict.reason = found.reason
+            verdict.reason = Nullable(wrappedValue: found.reason)
             return verdict
         }
         if !detail.isHidden || annotator == reader {

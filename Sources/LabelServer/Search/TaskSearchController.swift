@@ -136,7 +136,8 @@ struct TaskSearchController: Controller {
         try filter.subject(in: project)
         return DownloadService(
             search: search, data: data, reader: reader, project: project, filter: filter,
-            isRevealing: draft.reveal == true, model: try draft.validatedModel(), names: try await search.store.accounts.userNames())
+            isRevealing: draft.reveal == true, model: try draft.validatedModel(),
+            names: try await search.store.accounts.userNames())
     }
 
     private func download(_ request: Request, _ context: MemberContext) async throws -> Response {

@@ -13,36 +13,85 @@ extension JudgeEvidence {
     static func latest(_ column: String, by model: String) -> String {
         "(SELECT q.\(column) FROM prediction q WHERE q.task = t.id AND q.model = \(model) ORDER BY q.id DESC LIMIT 1)"
     }
+
+    /// SQL for the text of an imported column of `task t`.
+    static func slice(by column: String, in dialect: Dialect) -> String {
+        "(SELECT \(dialect.importedValue(of: column)) FROM chunk c WHERE c.id = t.chunk)"
+    }
+
+    fileprivate mutating func add(_ counts: UndrawnTasks.Counts, changedAt: Timestamp?, question: any Question) {
+        for (group, verdicts) in counts {
+            let label = group.source == .people ? group.label : nil
+            var assisted: AssistedLabel?
+            if label == nil, let key = group.label, let source = group.source {
+                assisted = AssistedLabel(label: key, source: source)
+            }
+            let isOlder = label != nil && group.begunBy.flatMap { begun in changedAt.map { begun <= $0 } } == true
+            for (verdict, tasks) in verdicts {
+                let tally = Tally(
+                    kind: group.kind, verdict: verdict, label: label, isCorrect: question.isCorrect(verdict, label),
+                    assisted: assisted, isOlder: isOlder, slice: group.slice)
+                others[tally, default: 0] += tasks
+            }
+        }
+    }
 }
 
 extension ModelStore {
-    /// - Complexity: O(*n*) for *n* tasks.
-    package func judgeEvidence(of model: String, in project: Project) async throws(StoreError) -> JudgeEvidence {
-        try await read { (db) throws(StoreError) in try db.judgeEvidence(of: model, in: project) }
+    /// Returns the sample and the evidence about each of the models, from one snapshot.
+    ///
+    /// - Parameters:
+    ///   - questions: The questions that the caller looks at. Keys may lack the others.
+    ///   - column: The imported column whose values are the slices.
+    /// - Complexity: O(*n* log *n*) for *n* tasks and predictions. Only the sample's tasks are loaded.
+    package func judgeEvidence(
+        of models: [String], to questions: [String], slicedBy column: String?, in project: Project
+    ) async throws(StoreError) -> (sample: LabeledSample?, evidence: [JudgeEvidence]) {
+        let hasOthers = project.questions.contains { $0.isVoted && !questions.contains($0.name) }
+        return try await read { (db) throws(StoreError) in
+            try db.judgeEvidence(of: models, to: hasOthers ? questions : nil, slicedBy: column, in: project)
+        }
     }
 }
 
 extension ProjectReading {
     func judgeEvidence(of model: String, in project: Project) throws(StoreError) -> JudgeEvidence {
+        try judgeEvidence(of: [model], to: nil, slicedBy: nil, in: project).evidence[0]
+    }
+
+    fileprivate func judgeEvidence(
+        of models: [String], to questions: [String]?, slicedBy column: String?, in project: Project
+    ) throws(StoreError) -> (sample: LabeledSample?, evidence: [JudgeEvidence]) {
+        let versions = try judgeVersions(of: project.id).filter { models.contains($0.model) }
+        let changes = versions.filter { $0.number > 1 }
+        let undrawn = try UndrawnTasks(
+            project: project, times: changes.map(\.createdAt), questions: questions, column: column
+        )
+        .counts(by: models, in: self)
+        let sample = try labeledSample(of: project.id)
+        let slices = try sampleSlices(by: column, in: project.id)
+        var all: [JudgeEvidence] = []
+        for model in models {
+            var evidence = JudgeEvidence()
+            let changedAt = changes.first { $0.model == model }?.createdAt
+            evidence.add(undrawn[model] ?? [:], changedAt: changedAt, question: project.question)
+            if let sample {
+                let version = versions.first { $0.model == model }
+                try add(sample, slices: slices, judgedBy: model, version: version, in: project, to: &evidence)
+            } else {
+                evidence.problem = .noSample
+            }
+            all.append(evidence)
+        }
+        return (sample, all)
+    }
+
+    private func add(
+        _ sample: LabeledSample, slices: [TaskID: String], judgedBy model: String, version: JudgeVersion?,
+        in project: Project, to evidence: inout JudgeEvidence
+    ) throws(StoreError) {
         let question = project.question
-        func isCorrect(_ verdict: String?, _ label: String?) -> Bool? {
-            verdict.flatMap { verdict in label.map { question.isCorrect(verdict, truth: $0) } }
-        }
-
-        var evidence = JudgeEvidence()
-        for row in try undrawnTasks(judgedBy: model, in: project.id) {
-            let (kind, verdict, label, tasks) = try row.decode(
-                JudgeEvidence.Tally.Kind.self, String?.self, String?.self, Int.self)
-            evidence.others[.init(kind: kind, verdict: verdict, label: label, isCorrect: isCorrect(verdict, label))] =
-                tasks
-        }
-        guard let sample = try labeledSample(of: project.id) else {
-            evidence.problem = .noSample
-            return evidence
-        }
-
         let predictions = try samplePredictions(by: model, in: project, findsFirstCurrent: false)
-        let version = try judgeVersion(named: model, in: project.id)
         let older = try sampleTasks(begunBy: version?.createdAt ?? predictions.knownSince, in: project.id)
         let isChanged = (version?.number ?? 1) > 1
         var members = sample.members.inRandomOrder
@@ -51,6 +100,7 @@ extension ProjectReading {
             newer.count(where: { $0.label != nil }) >= RandomSample.minLabels
         {
             members = newer
+            evidence.usesNewerLabels = evidence.olderLabels > 0
         }
         evidence.flatters = isChanged && members.contains { $0.label != nil && older.contains($0.task) }
         evidence.mayKnowLabels = !isChanged && predictions.mayKnowLabels
@@ -65,34 +115,33 @@ extension ProjectReading {
                 evidence.drawn.append(
                     .init(
                         task: member.task, unit: unit, verdict: verdict, label: label,
-                        isCorrect: isCorrect(verdict, label)))
+                        isCorrect: question.isCorrect(verdict, label), isDiscarded: member.state == .discarded,
+                        slice: slices[member.task]))
             } else if member.state != .discarded {
                 let tally = JudgeEvidence.Tally(
-                    kind: .other, verdict: verdict, label: label, isCorrect: isCorrect(verdict, label))
+                    kind: .other, verdict: verdict, label: label, isCorrect: question.isCorrect(verdict, label),
+                    isOlder: isChanged && label != nil && older.contains(member.task), slice: slices[member.task])
                 evidence.others[tally, default: 0] += 1
             }
         }
         evidence.erased = sample.settings.deleted.drawn
-        if evidence.labelCount < RandomSample.minLabels {
-            evidence.problem = .tooFewLabels
-        } else if !sample.isUnbiased(sample.size, of: sample.size) {
+        // Missing labels widen the intervals, so they do not count against the sample here. Labeling cannot mend a sample
+        // that is not random, so that problem comes first.
+        if sample.members.count >= RandomSample.minLabels, !sample.isUnbiased(sample.size, of: sample.size) {
             evidence.problem = .notRandom
+        } else if evidence.labelCount < RandomSample.minLabels {
+            evidence.problem = .tooFewLabels
         }
-        return evidence
     }
 
-    /// Counts the tasks outside the sample by their kind, their verdict and people's label.
-    private func undrawnTasks(judgedBy model: String, in project: ProjectID) throws(StoreError) -> [Row] {
-        typealias Kind = JudgeEvidence.Tally.Kind
-        return try all(
+    private func sampleSlices(by column: String?, in project: ProjectID) throws(StoreError) -> [TaskID: String] {
+        guard let column else { return [:] }
+        let values: [TaskID: String?] = try fetchDictionary(
             """
-            SELECT CASE WHEN NOT (\(JudgeEvidence.mayTakeVerdict) AND \(RandomSample.isAvailable)) THEN '\(Kind.other)'
-                    WHEN \(RandomSample.excludesTask) THEN '\(Kind.excluded)' ELSE '\(Kind.unanswered)' END,
-                \(JudgeEvidence.latest("answer_key", by: "$2")), d.answer_key, COUNT(*)
-            FROM task t LEFT JOIN consensus d ON d.task = t.id AND d.method <> '\(ConsensusLabel.predicted)'
-            WHERE t.project = $1 AND t.gold = 0 AND t.discarded = 0 AND NOT \(RandomSample.hasTask)
-            GROUP BY 1, 2, 3
-            """, project, model)
+            SELECT t.id, \(JudgeEvidence.slice(by: "$2", in: dialect)) FROM task t
+            WHERE t.project = $1 AND \(RandomSample.hasTask)
+            """, project, column)
+        return values.compactMapValues { $0 }
     }
 
     /// The tasks of the sample that had an answer or a decision at a time.
@@ -100,9 +149,16 @@ extension ProjectReading {
         guard let time else { return [] }
         return try Set(
             all(
-                "SELECT t.id FROM task t WHERE t.project = $1 AND \(RandomSample.hasTask) AND \(SamplePredictions.wasBegun)",
+                "SELECT t.id FROM task t WHERE t.project = $1 AND \(RandomSample.hasTask) AND \(SamplePredictions.wasBegun(at: "$2"))",
                 project, time
             ).decodeAll(TaskID.self))
+    }
+}
+
+extension Question {
+    /// Returns whether a verdict is correct, or nil unless there are a verdict and a label.
+    fileprivate func isCorrect(_ verdict: String?, _ label: String?) -> Bool? {
+        verdict.flatMap { verdict in label.map { isCorrect(verdict, truth: $0) } }
     }
 }
 

@@ -1,6 +1,4 @@
-internal import Consensus
 package import QuorumCore
-package import Statistics
 
 /// What a project's random sample says about a judge. The corrected figures, the preview of a version and the dataset
 /// card all take their numbers from it.
@@ -10,6 +8,20 @@ package struct JudgeEvidence: Sendable {
         case noSample = "no_sample"
         case tooFewLabels = "too_few_labels"
         case notRandom = "not_random"
+    }
+
+    /// Who gave a label.
+    package enum LabelSource: String, Sendable {
+        case people
+        /// People, who may have been shown a model's answer.
+        case prefilled
+        case model
+    }
+
+    /// A label that a model gave or suggested. It never counts as people's.
+    package struct AssistedLabel: Sendable, Hashable {
+        package let label: String
+        package let source: LabelSource
     }
 
     /// A task of the sample.
@@ -24,6 +36,9 @@ package struct JudgeEvidence: Sendable {
         package let label: String?
         /// Whether the verdict is correct. nil unless the task has a verdict and a label.
         package let isCorrect: Bool?
+        package internal(set) var isDiscarded = false
+        /// The value of the column by which the evidence is sliced.
+        package internal(set) var slice: String?
     }
 
     /// Tasks that the sample stands for, and that are alike in all of these properties.
@@ -41,6 +56,10 @@ package struct JudgeEvidence: Sendable {
         package let verdict: String?
         package let label: String?
         package let isCorrect: Bool?
+        package internal(set) var assisted: AssistedLabel?
+        /// Whether `label` is older than a change of the judge's instructions.
+        package internal(set) var isOlder = false
+        package internal(set) var slice: String?
     }
 
     /// The tasks of the sample that count. Those that wait at the end of its random order do not, and neither do the
@@ -55,27 +74,15 @@ package struct JudgeEvidence: Sendable {
     package internal(set) var olderLabels = 0
     /// Whether the instructions were changed after some of the labels in `drawn` existed.
     package internal(set) var flatters = false
+    /// Whether `drawn` leaves out the labels that are older than the instructions.
+    package internal(set) var usesNewerLabels = false
     /// Whether a first version or an imported model is newer than labels of the sample.
     package internal(set) var mayKnowLabels = false
 
     /// The number of tasks in `drawn` that have a label.
     package var labelCount: Int { drawn.count { $0.label != nil } }
-
-    /// Returns the tasks with their answers as indices.
-    ///
-    /// - Parameter index: The index of the answer in a key, or nil if the key has none.
-    package func judgedTasks(answers: Int, index: (String) -> Int?) -> JudgedTasks {
-        var verdicts = [Int](repeating: 0, count: answers)
-        var unjudged = 0
-        for (tally, tasks) in others {
-            if let verdict = tally.verdict.flatMap(index) { verdicts[verdict] += tasks } else { unjudged += tasks }
-        }
-        let drawn = drawn.map {
-            JudgedTasks.Drawn(verdict: $0.verdict.flatMap(index), label: $0.label.flatMap(index), unit: $0.unit)
-        }
-        return JudgedTasks(answers: answers, verdicts: verdicts, unjudged: unjudged, drawn: drawn, erased: erased)
-    }
 }
 
+extension JudgeEvidence.LabelSource: ColumnValue {}
 extension JudgeEvidence.Problem: ColumnValue {}
 extension JudgeEvidence.Tally.Kind: ColumnValue {}

@@ -54,6 +54,14 @@ extension ModelStore {
         }
     }
 
+    /// Returns whether the project has a sample to which a larger share would add tasks.
+    package func sampleCanGrow(in project: ProjectID) async throws(StoreError) -> Bool {
+        try await read { (db) throws(StoreError) in
+            guard try db.randomSample(of: project) != nil else { return false }
+            return try db.allowedSampleChange(in: project) != .nothing
+        }
+    }
+
     /// Draws a project's sample or changes it, and returns when all tasks are placed. A larger share keeps the tasks of
     /// a smaller one.
     ///
@@ -62,21 +70,15 @@ extension ModelStore {
         _ request: SampleRequest, in project: ProjectID, by manager: UserID, at: Timestamp
     ) async throws(StoreError) {
         let proposal = try await proposedSample(for: project, unit: request.unit)
-        // Tasks that are prefilled or accepted were spared while they were in the sample. Excluding them now would leave
-        // the sample with a kind of task that the rest lacks.
-        let isFixed = try await read { (db) throws(StoreError) in
-            guard try db.randomSample(of: project) != nil else { return false }
-            return try db.exists(
-                "SELECT 1 FROM task t WHERE t.project = $1 AND t.sample = 0 AND t.gold = 0 AND \(RandomSample.isTouched) LIMIT 1",
-                project)
-        }
+        let allowed = try await read { (db) throws(StoreError) in try db.allowedSampleChange(in: project) }
         try await write { (db) throws(StoreError) in
             try db.lockProject(project)
             let old = try db.randomSample(of: project)
             let share = request.share ?? old?.share ?? proposal.share
             let unit = request.unit ?? old?.unit ?? proposal.unit
             let isRedrawn = share != old?.share || unit != old?.unit
-            guard !isFixed || !isRedrawn else {
+            let grows = unit == old?.unit && share > old?.share ?? 0
+            guard !isRedrawn || allowed == .any || allowed == .growth && grows else {
                 throw StoreError(
                     .conflict,
                     "Tasks have been prefilled or accepted since the sample was drawn, so it cannot change; remove it "
@@ -117,7 +119,29 @@ extension ModelStore {
     }
 }
 
+private enum SampleChange { case any, growth, nothing }
+
 extension ModelStore.Transaction {
+    /// Returns how the sample may still change.
+    ///
+    /// Tasks that are prefilled or accepted were spared while they were in the sample. Excluding them now would leave the
+    /// sample with a kind of task that the rest lacks. It may grow past a few prefilled tasks, such as the one that is
+    /// served after its last, as long as it stays representative.
+    fileprivate func allowedSampleChange(in project: ProjectID) throws(StoreError) -> SampleChange {
+        guard try randomSample(of: project) != nil else { return .any }
+        let isTouched = "t.project = $1 AND t.sample = 0 AND t.gold = 0 AND \(RandomSample.isTouched)"
+        let (tasks, excluded) = try sampleCoverage(in: project)
+        let maxTouched = max(0, Int(RandomSample.tolerance * Double(tasks)) - excluded)
+        let touched: [TaskID] = try fetchAll(
+            "SELECT t.id FROM task t WHERE \(isTouched) LIMIT $2", project, maxTouched + 1)
+        guard !touched.isEmpty else { return .any }
+        guard touched.count <= maxTouched else { return .nothing }
+        let accepted = try query(touched) {
+            "SELECT 1 FROM acceptance_task WHERE task IN \($0) AND outcome = 'accepted'"
+        }
+        return accepted.isEmpty ? .growth : .nothing
+    }
+
     fileprivate func beginDrawing(_ drawing: SampleDrawing, share: Double, in project: ProjectID) throws(StoreError) {
         try run("UPDATE random_sample SET revision = revision + 1 WHERE project = $1", project)
         try run("UPDATE project SET holdout = $2 WHERE id = $1", project, share)

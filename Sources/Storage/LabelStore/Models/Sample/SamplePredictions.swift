@@ -15,11 +15,13 @@ package struct SamplePredictions: Sendable {
     /// The time since which the model has answered as it does now, or nil if that is not known.
     fileprivate(set) var knownSince: Timestamp?
 
-    /// SQL condition: `task t` had an answer or a decision at the time `$2`.
-    static let wasBegun = """
-        (EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.submitted_at <= $2 \(Dialect.perRow))
-         OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.created_at <= $2 \(Dialect.perRow)))
+    /// SQL condition: `task t` had an answer or a decision at a time.
+    static func wasBegun(at time: String) -> String {
         """
+        (EXISTS (SELECT 1 FROM annotation a WHERE a.task = t.id AND a.submitted_at <= \(time) \(Dialect.perRow))
+         OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id AND o.created_at <= \(time) \(Dialect.perRow)))
+        """
+    }
 }
 
 extension ModelStore {
@@ -82,7 +84,8 @@ extension ProjectReading {
         } else if let knownSince {
             found.knownSince = knownSince
             found.mayKnowLabels = try exists(
-                "SELECT 1 FROM task t WHERE \(ofSample) AND \(SamplePredictions.wasBegun) LIMIT 1", project.id,
+                "SELECT 1 FROM task t WHERE \(ofSample) AND \(SamplePredictions.wasBegun(at: "$2")) LIMIT 1",
+                project.id,
                 knownSince)
         }
         return found

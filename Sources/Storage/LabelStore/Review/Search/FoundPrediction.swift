@@ -10,16 +10,16 @@ package struct FoundPrediction: Sendable {
         /// random sample.
         case suggestions(of: String)
 
-        fileprivate var model: String {
+        package var model: String {
             switch self {
             case .verdicts(let model), .suggestions(let model): model
             }
         }
 
-        fileprivate var hasReasons: Bool { if case .verdicts = self { true } else { false } }
+        package var hasReasons: Bool { if case .verdicts = self { true } else { false } }
     }
 
-    package let model: String
+    package let request: Request
     package let label: String
     package let key: String
     package let reason: String?
@@ -35,10 +35,14 @@ extension ReviewStore.Transaction {
             """
         }
         for row in rows {
-            let (task, label, key, reason, isSampled) = try row.decode(
-                TaskID.self, String.self, String.self, String?.self, Bool.self)
+            let (task, label, key, reason, isSampled) = try row.decode { (row) throws(StoreError) in
+                try (
+                    row.next(TaskID.self), row.next(String.self), row.next(String.self), row.next(String?.self),
+                    row.next(Bool.self)
+                )
+            }
             let prediction = FoundPrediction(
-                model: request.model, label: label, key: key, reason: request.hasReasons ? reason : nil)
+                request: request, label: label, key: key, reason: request.hasReasons ? reason : nil)
             latest[task] = (prediction, request.hasReasons || isSampled)
         }
         var shown: [TaskID] = []

@@ -38,7 +38,7 @@ extension ReviewStore {
             var tasks = try db.foundTasks(
                 matches.prefix(limit).map(\.task), in: project.id, revealing: revealing, for: viewer.id)
             if let predictions { try db.addPredictions(predictions, to: &tasks) }
-            if filter.verdict?.includesUnsettled == true {
+            if filter.verdict?.includesUnsettled == true, filter.state != .settled {
                 // The tasks that do not match can give their verdicts away too.
                 try db.showLabels(countedBy: filter, in: project)
                 try db.show(tasks.map(\.detail.task.id))

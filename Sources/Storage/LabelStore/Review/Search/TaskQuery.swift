@@ -48,7 +48,14 @@ struct TaskQuery {
                 """
             require(isSkipped ? skipped : "NOT (\(skipped))")
         }
-        if let isSampled = filter.isSampled { require(isSampled ? RandomSample.hasTask : "NOT \(RandomSample.hasTask)") }
+        if let isSampled = filter.isSampled {
+            require(isSampled ? RandomSample.hasTask : "NOT \(RandomSample.hasTask)")
+        }
+        if let judge = filter.newerThanJudge,
+            let time = try db.fetchFirst(Self.judgeTime, project.id, judge) as Timestamp?
+        {
+            require("NOT \(SamplePredictions.wasBegun(at: bind(time)))")
+        }
         requireAnswers(of: filter)
         let subject = try filter.subject(in: project)
         requireDifferences(of: filter, in: subject)
@@ -77,6 +84,8 @@ struct TaskQuery {
         else { return }
         require("t.id NOT IN (\(LabelingTask.replaced))")
     }
+
+    private static let judgeTime = "SELECT created_at FROM judge_version WHERE project = $1 AND model = $2"
 
     static let group = "COALESCE(c.group_name, s.group_name)"
     /// In hundredths of a percent. Null for a label that nobody voted on.
