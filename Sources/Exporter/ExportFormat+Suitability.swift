@@ -31,10 +31,13 @@ extension ExportFormat {
                 .invalidSettings, "style \(style.rawValue)", "\(rawValue) has no such style",
                 remedy: "leave it out, or choose \(style.formats.map(\.rawValue).joined(separator: " or "))")
         }
-        let suitable = Self.suiting(kind, media: media, isOfForm: options.question != nil).filter {
-            ($0.info.storesFeatures || !hasFeatures) && ($0.info.storesExtraColumns || options.columns.isEmpty)
+        func fits(_ format: ExportFormat) -> Bool {
+            format.info.suits(kind, media: media, isOfForm: options.question != nil)
+                && (format.info.storesFeatures || !hasFeatures)
+                && (format.info.storesExtraColumns || options.columns.isEmpty)
         }
-        guard !suitable.contains(self) else { return }
+        guard !fits(self) else { return }
+        let suitable = Self.allCases.filter(fits)
         let unsupported: Message =
             if !info.suits(kind) {
                 "a \(kind.rawValue) project"

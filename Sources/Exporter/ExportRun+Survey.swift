@@ -14,25 +14,20 @@ extension ExportRun {
         var planner = ShardPlanner(
             examples: version.exampleCount, sharding: format.info.sharding, shardSize: options.shardSize,
             overhead: implementation.overhead)
-        var selector = try ExampleSelector(options.filter)
-        var corrections = try await CorrectionSelector(
-            options.filter, version: version, store: store)
+        var selector = try await RowSelector(options.filter, subject: view.subject, version: version, store: store)
         var mediaKinds: Set<MediaKind> = []
         var speakers = SpeakerSurvey(format)
         var taskCount = 0
         try await pages().read(withLineage: !extras.isEmpty) { (page) throws(ExportError) in
             taskCount += page.examples.count { ($0.part?.number ?? 0) == 0 }
             for case let reason? in page.examples.map(skipReason) { survey.skipped[reason, default: 0] += 1 }
-            let labeled = page.examples.filter { skipReason(of: $0) == nil }
-            let corrected = try await corrections?.select(from: labeled)
-            let selected = labeled.filter {
-                selector.includes($0, matchesModel: corrected?.contains(ObjectIdentifier($0)) ?? true)
-            }
+            let selected = try await selector.select(from: page.examples.filter { skipReason(of: $0) == nil })
             if selected.contains(where: { $0.audio != nil }) { mediaKinds.insert(.audio) }
             if selected.contains(where: { $0.audio == nil }) { mediaKinds.insert(.text) }
             // The pass goes on, so that the error can list the formats that suit all of the version's media.
             guard format.info.suits(project.kind, media: mediaKinds, isOfForm: view.extracted != nil) else { return }
-            for example in selected {
+            // The rejected task of a pair is part of the chosen one's row.
+            for example in selected where example.rejected != nil || pairs?.contains(example.ordinal) != true {
                 for tag in example.tagRemoval?.tags ?? [] { survey.removedTags[tag.lowercased(), default: 0] += 1 }
                 let isOmitted = options.tags == .omit && example.answer.isEmpty
                 if let reason = isOmitted
@@ -43,8 +38,8 @@ extension ExportRun {
                 }
                 guard checkForWhisper(example, in: &survey) else { continue }
                 speakers.add(example)
-                for case let caveat? in [
-                    implementation.caveat(for: example), example.task.caveat, example.tagRemoval?.caveat,
+                for case let caveat? in implementation.caveats(for: example) + [
+                    example.task.caveat, example.tagRemoval?.caveat,
                     implementation.caveat(forTimesOf: example, options: options),
                 ] {
                     survey.caveats[caveat, default: 0] += 1
@@ -67,7 +62,6 @@ extension ExportRun {
             }
         }
         try await checkNothingWasErased()
-        try corrections?.finish()
         try selector.finish()
         survey.filtered = selector.excluded
         survey.caveats.merge(speakers.caveats, uniquingKeysWith: +)
@@ -121,6 +115,11 @@ extension ExportRun {
         }
         guard survey.rows > 0 else {
             let reasons = survey.skipped.keys.sorted().joined(by: ", ")
+            guard view.subject.chats == nil else {
+                throw ExportError(
+                    .emptyVersion, subject, "none of its examples is a chat with a prompt and a reply (\(reasons))",
+                    remedy: "export a question's labels with \(option: .question, view.form.questions[0].name)")
+            }
             throw ExportError(
                 .emptyVersion, subject, "\(format) can hold none of its examples (\(reasons))",
                 remedy: options.features?.omitTooLong == true

@@ -18,6 +18,8 @@ struct ExportRun {
     let timingRevision: Int64?
     let threads: Int
     let pageLength: Int
+    /// Set if each row is made of two tasks.
+    var pairs: ReplyPairs?
 
     var whisper: WhisperRequirements? { WhisperRequirements(options.features, kind: project.kind) }
 
@@ -28,7 +30,7 @@ struct ExportRun {
         return ExamplePages(
             of: version, in: store, pageLength: pageLength, selection: selection, tags: tags,
             withTimings: timingRevision != nil,
-            waveforms: needsPauses ? media : nil, view: view)
+            waveforms: needsPauses ? media : nil, view: view, pairs: pairs)
     }
 
     func write(
@@ -107,6 +109,7 @@ struct ExportRun {
         let subject = view.question?.on ?? view.form.fields[0].name
         var form = view.form
         form.fields.removeAll { format.info.forms == .subject && view.extracted != nil && $0.name != subject }
+        if let chats = view.subject.chats { form.fields.removeAll { !$0.type.isFile && !chats.fields.contains($0) } }
         form.questions = view.questions + [view.words].compactMap { $0 }
         return form
     }

@@ -93,8 +93,11 @@ struct ExportSurvey: Sendable {
 
     /// - Parameter mediaSize: The size of the recording and its features in bytes.
     mutating func add(_ example: Example, mediaSize: Int64) {
-        splitsByOrdinal[example.ordinal] = example.split
-        turnMembers.formUnion(example.task.turnMembers)
+        for part in example.tasks {
+            splitsByOrdinal[part.ordinal] = part.split
+            turnMembers.formUnion(part.task.turnMembers)
+            add(part.source)
+        }
         hasFiles = hasFiles || !example.task.files.isEmpty
         hasTools = hasTools || example.tools != nil
         if example.chunk.content.metadata != nil { hasMetadata = true }
@@ -106,15 +109,14 @@ struct ExportSurvey: Sendable {
             if span.channel != nil { hasChannels = true }
         case .text:
             hasPassages = true
-            hasConversationalPairs = hasConversationalPairs || PreferencePair(example)?.isConversational == true
+            hasConversationalPairs = hasConversationalPairs || PreferencePair(trainedOn: example)?.isConversational == true
         }
         splits[example.split, default: SplitStatistics()].add(example, mediaSize: mediaSize)
-        add(example.source)
+        deciders[example.labelSource, default: 0] += 1
         add(example.label)
     }
 
     private mutating func add(_ label: ConsensusLabel) {
-        deciders[LabelSource(label), default: 0] += 1
         guard label.votes > 0 else { return }
         answered += 1
         agreementSum += label.agreement

@@ -13,7 +13,7 @@ package enum Exporter {
     /// - Parameters:
     ///   - threads: The number of threads that read recordings and compute features.
     ///   - pageLength: The number of examples to read from the database at a time.
-    /// - Complexity: Two passes over the version. Buffers are bounded, whatever the size of the shards.
+    /// - Complexity: Two passes over the version, or three to pair tasks. Buffers are bounded, whatever the size of the shards.
     @discardableResult
     package static func export(
         _ id: VersionID, from store: LabelStore, media: any RecordingFiles, format: ExportFormat, to out: String,
@@ -36,14 +36,17 @@ package enum Exporter {
         }
         var options = options
         try await options.filter.resolveModel(for: version, in: store)
-        let view = FormView(project, asking: try format.question(named: options.question, of: project), format: format)
-        options.question = view.extracted?.name
-        let run = ExportRun(
+        let subject = try ExportSubject(format, options: options, of: project)
+        options.question = subject.questionName
+        let format = (subject.chats == nil ? nil : format.chatsVariant) ?? format
+        let view = FormView(project, subject: subject, format: format)
+        var run = ExportRun(
             version: version, project: view.project, view: view, store: store, media: media, format: format,
             options: options, tags: tags, timingRevision: timingRevision, threads: threads, pageLength: pageLength)
         return try await withTaskExecutorPreference(BlockingIOExecutor()) {
             () async throws(ExportError) -> ExportResult in
-            try await run.write(to: out, gate: gate, progress: progress)
+            if subject.pairsTasks { run.pairs = try await run.findPairs() }
+            return try await run.write(to: out, gate: gate, progress: progress)
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import LabelStore
 internal import QuorumCore
 internal import Transcripts
 
@@ -6,6 +7,7 @@ struct ExampleSelector: Sendable {
     private(set) var excluded = 0
     private var included = 0
     private let filter: ExportFilter
+    private let subject: ExportSubject
     private let keepsAll: Bool
     private let wantedGroups: Set<String>
     private var groups: Sightings
@@ -15,9 +17,10 @@ struct ExampleSelector: Sendable {
     private var maxSupport = 0
     private var maxAgreement = 0.0
 
-    init(_ filter: ExportFilter) throws(ExportError) {
+    init(_ filter: ExportFilter, subject: ExportSubject) throws(ExportError) {
         try filter.validate()
         self.filter = filter
+        self.subject = subject
         keepsAll = filter.isEmpty
         wantedGroups = Set(filter.groups)
         groups = Sightings(noun: "group", missing: Set(filter.groups))
@@ -31,7 +34,7 @@ struct ExampleSelector: Sendable {
         let votes = matchesVotes(example.label)
         let group = matchesGroup(example)
         let language = matchesLanguage(example)
-        let isIncluded = votes && group && language && matchesModel
+        let isIncluded = votes && group && language && matchesModel && matchesLabels(example.task)
         if isIncluded { included += 1 } else { excluded += 1 }
         return isIncluded
     }
@@ -49,6 +52,11 @@ struct ExampleSelector: Sendable {
             remedy = "lower the minimum agreement to \((maxAgreement * 100).rounded(.down) / 100) or less"
         }
         throw ExportError(.emptyVersion, "filter", "no example has \(filter)", remedy: remedy)
+    }
+
+    /// A pair also needs a task that fails a condition. One that only lacks an answer is neither good nor bad.
+    private func matchesLabels(_ task: FormTask) -> Bool {
+        task.meets(subject.keep) || subject.pairsTasks && task.contradicts(subject.keep)
     }
 
     private mutating func matchesVotes(_ label: ConsensusLabel) -> Bool {

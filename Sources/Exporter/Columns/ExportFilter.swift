@@ -13,13 +13,23 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
     package private(set) var sinceModel: String?
     /// Keeps people's labels that differ from the task's prediction. Nil rather than false, so that manifests omit it.
     package private(set) var corrected: Bool?
+    /// The conditions on labels, such as `verdict=pass`. Only a project's form can tell whether they are valid.
+    package var keep: [String] { keptLabels ?? [] }
+
+    /// Nil rather than empty, so that manifests omit it.
+    private var keptLabels: [String]?
+
+    private enum CodingKeys: String, CodingKey {
+        case minSupport, minAgreement, languages, groups, sinceModel, corrected
+        case keptLabels = "keep"
+    }
 
     /// A filter that keeps every example.
     package init() {}
 
     package init(
         minSupport: Int? = nil, minAgreement: Double? = nil, languages: [String] = [], groups: [String] = [],
-        sinceModel: String? = nil, corrected: Bool = false
+        sinceModel: String? = nil, corrected: Bool = false, keep: [String] = []
     ) throws(ExportError) {
         self.minSupport = minSupport
         self.minAgreement = minAgreement
@@ -27,6 +37,7 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
         self.groups = Set(groups).sorted()
         self.sinceModel = sinceModel
         self.corrected = corrected ? true : nil
+        keptLabels = keep.isEmpty ? nil : Set(keep).sorted()
         try validate()
     }
 
@@ -40,7 +51,7 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
     package var isEmpty: Bool { self == ExportFilter() }
 
     package var description: String {
-        var conditions: [String] = []
+        var conditions = keep
         if let minSupport { conditions.append("support of at least \(minSupport)") }
         if let minAgreement { conditions.append("agreement of at least \(minAgreement)") }
         for (name, values) in [("language", languages), ("group", groups)] where !values.isEmpty {
@@ -51,6 +62,16 @@ package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertibl
         }
         if corrected == true { conditions.append("a label that corrects a prediction") }
         return conditions.joined(separator: ", ")
+    }
+
+    func conditions(in form: Form) throws(ExportError) -> [KeepCondition] {
+        do {
+            return try [KeepCondition](parsing: keep, in: form)
+        } catch {
+            throw ExportError(
+                .invalidSettings, "keep", error.message.withoutPeriod,
+                remedy: "a condition names the question and its labels as the version has them")
+        }
     }
 
     func validate() throws(ExportError) {

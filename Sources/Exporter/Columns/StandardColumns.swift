@@ -95,7 +95,7 @@ struct StandardColumns {
         return [
             ExportColumn(LabelSource.column, .string, "who gave the label: `people`, an `expert`, a `model` or `gold`")
             {
-                .string(LabelSource($0.example.label).rawValue)
+                .string($0.example.labelSource.rawValue)
             }
         ]
     }

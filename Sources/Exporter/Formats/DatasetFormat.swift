@@ -7,6 +7,9 @@ internal import QuorumCore
 protocol DatasetFormat: Sendable {
     static var info: FormatInfo { get }
 
+    /// The type that writes this format if the rows are graded chats instead of labels. The default is nil.
+    static var chatsVariant: (any DatasetFormat.Type)? { get }
+
     /// The size of an empty shard in bytes. The default is zero.
     static var overhead: Int64 { get }
 
@@ -29,6 +32,9 @@ protocol DatasetFormat: Sendable {
 
     /// What may surprise the user in how an example is written. The default is nil.
     static func caveat(for example: Example) -> Message?
+
+    /// The same, for a format that can have several to report.
+    static func caveats(for example: Example) -> [Message?]
 
     /// Whether it writes times within transcripts. By default, it does in the column for them.
     static func usesWordTimes(with options: ExportOptions) -> Bool
@@ -60,6 +66,8 @@ protocol DatasetFormat: Sendable {
 }
 
 extension DatasetFormat {
+    static var chatsVariant: (any DatasetFormat.Type)? { nil }
+
     static var overhead: Int64 { 0 }
 
     static func footprint(of example: Example, mediaSize: Int64, extraSize: Int64, kind: TaskKind) -> Int64 {
@@ -76,6 +84,8 @@ extension DatasetFormat {
     static func obstacle(to question: QuestionSettings) -> Message? { nil }
 
     static func caveat(for example: Example) -> Message? { nil }
+
+    static func caveats(for example: Example) -> [Message?] { [caveat(for: example)] }
 
     static func usesWordTimes(with options: ExportOptions) -> Bool { options.columns.contains(.wordTimes) }
 

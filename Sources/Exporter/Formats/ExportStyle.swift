@@ -7,6 +7,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
     case stringArguments = "string-arguments"
     case alternativeAnswers = "alternative-answers"
     case captions
+    case chats
 
     package var summary: Message {
         switch self {
@@ -15,6 +16,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
         case .stringArguments: "write the arguments of tool calls as JSON text instead of objects"
         case .alternativeAnswers: "keep tasks with several spans, of which SQuAD counts any one as a full answer"
         case .captions: "cut subtitles into short cues at sentences, clauses and pauses"
+        case .chats: "write the chats themselves instead of their labels, even if no condition chooses among them"
         }
     }
 
@@ -25,6 +27,7 @@ package enum ExportStyle: String, Sendable, Codable, CaseIterable {
             case .stringArguments: [ChatFormat.info.name, PreferenceFormat.info.name]
             case .alternativeAnswers: [SQuADFormat.info.name]
             case .captions: [SRTFormat.info.name, WebVTTFormat.info.name]
+            case .chats: [ChatFormat.info.name]
             }
         return names.compactMap(ExportFormat.init(rawValue:))
     }

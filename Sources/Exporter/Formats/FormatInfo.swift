@@ -59,6 +59,13 @@ package struct FormatInfo: Sendable {
     /// Whether its caveats depend on the pauses in recordings.
     var checksPauses = false
 
+    /// The same for a variant that takes its rows from the fields, whatever the project asks.
+    var holdingForms: FormatInfo {
+        var info = self
+        info.kinds = Set(TaskKind.allCases)
+        return info
+    }
+
     /// Whether the format can hold a project's examples.
     ///
     /// - Parameter present: The media of the examples, if known.

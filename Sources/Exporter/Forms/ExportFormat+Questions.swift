@@ -42,17 +42,26 @@ extension ExportFormat {
         guard case let form = project.form, !holds(form) else { return nil }
         // Segments bring their words along.
         let all = questions(of: form)
-        let fitting = all.filter { question in !all.contains { $0.name == question.each } }
+        var fitting = all.filter { question in !all.contains { $0.name == question.each } }
+        // Pairs come from corrections only if nothing is compared.
+        if info.splitsRankings, fitting.contains(where: \.ordersOptions) { fitting.removeAll { !$0.ordersOptions } }
         guard fitting.count <= 1 else {
             throw ExportError(
                 .invalidSettings, rawValue, "this format holds one question, and several fit",
                 remedy: "choose one with \(option: .question): \(fitting.map(\.name).joined(separator: ", "))")
         }
         if let only = fitting.first { return only }
+        guard !suitsChats(of: form) || !info.splitsRankings else {
+            throw ExportError(
+                .invalidSettings, rawValue, "the project compares no replies",
+                remedy: "pair the good replies with the others, with \(option: .keep, "QUESTION=LABEL")")
+        }
         let others = Self.allCases.filter { $0.suits(form) }
-        let kinds = info.kinds.subtracting([.form]).map(\.rawValue).sorted().joined(separator: " or ")
+        // A written text makes a pair only as a correction, so the message does not ask for one.
+        let needed = info.kinds.subtracting(info.splitsRankings ? [.form, .text] : [.form])
+        let kinds = needed.map(\.rawValue).sorted().joined(separator: " or ")
         let problem: Message =
-            form.questions.contains { info.kinds.contains($0.kind) }
+            form.questions.contains { needed.contains($0.kind) }
             ? "this format can hold neither this form nor one of its questions"
             : "this format needs a \(kinds) question, and the form has none"
         throw ExportError(

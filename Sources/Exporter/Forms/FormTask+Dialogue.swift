@@ -25,6 +25,7 @@ extension FormTask {
 
     /// The members that its turns have besides `role` and `content`.
     var turnMembers: Set<String> {
+        guard view.subject.chats == nil else { return Set(gradedChat.flatMap(\.others.keys)) }
         let items = view.chatFields.flatMap { fields.elements(of: $0.name) }
         return Set(items.flatMap { $0.elements ?? [$0] }.flatMap { ChatMessage(turn: $0).others.keys })
     }
@@ -33,10 +34,10 @@ extension FormTask {
 extension Example {
     /// The imported definitions of the tools that a form's reply may call, as JSON text.
     var tools: String? {
-        guard let question = task.view.extracted, question.ordersOptions || question.kind == .text else {
-            return nil
-        }
-        let value = importedFields["tools"]
+        let view = task.view
+        let asksForReply = view.extracted.map { $0.ordersOptions || $0.kind == .text } == true
+        guard asksForReply || view.subject.chats != nil else { return nil }
+        let value = view.subject.chats?.tools.flatMap { task.fields.values[$0.name] } ?? importedFields["tools"]
         let json = value.text ?? value.json
         return json.first == "[" && json.contains("{") ? json : nil
     }

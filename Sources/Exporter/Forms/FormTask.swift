@@ -48,6 +48,17 @@ final class FormTask: Sendable {
 
     var fields: TaskFields { parsedFields ?? TaskFields(of: view.form, in: content) }
 
+    func meets(_ conditions: [KeepCondition]) -> Bool { conditions.allSatisfy { $0.matches(wholeAnswer) } }
+
+    /// Returns whether the task has an answer that one of the conditions does not accept.
+    func contradicts(_ conditions: [KeepCondition]) -> Bool {
+        conditions.contains { condition in
+            !wholeAnswer[condition.question].compactMap(\.self).allSatisfy(condition.accepts)
+        }
+    }
+
+    private var wholeAnswer: FormAnswer { view.namesQuestions ? answer : view.form.values(in: whole.label) }
+
     /// The chunk's metadata with the fields, for estimating sizes.
     var storedMetadata: String? { content.metadata }
 

@@ -12,6 +12,7 @@ final class FormView: Sendable {
     /// The same, if that value is only a part of the stored label.
     let extracted: QuestionSettings?
     let whole: Project
+    let subject: ExportSubject
     /// Whether each pair of a ranking is a row, as if it had been asked as a comparison.
     let splitsRanking: Bool
     // These are asked for each row.
@@ -24,8 +25,10 @@ final class FormView: Sendable {
     /// Names the fields that `promptFields` lacks although no question shows that they are replies.
     let promptCaveat: Message?
 
-    init(_ project: Project, asking question: QuestionSettings? = nil, format: ExportFormat? = nil) {
+    init(_ project: Project, subject: ExportSubject = ExportSubject(), format: ExportFormat? = nil) {
         let form = project.form
+        let question = subject.question
+        self.subject = subject
         self.form = form
         self.question = question ?? form.bareQuestion
         extracted = question
@@ -37,6 +40,12 @@ final class FormView: Sendable {
         let context = Self.context(of: asked, in: form)
         let prompt = context.filter { field in asked.map { form.isInPrompt(field, of: $0) } ?? true }
         self.context = context
+        if let chats = subject.chats {
+            promptFields = chats.promptFields
+            let unused = context.filter { !chats.fields.contains($0) }.map(\.name).joined(separator: ", ")
+            promptCaveat = unused.isEmpty ? nil : Message("the chat is written without these fields: \(unused)")
+            return
+        }
         promptFields = prompt.isEmpty ? context : prompt
         let guessed = context.filter { !prompt.contains($0) && form.isReply($0) && !form.isJudged($0) }
         promptCaveat = guessed.isEmpty || prompt.isEmpty ? nil : Self.caveat(leavingOut: guessed)

@@ -9,9 +9,7 @@ struct LineageFile {
     private let file: HashingWriter
     /// Encoded once, because it is the same on every line.
     private let version: String
-    private let policy: String
-    /// Set if an answer can support a label without being equal to it.
-    private let resemblance: (any Question)?
+    private let decision: DecisionRule
     private let isForWhisper: Bool
     private var source: EncodedSource?
     private var line = JSONBuilder()
@@ -24,47 +22,27 @@ struct LineageFile {
             $0.member("name", version.name)
             $0.member("digest", version.digest)
         }
-        policy = project.policy.description
-        resemblance = project.questions.contains(where: \.agreesByResemblance) ? project.question : nil
+        decision = DecisionRule(
+            policy: project.policy.description,
+            resemblance: project.questions.contains(where: \.agreesByResemblance) ? project.question : nil)
     }
 
-    mutating func write(
-        _ example: Example, shard: String, row: Int, votes: ArraySlice<VersionVote>,
-        decisions: [Adjudication], prediction: Prediction?
-    ) throws(ExportError) {
+    mutating func write(_ example: Example, shard: String, row: Int, from page: LineagePage) throws(ExportError) {
         let source = if let source, source.id == example.source.id { source } else { EncodedSource(example.source) }
         self.source = source
         line.removeAll()
-        line.object { [version, policy, resemblance, isForWhisper] line in
+        line.object { [version, decision, isForWhisper] line in
             line.member("shard", shard)
             line.member("row", row)
             line.member("id", example.key)
             line.member("split", example.split.rawValue)
             if isForWhisper { line.member("whisper_language", WhisperRequirements.language(of: example)) }
             line.member("version", json: version)
-            line.object("consensus") { $0.members(of: example.label, policy: policy) }
-            if example.task.view.namesQuestions {
-                line.array("questions") {
-                    $0.standings(of: example.task, element: example.utterance == nil ? nil : example.part?.number)
-                }
-            }
-            if let part = example.part { line.object("part") { $0.members(of: part) } }
-            line.array("annotations") { line in
-                for vote in votes {
-                    let supports = resemblance?.supports(vote.key, label: example.label.key)
-                    line.object { $0.members(of: vote, supports: supports ?? (vote.key == example.label.key)) }
-                }
-            }
-            line.array("adjudications") { line in
-                // The label of a long task would be repeated for each of its parts.
-                for decision in decisions { line.object { $0.members(of: decision, withLabel: example.part == nil) } }
-            }
-            if let prediction { line.object("prediction") { $0.members(of: prediction) } }
-            line.object("chunk") { $0.members(of: example.chunk) }
-            line.object("source") { line in
-                line.members(json: source.beforeGroup)
-                line.member("group", example.group)
-                line.members(json: source.afterGroup)
+            line.origin(of: example, in: source, from: page, decidedBy: decision)
+            guard let rejected = example.rejected else { return }
+            line.object("rejected") { line in
+                line.member("id", rejected.key)
+                line.origin(of: rejected, in: EncodedSource(rejected.source), from: page, decidedBy: decision)
             }
         }
         line.newline()
@@ -72,7 +50,47 @@ struct LineageFile {
     }
 }
 
+/// How the project decides labels.
+private struct DecisionRule {
+    let policy: String
+    /// Set if an answer can support a label without being equal to it.
+    let resemblance: (any Question)?
+}
+
 extension JSONBuilder {
+    /// Adds the members that trace one task: its label, the answers behind that, and its source.
+    fileprivate mutating func origin(
+        of example: Example, in source: EncodedSource, from page: LineagePage, decidedBy rule: DecisionRule
+    ) {
+        let label = example.label
+        object("consensus") { $0.members(of: label, policy: rule.policy) }
+        if example.task.view.namesQuestions {
+            array("questions") {
+                $0.standings(of: example.task, element: example.utterance == nil ? nil : example.part?.number)
+            }
+        }
+        if let part = example.part { object("part") { $0.members(of: part) } }
+        array("annotations") { line in
+            for vote in page.votes(on: example) {
+                let supports = rule.resemblance?.supports(vote.key, label: label.key)
+                line.object { $0.members(of: vote, supports: supports ?? (vote.key == label.key)) }
+            }
+        }
+        array("adjudications") { line in
+            // The label of a long task would be repeated for each of its parts.
+            for decision in page.decisions[label.task] ?? [] {
+                line.object { $0.members(of: decision, withLabel: example.part == nil) }
+            }
+        }
+        if let prediction = page.predictions[label.task] { object("prediction") { $0.members(of: prediction) } }
+        object("chunk") { $0.members(of: example.chunk) }
+        object("source") { line in
+            line.members(json: source.beforeGroup)
+            line.member("group", example.group)
+            line.members(json: source.afterGroup)
+        }
+    }
+
     fileprivate mutating func members(of part: TaskPart) {
         switch part.subject {
         case .segment(let utterance):

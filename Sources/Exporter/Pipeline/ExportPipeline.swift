@@ -45,12 +45,10 @@ final class ExportPipeline {
 
     private func add(_ example: Example, from page: LineagePage) throws(ExportError) {
         guard let slot = plan.slot(of: example.ordinal, part: example.part?.number) else { return }
-        let (shard, row, task) = (Int(slot.shard), Int(slot.row), example.label.task)
+        let (shard, row) = (Int(slot.shard), Int(slot.row))
         let votes = page.votes(on: example)
-        try lineage.write(
-            example, shard: shards.paths[shard], row: row, votes: votes, decisions: page.decisions[task] ?? [],
-            prediction: page.predictions[task])
-        measures.add(example, votes: votes)
+        try lineage.write(example, shard: shards.paths[shard], row: row, from: page)
+        for task in example.tasks { measures.add(task, votes: page.votes(on: task)) }
         guard shards.finished[shard] == nil else { return }
         let item = PendingRecord(record: ExportRecord(example: example, row: row, votes: votes), slot: slot)
         if slot.mediaSize == 0, queue.isEmpty { try write(item) } else { queue.add(item) }

@@ -21,13 +21,17 @@ final class Example: Sendable {
     let task: FormTask
     /// nil for a whole task.
     let part: TaskPart?
+    /// The other task of a row that pairs two.
+    let rejected: Example?
     private let parsedFields = Mutex<ImportedFields?>(nil)
 
     init(
         key: String, ordinal: Int, split: Split, group: String, chunk: Chunk, source: SharedSource,
         label: ConsensusLabel,
-        item: String? = nil, tags: TranscriptTags? = nil, task: FormTask, part: TaskPart? = nil
+        item: String? = nil, tags: TranscriptTags? = nil, task: FormTask, part: TaskPart? = nil,
+        rejected: Example? = nil
     ) {
+        self.rejected = rejected
         self.task = task
         self.part = part
         tagRemoval = tags?.remove(from: label.label)
@@ -42,6 +46,18 @@ final class Example: Sendable {
     }
 
     var source: Source { sharedSource.value }
+
+    /// The examples that the row is made of.
+    var tasks: [Example] { rejected.map { [self, $0] } ?? [self] }
+
+    /// Who decided the row. A pair is a model's if either of its labels is.
+    var labelSource: LabelSource { rejected?.labelSource == .model ? .model : LabelSource(label) }
+
+    func preferred(over other: Example) -> Example {
+        Example(
+            key: key, ordinal: ordinal, split: split, group: group, chunk: chunk, source: sharedSource, label: label,
+            item: item, task: task, rejected: other)
+    }
 
     /// The label as it is exported, which may be without its tags.
     var answer: String { tagRemoval?.text ?? label.label }

@@ -15,12 +15,15 @@ struct ExamplePages: Sendable {
     /// The count when the version was frozen. Erased examples leave their pages short.
     private let exampleCount: Int
     private let selection: [Split?]?
+    private let pairs: ReplyPairs?
 
     /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
         of version: DatasetVersion, in store: LabelStore, pageLength: Int, selection: [Split?]? = nil,
-        tags: TranscriptTags? = nil, withTimings: Bool = false, waveforms: (any RecordingFiles)? = nil, view: FormView
+        tags: TranscriptTags? = nil, withTimings: Bool = false, waveforms: (any RecordingFiles)? = nil, view: FormView,
+        pairs: ReplyPairs? = nil
     ) {
+        self.pairs = pairs
         self.waveforms = waveforms
         self.withTimings = withTimings
         self.view = view
@@ -63,10 +66,31 @@ struct ExamplePages: Sendable {
         let ordinals = first..<min(first + pageLength, exampleCount)
         if let selection, selection[ordinals].allSatisfy({ $0 == nil }) { return [] }
         var rows: [VersionExample]
+        var partners: [VersionExample] = []
+        do {
+            rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
+            if let selection { rows.removeAll { selection[$0.ordinal] == nil } }
+            if let pairs {
+                let rejected = rows.compactMap { pairs.rejected[$0.ordinal] }
+                partners = try await store.versions.examples(of: version, at: rejected, splits: splits)
+            }
+        } catch {
+            throw ExportError(store: error)
+        }
+        let tasks = try await examples(of: rows, withVotes: withVotes)
+        guard let pairs, !partners.isEmpty else {
+            return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
+        }
+        let rejected = Dictionary(
+            uniqueKeysWithValues: try await examples(of: partners, withVotes: withVotes).map { ($0.ordinal, $0) })
+        // A partner is missing only if it was erased during the export, which then fails.
+        return tasks.map { task in pairs.rejected[task.ordinal].flatMap { rejected[$0] }.map(task.preferred) ?? task }
+    }
+
+    private func examples(of rows: [VersionExample], withVotes: Bool) async throws(ExportError) -> [Example] {
         var votes: [TaskID: [VersionVote]] = [:]
         var timings: [ChunkID: [Timing]] = [:]
         do {
-            rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
             if withTimings { timings = try await store.sources.timings(of: rows.map(\.chunk.id)) }
             if withVotes || view.namesQuestions {
                 var all = try await store.versions.votes(of: version, tasks: rows.map(\.label.task))
@@ -78,11 +102,10 @@ struct ExamplePages: Sendable {
         } catch {
             throw ExportError(store: error)
         }
-        if let selection { rows.removeAll { selection[$0.ordinal] == nil } }
         let activities = try await waveforms?.speechActivity(in: rows.map(\.chunk))
         // Consecutive examples usually share a source, so its key prefix is cached.
         var cached: (source: SourceID, builder: ExampleKey)?
-        let tasks = rows.map { row -> Example in
+        return rows.map { row -> Example in
             let builder =
                 if let cached, cached.source == row.chunk.source { cached.builder } else { ExampleKey(in: row.source) }
             cached = (row.chunk.source, builder)
@@ -90,7 +113,6 @@ struct ExamplePages: Sendable {
                 row, key: builder.key(of: row.chunk), votes: votes[row.label.task] ?? [],
                 timings: timings[row.chunk.id] ?? [], activity: activities?[row.chunk.id], tags: tags)
         }
-        return view.extracted == nil ? tasks : tasks.flatMap { $0.rows(tags: tags) }
     }
 
     /// - Parameter votes: Sorted by task.

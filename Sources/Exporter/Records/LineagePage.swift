@@ -31,7 +31,7 @@ extension ExamplePages {
 
     private func lineage(_ examples: [Example]) async throws(ExportError) -> LineagePage {
         func tasks(labeledBy method: String) -> [TaskID] {
-            Array(Set(examples.filter { $0.label.method == method }.map(\.label.task)))
+            Array(Set(examples.flatMap(\.tasks).filter { $0.label.method == method }.map(\.label.task)))
         }
         do {
             let decisions = try await store.versions.adjudications(

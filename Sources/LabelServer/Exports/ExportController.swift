@@ -24,7 +24,8 @@ struct ExportController: Controller {
             let media = try await store.sources.mediaKinds(in: context.project)
             let history = try await store.models.modelHistory(of: context.project, until: .now)
             return ExportOptionsJSON(
-                project, media: media, models: history.models.map(\.name),
+                project, media: media, firstText: try await store.sources.firstText(in: context.project),
+                models: history.models.map(\.name),
                 aligners: try await aligners.names(in: context.project))
         }
 

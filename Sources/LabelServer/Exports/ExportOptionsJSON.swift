@@ -1,5 +1,6 @@
 import Exporter
 import LabelServices
+import LabelStore
 import QuorumCore
 
 /// The formats, audio features and extra columns that a project's exports can use.
@@ -25,6 +26,15 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         let questions: [String]?
         /// The values for `styles` that it has.
         let styles: [ExportStyle]
+        /// Whether `keep` makes it write the graded chats themselves, or pairs of them.
+        let writesChats: Bool
+    }
+
+    struct Filter: Codable, Sendable {
+        /// The question's name in a condition.
+        let question: String
+        /// The answers that a condition can name.
+        let answers: [String]
     }
 
     struct Column: Codable, Sendable {
@@ -42,28 +52,40 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
     let dtypes: [FeatureDType]
     /// The extra columns that suit the project.
     let columns: [Column]
+    /// What the conditions of `keep` can be about.
+    let filters: [Filter]
     /// The models that have made predictions, newest first.
     let models: [String]
     /// The values for `align`. Empty unless the project has transcripts of recordings.
     let aligners: [String]
 
     /// Lists the options that suit a project's kind of task and the media of its sources.
-    init(_ project: Project, media: Set<MediaKind>, models: [String], aligners: [String]) {
+    ///
+    /// - Parameter firstText: Shows whether the texts of a project of one kind are chats.
+    init(_ project: Project, media: Set<MediaKind>, firstText: String?, models: [String], aligners: [String]) {
         self.models = models
         let kind = project.kind
         let (form, isForm) = (project.form, kind == .form)
         let media: Set<MediaKind> = project.medium.map { [$0] } ?? media
         let hasTags = project.questions.contains { $0.kind == .transcription } && !media.contains(.text)
         self.aligners = hasTags ? aligners : []
+        let mayHaveChats = isForm || firstText.map(ExportFormat.isChat) == true
+        filters = form.questions.compactMap { question in
+            KeepCondition.choices(of: question).map {
+                Filter(question: isForm ? question.name : KeepCondition.bareName, answers: $0)
+            }
+        }
         formats = ExportFormat.allCases.compactMap { format -> Format? in
-            guard format.suits(form, media: media) else { return nil }
+            let writesChats = mayHaveChats && format.suitsChats(of: form)
+            guard writesChats || format.suits(form, media: media) else { return nil }
             let info = format.info
             return Format(
                 name: info.name, title: info.title, summary: info.summary, storesFeatures: info.storesFeatures,
                 storesExtraColumns: info.storesExtraColumns, tags: hasTags ? info.suggestedTags : nil,
                 holdsForm: isForm ? format.holds(form) : nil,
                 questions: isForm ? format.questions(of: form).map(\.name) : nil,
-                styles: ExportStyle.allCases.filter { $0.formats.contains(format) })
+                styles: ExportStyle.allCases.filter { $0.formats.contains(format) && ($0 != .chats || writesChats) },
+                writesChats: writesChats)
         }
         features = kind.medium == .text || media.contains(.text) ? [] : FeatureKind.allCases
         dtypes = FeatureDType.allCases

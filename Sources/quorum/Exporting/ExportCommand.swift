@@ -128,7 +128,11 @@ struct ExportCommand: AsyncParsableCommand {
         let frozen = try await store.version(version, ofProject: project)
         try await requested.filter.resolveModel(for: frozen, in: store)
         let settings = try await store.versions.project(of: frozen.id)
-        requested.question = try format.question(named: requested.question, of: settings)?.name
+        let subject = try ExportSubject(format, options: requested, of: settings)
+        if let warning = subject.warning(on: format, options: requested, of: settings.form) {
+            FileHandle.standardError.write(Data("warning: \(warning)\n".utf8))
+        }
+        requested.question = subject.questionName
         let resolved = requested
         let recordings: any RecordingFiles =
             media.isRemote ? RemoteRecordings(media) : MediaFolder(path: "\(media.name)/\(MediaKey.media.dropLast())")
@@ -192,6 +196,7 @@ struct ExportCommand: AsyncParsableCommand {
         }
         if let question = manifest.options?.question { print("Question: \(question)") }
         if let model = manifest.options?.filter.sinceModel { print("Since model: \(model)") }
+        for condition in manifest.options?.filter.keep ?? [] { print("Keep: \(condition)") }
         if let filtered = manifest.filtered { print("Filtered out: \(filtered)") }
         for skipped in manifest.skipped ?? [] { print("Skipped (\(skipped.reason)): \(skipped.rows)") }
         if let tags = manifest.removedTags { print("Tags removed: \(tags)") }

@@ -22,6 +22,13 @@ struct ExportContentOptions: ParsableArguments {
             discussion: ExportStyle.allCases.map { "\($0.rawValue): \($0.summary)" }.joined(separator: "\n")))
     var style: [ExportStyle] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "Keep examples with this label, such as verdict=pass, 'tone=4|5' or 'tone>=4'. Can be repeated.",
+            discussion: "Without --question, chat then writes the chats themselves, and preference pairs a kept reply "
+                + "with one that is not.", valueName: "condition"))
+    var keep: [String] = []
+
     @Option(help: ArgumentHelp("Keep examples with at least this many matching answers.", valueName: "count"))
     var minSupport: Int?
 
@@ -67,7 +74,7 @@ struct ExportContentOptions: ParsableArguments {
     func filter() throws(ExportError) -> ExportFilter {
         try ExportFilter(
             minSupport: minSupport, minAgreement: minAgreement, languages: language, groups: group,
-            sinceModel: sinceModel, corrected: corrected)
+            sinceModel: sinceModel, corrected: corrected, keep: keep)
     }
 
     func metadata() throws(ExportError) -> ExportMetadata {

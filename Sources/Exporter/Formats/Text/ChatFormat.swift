@@ -8,6 +8,7 @@ struct ChatFormat: FineTuningFormat {
         kinds: [.classification, .multilabel, .rating, .span, .pairwise, .ranking, .text], media: [.text],
         sharding: .perSplit,
         forms: .textsAndPictures)
+    static var chatsVariant: (any DatasetFormat.Type)? { GradedChatFormat.self }
 
     let columns: [ExportColumn]
 
@@ -18,12 +19,14 @@ struct ChatFormat: FineTuningFormat {
         return hasPrompt ? nil : "no prompt"
     }
 
+    static func caveat(onWeightsOf turns: [ChatMessage]) -> Message? {
+        guard turns.contains(where: { $0.others["weight"]?.integer == 0 }) else { return nil }
+        return "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "
+            + "last reply only"
+    }
+
     static func caveat(for example: Example) -> Message? {
-        if example.task.dialogue.contains(where: { $0.others["weight"]?.integer == 0 }) {
-            return
-                "a turn has the weight 0. OpenAI's fine-tuning does not learn it, but TRL does; with TRL, train on the "
-                + "last reply only"
-        }
+        if let caveat = caveat(onWeightsOf: example.task.dialogue) { return caveat }
         let view = example.task.view
         if let caveat = view.promptCaveat, view.question?.kind == .text || view.question?.ordersOptions == true {
             return caveat
@@ -45,12 +48,17 @@ struct ChatFormat: FineTuningFormat {
         let messages = ExportColumn("messages", type, meaning) {
             ColumnValue(messages: Self.messages(of: $0.example, guidelines: project.guidelines), as: type)
         }
+        columns = ([messages] + Self.images(context)).appending(Self.details(context))
+    }
+
+    /// The column of images, if any row has one.
+    static func images(_ context: ExportContext) -> [ExportColumn] {
         let images = ExportColumn(
             "images", .list(of: .string), "the images of the first user message, relative to this folder"
         ) {
             .list($0.files.map { .string($0.path) })
         }
-        columns = ([messages] + (context.survey.hasFiles ? [images] : [])).appending(Self.details(context))
+        return context.survey.hasFiles ? [images] : []
     }
 
     /// The texts of the options that the label lists by position, one a line.

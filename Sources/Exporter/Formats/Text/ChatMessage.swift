@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -30,19 +31,28 @@ struct ChatMessage: Equatable {
         return isPlain ? listType(with: members) : .list(of: .json)
     }
 
-    /// Returns nil unless the text is a JSON array of messages, which is how an imported conversation is stored.
+    /// The roles and texts of a conversation that was imported as a text; nil if the text is no JSON array of messages.
     static func parse(_ text: String) -> [ChatMessage]? {
+        guard let turns = turns(in: text), turns.allSatisfy(\.hasContent) else { return nil }
+        return turns.map { turn in
+            let texts = turn.parts.flatMap { if case .text(let text) = $0 { text } else { [UInt8]() } }
+            return ChatMessage(role: turn.role, content: String(decoding: texts, as: UTF8.self))
+        }
+    }
+
+    /// The same with tool calls and all else that a form's chat would keep.
+    static func wholeTurns(in text: String) -> [ChatMessage]? {
+        turns(in: text)?.flatMap(\.separatingResults).map { ChatMessage(turn: $0.stored) }
+    }
+
+    private static func turns(in text: String) -> [ChatTurn]? {
         var text = text
         let list = text.withUTF8 { bytes in
             NestedCell.isJSON(UnsafeRawBufferPointer(bytes)) ? NestedCell(UnsafeRawBufferPointer(bytes)) : nil
         }
-        guard let list, list.isList, let chat = ChatMessages(messages: list), chat.hasUserOrAssistant,
-            chat.turns.allSatisfy(\.hasContent)
+        guard let list, list.isList, let chat = ChatMessages(messages: list), chat.hasUserOrAssistant
         else { return nil }
-        return chat.turns.map { turn in
-            let texts = turn.parts.flatMap { if case .text(let text) = $0 { text } else { [UInt8]() } }
-            return ChatMessage(role: turn.role, content: String(decoding: texts, as: UTF8.self))
-        }
+        return chat.turns
     }
 }
 
@@ -52,6 +62,15 @@ extension ChatMessage {
         self.init(
             role: turn["role"]?.text ?? "", content: turn["content"]?.text ?? "",
             others: (turn.members ?? [:]).filter { $0.key != "role" && $0.key != "content" && $0.value != .null })
+    }
+
+    /// What makes two turns the same. The IDs of calls differ in every run, and so may the spacing of arguments.
+    var comparedTexts: [String] {
+        let calls = (others["tool_calls"]?.elements ?? []).flatMap { call -> [String] in
+            let arguments = call["function"]?["arguments"]?.text ?? ""
+            return [call["function"]?["name"]?.text ?? "", JSONTree(arguments)?.json ?? arguments]
+        }
+        return [role, content] + calls
     }
 
     /// The arguments keep the order in which they were written. Any that are no JSON object stay text.

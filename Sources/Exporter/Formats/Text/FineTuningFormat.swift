@@ -3,13 +3,17 @@ internal import QuorumCore
 /// A format for fine-tuning language models with TRL or Axolotl: one JSON Lines file per split.
 protocol FineTuningFormat: DatasetFormat {
     var columns: [ExportColumn] { get }
+    /// Paragraphs for the card that say what the rows are, if the columns do not.
+    var notes: [String] { get }
 }
 
 extension FineTuningFormat {
+    var notes: [String] { [] }
+
     var layout: FormatLayout {
         FormatLayout(
             mediaType: "application/jsonlines", columns: columns, dataFilesPattern: { filePath(of: $0) },
-            loadedFields: columns.map(\.field), tablePattern: { filePath(of: $0) })
+            loadedFields: columns.map(\.field), tablePattern: { filePath(of: $0) }, notes: notes)
     }
 
     func path(of shard: PlannedShard) -> String { filePath(of: shard.split) }

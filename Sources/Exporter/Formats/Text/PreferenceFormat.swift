@@ -1,6 +1,6 @@
 internal import QuorumCore
 
-/// Comparisons as `prompt`, `chosen` and `rejected`, for DPO and reward models.
+/// Comparisons and corrections as `prompt`, `chosen` and `rejected`, for DPO and reward models.
 ///
 /// The three are strings, unless a comparison was imported as messages or the style `messages` is chosen. Then
 /// all rows use lists of messages.
@@ -8,13 +8,16 @@ struct PreferenceFormat: FineTuningFormat {
     static let info = FormatInfo(
         name: "preference", title: "Preference pairs",
         summary: "data/train.jsonl with prompt, chosen and rejected, for DPO in TRL and Axolotl.",
-        kinds: [.pairwise, .ranking],
+        kinds: [.pairwise, .ranking, .text],
         media: [.text], sharding: .perSplit, forms: .texts, splitsRankings: true)
+    static var chatsVariant: (any DatasetFormat.Type)? { GradedPairFormat.self }
 
     let columns: [ExportColumn]
+    let notes: [String]
 
     static func skipReason(for example: Example, styles: [ExportStyle]) -> Message? {
-        guard let pair = PreferencePair(example) else { return "tie" }
+        guard let pair = PreferencePair(trainedOn: example) else { return "tie" }
+        if example.task.view.question?.prefill != nil, let reason = pair.reasonToSkipCorrection { return reason }
         guard !styles.contains(.emptyPrompts), pair.isConversational || styles.contains(.messages) else { return nil }
         return pair.messages.prompt.contains { !$0.content.isEmpty } ? nil : "no prompt"
     }
@@ -22,10 +25,18 @@ struct PreferenceFormat: FineTuningFormat {
     static func caveat(for example: Example) -> Message? { example.task.view.promptCaveat }
 
     static func obstacle(to question: QuestionSettings) -> Message? {
-        question.ordersOptions ? nil : "it ranks labels, which are no responses"
+        if question.kind == .text { return question.prefill == nil ? Message("it corrects no field") : nil }
+        return question.ordersOptions ? nil : "it ranks labels, which are no responses"
     }
 
     init(_ context: ExportContext) {
+        columns = Self.pair(context).appending(Self.details(context))
+        let corrections = "Each row pairs a corrected text, as `chosen`, with its original, as `rejected`."
+        notes = context.project.kind == .text ? [corrections] : []
+    }
+
+    /// The columns `prompt`, `chosen` and `rejected`.
+    static func pair(_ context: ExportContext) -> [ExportColumn] {
         let type = ChatMessage.trainingType(context)
         let isConversational =
             context.survey.hasConversationalPairs || context.options.styles?.contains(.messages) == true
@@ -34,15 +45,14 @@ struct PreferenceFormat: FineTuningFormat {
             messages: @escaping @Sendable (PreferencePair) -> [ChatMessage]
         ) -> ExportColumn {
             ExportColumn(name, isConversational ? type : .string, meaning) { record in
-                guard let pair = PreferencePair(record.example) else { return .null }
+                guard let pair = PreferencePair(trainedOn: record.example) else { return .null }
                 return isConversational ? ColumnValue(messages: messages(pair), as: type) : .string(text(pair))
             }
         }
-        let pair = [
+        return [
             column("prompt", "the prompt of both responses", text: { $0.prompt }, messages: { $0.messages.prompt }),
             column("chosen", "the preferred response", text: { $0.chosen }, messages: { $0.messages.chosen }),
             column("rejected", "the other response", text: { $0.rejected }, messages: { $0.messages.rejected }),
         ]
-        columns = pair.appending(Self.details(context))
     }
 }

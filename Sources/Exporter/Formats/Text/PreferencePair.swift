@@ -1,13 +1,17 @@
 internal import Consensus
 internal import QuorumCore
 
-/// The sole winner of a comparison or a ranking, and the next best.
+/// A better and a worse response to one prompt.
 struct PreferencePair {
     let prompt: String
     let chosen: String
     let rejected: String
     private let task: FormTask
+    /// Set if `rejected` comes from another task.
+    private var rejectedTask: FormTask?
 
+    /// The sole winner of a comparison or a ranking, and the next best.
+    ///
     /// Returns nil for a tie, and for an example that orders no texts.
     init?(_ example: Example) {
         guard let passage = example.passage, let (question, texts) = example.orderedTexts,
@@ -19,14 +23,50 @@ struct PreferencePair {
         rejected = texts[tiers[1][0]]
     }
 
+    /// The pair that `preference` writes: the replies of two tasks, a correction and its original, or a comparison.
+    init?(trainedOn example: Example) {
+        let (task, view) = (example.task, example.task.view)
+        if let other = example.rejected?.task {
+            let reply = [view.subject.chats?.reply].compactMap { $0 }
+            self.init(task, chosen: task.fields.plainText(of: reply), rejected: other.fields.plainText(of: reply))
+            rejectedTask = other
+        } else if let question = view.question, question.kind == .text, let original = question.prefill {
+            self.init(task, chosen: example.answer, rejected: task.fields.values[original]?.answer ?? "")
+        } else {
+            self.init(example)
+        }
+    }
+
+    private init(_ task: FormTask, chosen: String, rejected: String) {
+        self.task = task
+        prompt = task.fields.plainText(of: task.view.promptFields)
+        self.chosen = chosen
+        self.rejected = rejected
+    }
+
+    /// Why a correction and its original teach nothing. An editor may change line breaks and the space around a text.
+    var reasonToSkipCorrection: Message? {
+        func lines(_ text: String) -> [Substring] {
+            String(text.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+                .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        }
+        if rejected.allSatisfy(\.isWhitespace) { return "no original" }
+        return lines(chosen) == lines(rejected) ? "unchanged text" : nil
+    }
+
     /// Whether any of the texts is a list of messages.
     var isConversational: Bool {
-        task.view.form.isConversational
+        task.view.form.isConversational || rejectedTask != nil && task.view.subject.chats?.reply == nil
             || task.view.form.hasPair && [prompt, chosen, rejected].contains { ChatMessage.parse($0) != nil }
     }
 
     /// The pair as messages. The prompt is the start that both conversations share.
     var messages: (prompt: [ChatMessage], chosen: [ChatMessage], rejected: [ChatMessage]) {
+        if let rejectedTask {
+            let (better, worse) = (task.gradedChat, rejectedTask.gradedChat)
+            let shared = zip(better, worse).prefix { $0.0.comparedTexts == $0.1.comparedTexts }.count
+            return (Array(better[..<shared]), Array(better[shared...]), Array(worse[shared...]))
+        }
         let better = conversation(endingIn: chosen)
         let worse = conversation(endingIn: rejected)
         let shared = zip(better.dropLast(), worse.dropLast()).prefix { $0.0 == $0.1 }.count

@@ -67,7 +67,12 @@ extension DatasetCard {
                 "\(subject(export.version.erasedCount)) erased since the version was frozen, "
                     + "on request or under a retention policy.")
         }
-        if !export.options.filter.isEmpty {
+        if export.view.subject.pairsTasks {
+            if survey.filtered > 0 {
+                items.append(
+                    "\(subject(survey.filtered)) removed by a filter, or for lack of an answer to its questions.")
+            }
+        } else if !export.options.filter.isEmpty {
             let conditions = Markdown.escaped(export.options.filter.description)
             items.append("\(subject(survey.filtered)) removed by a filter that requires \(conditions).")
         }

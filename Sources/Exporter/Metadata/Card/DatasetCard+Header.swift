@@ -5,9 +5,9 @@ extension DatasetCard {
     var header: String {
         var lines = export.licensing.yaml + YAML.list("language", export.languageCodes)
         lines.append("pretty_name: \(YAML.quoted(export.name))")
+        let taught = export.view.subject.chats == nil ? project.questions.filter(\.isVoted).map(\.kind) : [.text]
         lines +=
-            YAML.list(
-                "task_categories", Set(project.questions.filter(\.isVoted).map { taskCategory(of: $0.kind) }).sorted())
+            YAML.list("task_categories", Set(taught.map(taskCategory)).sorted())
             + YAML.list("size_categories", [sizeCategory])
         lines += configs + datasetInfo
         return lines.joined(separator: "\n") + "\n"

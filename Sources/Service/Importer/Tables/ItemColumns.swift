@@ -51,7 +51,8 @@ final class ItemColumns {
             return column.map { whole.classLabels?.applied(to: $0) ?? $0 }
         }
         id = column(.id, or: RoleNames.itemIDs)
-        task = column(.task, or: ["task_id"])
+        // A benchmark numbers its own tasks in `task_id`, and the runs of one task are a group.
+        task = column(.task, or: ["task_id"].filter { $0 != names.specified(.group) })
         taskNumber = column(.taskNumber, or: ["task_number"])
         text = column(.text, or: RoleNames.texts)
         a = column(.a)

@@ -214,6 +214,7 @@ final class TableItemReader: SynchronousItemReader {
             case .gold: [(label, answers)]
             case .predictions: [(label, answers ?? columns.scores)]
             case .annotations where !columns.perAnnotator.isEmpty: []
+            case .annotations where fields.settings.transcripts.annotator != nil: [(label, answers)]
             case .annotations: [(label, answers), (names.annotator, columns.annotator)]
             }
         let refersToTasks = [columns.id, columns.taskReference, columns.source, columns.sourceSHA256].contains {
@@ -272,7 +273,7 @@ final class TableItemReader: SynchronousItemReader {
         case .annotations:
             item.annotations = [
                 try fields.annotation(
-                    annotator: columns.annotator?.cell(index), answer: given,
+                    annotator: columns.annotator?.cell(index) ?? fields.settings.transcripts.annotator, answer: given,
                     at: try timestamp(columns.at?.cell(index)), row: row)
             ]
         }

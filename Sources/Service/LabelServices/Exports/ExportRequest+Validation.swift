@@ -11,14 +11,18 @@ extension ExportRequest {
     ///
     /// - Throws: `DomainError` that names the invalid field.
     package func validated(for project: Project, parseGate: GateRules.Parser?) throws -> ExportRequest {
-        let suitable = ExportFormat.allCases.filter { $0.suits(project.form) }
-
+        let suitable = ExportFormat.allCases.filter {
+            $0.suits(project.form) || keep?.isEmpty == false && $0.suitsChats(of: project.form)
+        }
         let chosen = try FieldRules.choice(
             ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
         )
-        let asked = try validatedQuestion(of: project, in: chosen)
+        var request = self
+        request.keep = try Self.filterValues(keep, field: "keep")
+        _ = try [KeepCondition](parsing: request.keep ?? [], in: project.form)
+        let subject = try validatedSubject(of: project, in: chosen)
         let info = chosen.info
-        let kind = asked?.kind ?? project.kind
+        let kind = subject.question?.kind ?? project.kind
         try checkFeatures(in: info, medium: project.medium)
         guard minSupport ?? 0 >= 0 else {
             throw DomainError.invalid("min_support", "\"min_support\" must be 0 or more.")
@@ -26,9 +30,8 @@ extension ExportRequest {
         guard (0.0...1.0).contains(minAgreement ?? 0) else {
             throw DomainError.invalid("min_agreement", "\"min_agreement\" must be a number from 0 to 1.")
         }
-        var request = self
         request.format = info.name
-        request.question = question == nil ? nil : asked?.name
+        request.question = question == nil ? nil : subject.questionName
         request.reason = try reason.map { try FieldRules.name($0, field: "reason", maxLength: Self.maxTextLength) }
         request.failOn = try validatedRules(parseGate)
         request.columns = try validatedColumns(in: info)
@@ -78,10 +81,17 @@ extension ExportRequest {
         self.sinceModel = model.name
     }
 
-    private func validatedQuestion(of project: Project, in format: ExportFormat) throws -> QuestionSettings? {
+    private func validatedSubject(of project: Project, in format: ExportFormat) throws -> ExportSubject {
+        var options = ExportOptions(filter: try ExportFilter(keep: keep ?? []))
+        options.question = question
+        options.choose((styles ?? []).compactMap(ExportStyle.init))
         do {
-            return try format.question(named: question, of: project)
+            return try ExportSubject(format, options: options, of: project)
         } catch {
+            let hasStyle = options.styles?.contains(.chats) == true
+            if hasStyle || question == nil && !options.filter.keep.isEmpty {
+                throw DomainError.invalid(hasStyle ? "styles" : "question", "\(error.explanation).")
+            }
             let names = format.questions(of: project.form).map(\.name).joined(separator: ", ")
             guard names.isEmpty else {
                 throw DomainError.invalid("question", "Choose one of the questions that fit this format: \(names).")

@@ -30,6 +30,9 @@ package struct ExportRequest: Codable, Sendable, Equatable, NamedSchema, Constra
     var omitTooLong: Bool?
     /// The extra columns to include.
     package var columns: [String]?
+    /// Keeps examples whose labels meet all of these conditions, such as `verdict=pass`, `tone=4|5` or `tone>=4`. Without
+    /// `question`, `chat` then writes the chats themselves, and `preference` pairs a kept reply with one that is not.
+    var keep: [String]?
     /// Keeps examples whose label has at least this many votes.
     var minSupport: Int?
     /// Keeps examples with at least this agreement, from 0 to 1.

@@ -6,7 +6,12 @@ extension VersionService {
     package func export(
         _ version: String, of project: ProjectID, _ draft: ExportRequest, by user: User
     ) async throws -> (Job, DatasetVersion) {
-        var request = try await draft.validated(for: store.projects.project(project), parseGate: parseGate)
+        var settings = try await store.projects.project(project)
+        if draft.keep?.isEmpty == false {
+            // Conditions name the labels that the version has, which may have been renamed since.
+            settings = try await store.versions.project(of: store.versions.version(named: version, of: project).id)
+        }
+        var request = try draft.validated(for: settings, parseGate: parseGate)
         let version = try await store.versions.version(named: version, of: project)
         try await request.resolveModel(for: version, in: store)
         let job = try await store.jobs.enqueue(

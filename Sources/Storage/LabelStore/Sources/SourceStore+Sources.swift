@@ -8,6 +8,16 @@ extension SourceStore {
         return Set(kinds)
     }
 
+    /// Returns the text of the project's first task that has not been erased.
+    package func firstText(in project: ProjectID) async throws(StoreError) -> String? {
+        let texts: [String?] = try await readAll(
+            """
+            SELECT c.text FROM task t JOIN chunk c ON c.id = t.chunk
+            WHERE t.project = $1 AND t.chunk <> 0 AND c.erasure IS NULL ORDER BY t.id LIMIT 1
+            """, project)
+        return texts.first ?? nil
+    }
+
     /// Adds a source and queues its chunking job.
     ///
     /// Uploading a failed file again retries it under the same ID.

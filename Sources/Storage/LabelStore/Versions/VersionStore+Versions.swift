@@ -55,18 +55,23 @@ extension VersionStore {
                 WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
                 ORDER BY d.ordinal
                 """, version, ordinals.lowerBound, ordinals.upperBound)
-            let sources = try db.sources(Set(examples.lazy.map(\.chunk.source)), in: version)
-                .mapValues(SharedSource.init)
-            return try examples.map { (example) throws(StoreError) in
-                guard let source = sources[example.chunk.source], let split = example.split ?? splits?[example.group]
-                else {
-                    throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
-                }
-                return VersionExample(
-                    ordinal: example.ordinal, split: split, group: example.group, chunk: example.chunk,
-                    sharedSource: source,
-                    label: example.label.consensus(among: supporters[example.label.task] ?? []), item: example.item)
+            return try db.completed(examples, of: version, splits: splits, supporters: supporters)
+        }
+    }
+
+    /// Returns some of a version's examples in any order, without erased ones.
+    package func examples(of version: VersionID, at ordinals: [Int], splits: GroupSplits) async throws(StoreError)
+        -> [VersionExample]
+    {
+        try await read { (db) throws(StoreError) in
+            let rows = try db.query(ordinals, after: [version]) {
+                """
+                SELECT \(ExampleRow.columns(split: "d.split")) FROM version_example d
+                JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+                WHERE d.version = $1 AND d.ordinal IN \($0) AND \(VersionExample.hasContent)
+                """
             }
+            return try db.completed(rows.decodeAll(ExampleRow.self), of: version, splits: splits, supporters: [:])
         }
     }
 
@@ -165,6 +170,22 @@ extension VersionStore.Transaction {
     }
 
     /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
+    /// Adds the sources and splits to the rows of examples.
+    fileprivate func completed(
+        _ examples: [ExampleRow], of version: VersionID, splits: GroupSplits?, supporters: [TaskID: [Annotation]]
+    ) throws(StoreError) -> [VersionExample] {
+        let sources = try sources(Set(examples.lazy.map(\.chunk.source)), in: version).mapValues(SharedSource.init)
+        return try examples.map { (example) throws(StoreError) in
+            guard let source = sources[example.chunk.source], let split = example.split ?? splits?[example.group] else {
+                throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
+            }
+            return VersionExample(
+                ordinal: example.ordinal, split: split, group: example.group, chunk: example.chunk,
+                sharedSource: source, label: example.label.consensus(among: supporters[example.label.task] ?? []),
+                item: example.item)
+        }
+    }
+
     fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
         try fetchAll("SELECT \(VersionVote.columns) FROM \(source)", arguments: arguments)
     }
