@@ -26,7 +26,7 @@ await openProjectPage("export", (page) => {
     if (state === null) return;
     const { outcome } = delivery;
     const ofDelivery = outcome && deliveryHeadline(outcome, report.headline);
-    showExportHeadline(byId("headline"), ofDelivery ?? report.headline ?? readyHeadline(page, state, plan.rows));
+    showExportHeadline(byId("headline"), ofDelivery ?? report.headline ?? readyHeadline(page, state, plan.rows, plan.summary));
   }
 
   async function load() {

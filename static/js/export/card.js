@@ -1,8 +1,9 @@
 // The card beside the steps: what will be exported, how its checks stand, and the button.
 
 import { byId, element, renderIfChanged } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
 import { formatBytes, formatCount } from "../i18n/format.js";
-import { t } from "../i18n/messages.js";
+import { t, tNodes } from "../i18n/messages.js";
 import { verdict } from "../ui/status.js";
 import { archiveURL, reportURL } from "../versions/addresses.js";
 import { exportVerdict, failureMessage, verdictOfVersion } from "../versions/verdict.js";
@@ -18,7 +19,7 @@ import { bytesOf, jobsOf } from "./state.js";
  * @param {import("./state.js").ProjectPage} page
  * @param {State} state
  * @param {object} plan
- * @param {import("./format-step.js").Choice} plan.choice
+ * @param {import("./plan.js").Choice} plan.choice
  * @param {Rows | null} plan.rows
  * @param {boolean} plan.isCertain whether exporting would give just the version that `rows` names
  * @param {Outcome | null} plan.outcome of the export that was started here, if it is the one that the plan describes
@@ -27,8 +28,10 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   const name = outcome?.version ?? (isCertain ? rows?.name : undefined);
   const isSpreadsheet = choice.request === null;
   byId("card-title").textContent = name ? t("export.card-title", { name, purpose: choice.title }) : choice.title;
-  renderIfChanged(byId("card-counts"), counts(state, rows, isSpreadsheet), (lines) =>
+  renderIfChanged(byId("card-counts"), counts(state, rows, choice), (lines) =>
     lines.map(([key, count]) => [element("dt", {}, t(`export.count.${key}`)), element("dd", {}, formatCount(count))]));
+  const kept = rows?.kept?.by_judge ? rows.kept : null;
+  renderIfChanged(byId("card-remarks"), kept, () => kept && badRows(page.project, kept));
   const version = state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
   const job = outcome?.phase === "done" ? outcome.job : null;
@@ -48,15 +51,31 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   byId("blindness").hidden = !page.may("label") || Boolean(outcome);
 }
 
-/** @type {(state: State, rows: Rows | null, isSpreadsheet: boolean) => [string, number][]} */
-function counts({ tasks }, rows, isSpreadsheet) {
-  const waiting = rows?.isEarlier ? 0 : tasks.open + tasks.contested;
+/** @type {(state: State, rows: Rows | null, choice: import("./plan.js").Choice) => [string, number][]} */
+function counts({ tasks }, rows, { request, judge, isPairs }) {
+  const unsettled = rows?.isEarlier ? 0 : tasks.open + tasks.contested;
+  if (request === null) return withoutZeros(["labeled", tasks.settled], ["blank", unsettled]);
+  const { examples = tasks.settled, withheld = 0, omitted_model_labels: byModel = 0, kept } = rows ?? {};
+  const waiting = judge === null ? unsettled : tasks.settled + unsettled - examples - withheld - byModel;
   /** @type {[string, number][]} */
-  const others = isSpreadsheet
-    ? [["blank", waiting]]
-    : [["waiting", waiting], ["withheld", rows?.withheld ?? 0], ["by-model", rows?.omitted_model_labels ?? 0]];
-  const labeled = isSpreadsheet ? tasks.settled : rows?.examples ?? tasks.settled;
-  return [["labeled", labeled], ...others.filter(([, count]) => count > 0)];
+  const leftOut = [["waiting", waiting], ["withheld", withheld], ["by-model", byModel]];
+  if (!kept) return withoutZeros(["labeled", examples], ...leftOut);
+  const others = isPairs ? "rejected" : "not-kept";
+  return withoutZeros(["by-people", kept.by_people], ["by-judge", kept.by_judge], [others, kept.left_out], ...leftOut);
+}
+
+/** @type {(...lines: [string, number][]) => [string, number][]} the first line always stays */
+function withoutZeros(first, ...others) {
+  return [first, ...others.filter(([, count]) => count > 0)];
+}
+
+/** @type {(project: any, kept: import("./row-preview.js").Kept) => HTMLElement} how many of the judge's rows are wrong */
+function badRows(project, { bad, max_bad: bound, flatters }) {
+  const why = element("a", { href: pageURL(project, "model") }, t("export.bad.why"));
+  if (flatters || bad === null || bound === null) {
+    return element("p", {}, t(flatters ? "export.bad.flatters" : "export.bad.unknown"), " ", why);
+  }
+  return element("p", {}, tNodes("export.bad", { bad: element("b", {}, formatCount(bad)), bound }), " ", why);
 }
 
 /** @param {Outcome} outcome one that has not delivered any file */

@@ -1,4 +1,3 @@
-import { nullOn } from "../api.js";
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { formatBytes, formatCount, formatDate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -11,9 +10,10 @@ import { deleteExportButton } from "../versions/delete-export.js";
 import { openLineageDialog } from "../versions/lineage-dialog.js";
 import { exportVerdict, gateVerdict, isStopped, jobState, verdictOfVersion } from "../versions/verdict.js";
 import { VersionDialog } from "../versions/version-dialog.js";
+import { describeConditions } from "./conditions.js";
 import { describeOptions } from "./format-options.js";
 import { purposeOf, purposeTitle } from "./purposes.js";
-import { bytesOf, hasFiles, jobsOf, mayExport } from "./state.js";
+import { bytesOf, hasFiles, jobsOf, mayExport, rowsWritten } from "./state.js";
 
 /**
  * @typedef {import("./state.js").State} State
@@ -38,8 +38,6 @@ export class ExportTable {
   #state = null;
   /** @type {VersionDialog | null} */
   #dialog = null;
-  /** @type {Map<number, number | null>} the rows that each finished job has written, or null if its files are gone */
-  #written = new Map();
 
   /**
    * @param {import("./state.js").ProjectPage} page
@@ -68,7 +66,7 @@ export class ExportTable {
 
     const all = entriesOf(state);
     const entries = all.slice(0, this.#limit);
-    const written = await Promise.all(entries.map(({ done }) => (done && hasFiles(state, done) ? this.#rowsWritten(done) : null)));
+    const written = await Promise.all(entries.map(({ done }) => rowsWritten(this.#page, state, done)));
     if (state !== this.#state) return;
     // A model can be traced through the snapshot of its training.
     byId("exports").hidden = all.length + state.snapshots.length === 0;
@@ -92,21 +90,12 @@ export class ExportTable {
     return [size, remark].filter(Boolean).join(" ");
   }
 
-  /** @param {Job} job a finished one, whose format or options may have left out rows of the version */
-  async #rowsWritten({ id, version, export_name: name }) {
-    const { api, path } = this.#page;
-    const manifest = `${path}/versions/${version}/exports/${name}`;
-    const load = () => api.get(manifest).then((/** @type {any} */ { rows }) => rows, nullOn(404));
-    if (!this.#written.has(id)) this.#written.set(id, await load());
-    return this.#written.get(id);
-  }
-
   /** @type {(state: State, entry: Entry, written: number | null | undefined) => any[]} */
   #row(state, { version, fitness, latest, done }, written) {
     const { project } = this.#page;
     const { name } = version;
     const time = (done ?? latest ?? version).created_at;
-    const marks = version.filter ? [t("versions.filtered"), ...version.tags] : version.tags;
+    const marks = [version.filter && t("versions.filtered"), version.judge && t("export.with-judge"), ...version.tags].filter(Boolean);
     const bytes = done && bytesOf(state, done);
     const [title, options] = latest ? describeExport(project, state.options, latest) : ["", ""];
     const label = latest ? t("jobs.export", { version: name, format: title }) : t("versions.named", { name });
@@ -180,7 +169,8 @@ function appearance({ version, fitness, latest, done }) {
 /** @type {(project: any, options: any, job: Job) => [title: string, options: string]} */
 function describeExport(project, options, job) {
   const purpose = purposeOf(project, options, job);
-  if (purpose) return [purposeTitle(purpose), ""];
+  const keep = job.options?.keep;
+  if (purpose) return [purposeTitle(purpose), keep ? describeConditions(project, keep) : ""];
   const format = options.formats.find((/** @type {any} */ { name }) => name === job.format);
   return [format?.title ?? job.format, describeOptions(job.options ?? {}, project)];
 }

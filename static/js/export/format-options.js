@@ -3,6 +3,7 @@ import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { field, labeledBox, select } from "../ui/field.js";
+import { describeConditions } from "./conditions.js";
 
 /** What makes the quality gate stop an export, as `[fail_on value, text]`. "" leaves it to the server's default. */
 const GATES = [
@@ -70,7 +71,8 @@ export class FormatOptions {
     const { question } = this.element.elements;
     question.closest(".field").hidden = !questions;
     if (!questions) return;
-    const fitting = holds_form ? ["", ...questions] : questions;
+    // Without a question, a format that writes chats takes them from the conditions.
+    const fitting = holds_form || questions.length === 0 ? ["", ...questions] : questions;
     for (const option of question.options) option.disabled = !fitting.includes(option.value);
     if (!fitting.includes(question.value)) question.value = fitting[0];
   }
@@ -124,6 +126,8 @@ export function describeOptions(options, project) {
     .filter(([key]) => String(options[key] ?? "") !== "")
     .map(([key, name, format]) => t("versions.named-value", { name, value: format(options[key]) }))
     .concat(options.styles?.includes("captions") ? [t("export.captions")] : [])
+    .concat(options.styles?.includes("chats") ? [t("export.style.chats")] : [])
+    .concat(options.keep ? [describeConditions(project, options.keep)] : [])
     .concat(options.corrected ? [t("export.corrected")] : [])
     .join(" · ");
 }

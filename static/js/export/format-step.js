@@ -5,7 +5,7 @@ import { FormatOptions } from "./format-options.js";
 import { purposeOf, purposesFor, purposeTitle } from "./purposes.js";
 
 /**
- * @typedef {{title: string, request: Record<string, any> | null}} Choice the spreadsheet has no request
+ * @typedef {{title: string, request: Record<string, any> | null, isForChats?: boolean}} Choice the spreadsheet has no request
  * @typedef {import("./purposes.js").Purpose} Purpose
  */
 
@@ -26,6 +26,8 @@ export class FormatStep {
   /** @type {FormatOptions | undefined} */
   #options;
   #chosen = "";
+  /** The secondary purpose that was chosen under "Something else", which keeps its card. */
+  #promoted = "";
   /** The Model page links to what people corrected since the latest model. */
   #wantsCorrections = new URLSearchParams(location.search).get("export") === "corrections";
 
@@ -37,7 +39,7 @@ export class FormatStep {
     this.#page = page;
     this.#reload = reload;
     this.#menu.ariaLabel = t("export.format");
-    this.#menu.addEventListener("change", () => this.#chooseFormat(this.#menu.value));
+    this.#menu.addEventListener("change", () => this.#chooseFromMenu(this.#menu.value));
     byId("purposes").addEventListener("change", ({ target }) => {
       this.#chosen = /** @type {HTMLInputElement} */ (target).value;
       this.#showCards();
@@ -48,7 +50,7 @@ export class FormatStep {
   get choice() {
     if (this.#chosen === OTHER) return { title: this.#other.title, request: this.#options?.request ?? null };
     const purpose = /** @type {Purpose} */ (this.#purposes.find((each) => keyOf(each) === this.#chosen));
-    return { title: purposeTitle(purpose), request: purpose.request };
+    return { title: purposeTitle(purpose), request: purpose.request, isForChats: purpose.isForChats };
   }
 
   /** "csv" or "xlsx" */
@@ -66,8 +68,10 @@ export class FormatStep {
     this.#purposes = purposesFor(project, options).filter(({ request }) => (request === null ? !isEarlier : hasRows));
     this.#formats = options.formats;
     this.#menu.hidden = !hasRows;
-    renderIfChanged(this.#menu, this.#formats, () => [
+    const secondary = this.#purposes.filter((each) => each.isSecondary).map((each) => [keyOf(each), purposeTitle(each)]);
+    renderIfChanged(this.#menu, [secondary, this.#formats], () => [
       element("option", { value: "" }, t("export.other-format")),
+      secondary.map(([value, title]) => element("option", { value }, title)),
       this.#formats.map(({ name, title }) => element("option", { value: name }, title)),
     ]);
     renderIfChanged(byId("format-options"), options, () => (this.#options = new FormatOptions(options, project)).element);
@@ -81,6 +85,13 @@ export class FormatStep {
     if (!isOffered && this.#purposes.length === 0) return this.#chooseFormat(this.#formats[0].name);
     if (!isOffered) this.#chosen = keyOf(this.#purposes[0]);
     this.#showCards();
+  }
+
+  /** Leaves the spreadsheet, which holds every task, for the first purpose that can have conditions. */
+  chooseFilterable() {
+    if (this.choice.request !== null) return;
+    const purpose = this.#purposes.find(({ request }) => request !== null);
+    this.#chooseFromMenu(purpose ? keyOf(purpose) : this.#formats[0].name);
   }
 
   /** Warns of recordings that Whisper could not be trained on. */
@@ -100,6 +111,13 @@ export class FormatStep {
     else if (this.#formats.some(({ name }) => name === job.format)) this.#chooseFormat(job.format);
   }
 
+  /** @param {string} value a purpose's key or a format's name */
+  #chooseFromMenu(value) {
+    if (!this.#purposes.some((each) => keyOf(each) === value)) return this.#chooseFormat(value);
+    this.#chosen = value;
+    this.#showCards();
+  }
+
   /** @param {string} name a format's, which gets a card beside the purposes */
   #chooseFormat(name) {
     if (name === "") return;
@@ -109,7 +127,10 @@ export class FormatStep {
   }
 
   #showCards() {
-    const cards = this.#purposes.map((each) => [keyOf(each), purposeTitle(each), t(`download.for.${each.name}.text`)]);
+    if (this.#purposes.some((each) => each.isSecondary && keyOf(each) === this.#chosen)) this.#promoted = this.#chosen;
+    const cards = this.#purposes
+      .filter((each) => !each.isSecondary || keyOf(each) === this.#promoted)
+      .map((each) => [keyOf(each), purposeTitle(each), t(`download.for.${each.name}.text`)]);
     if (this.#other) cards.push([OTHER, this.#other.title, this.#other.summary]);
     renderIfChanged(byId("purposes"), cards, () => cards.map(card));
     for (const input of byId("purposes").querySelectorAll("input")) input.checked = input.value === this.#chosen;

@@ -19,24 +19,42 @@ export function showExportHeadline(heading, { answer, sequel = "", look }) {
  * @param {import("./state.js").ProjectPage} page
  * @param {import("./state.js").State} state
  * @param {import("./row-preview.js").Rows | null} rows null until they are counted
+ * @param {import("./plan.js").Plan["summary"]} summary `last` is the last export, if it had the same conditions
  * @returns {Headline}
  */
-export function readyHeadline({ project, may }, { tasks }, rows) {
+export function readyHeadline({ project, may }, { tasks }, rows, summary) {
   if (rows?.isEarlier) return { answer: t("export.ready-again", { name: rows.name, count: rows.examples }) };
   const waiting = tasks.open + tasks.contested;
   const asksAgain = isAskingAgain(project, tasks);
   const rest = waiting > 0 ? t(asksAgain ? "download.unfinished" : "download.waiting", { count: waiting }) : "";
+  const total = tasks.settled + waiting;
+  if (rows && summary && (summary.choice.judge || (rows.kept && tasks.settled > 0))) return selectionHeadline(rows, total, summary);
   if (tasks.settled === 0 && asksAgain) return { answer: t("download.kept"), sequel: rest };
   if (tasks.settled === 0) {
     return { answer: t("download.nothing"), sequel: `${t("export.needs-labels")} ${rest || t("export.no-tasks")}` };
   }
-  const [count, total] = [rows?.examples ?? tasks.settled, tasks.settled + waiting];
+  const count = rows?.examples ?? tasks.settled;
   const answer = count < total ? t("export.ready-of", { count, total }) : t("export.ready", { count });
   if (!may("curate")) return { answer, sequel: t("export.ask-manager") };
   return { answer, sequel: rows?.comparison && !asksAgain ? growth(count, rows.comparison) : rest };
 }
 
-/** @type {(rows: number, comparison: import("./row-preview.js").Comparison) => string} */
+/**
+ * @param {import("./row-preview.js").Rows} rows counted with conditions or a judge
+ * @param {number} total
+ * @param {NonNullable<import("./plan.js").Plan["summary"]>} summary
+ * @returns {Headline}
+ */
+function selectionHeadline({ examples, kept }, total, { choice, last }) {
+  const count = kept?.examples ?? examples;
+  if (choice.isPairs && kept) {
+    return { answer: t("export.ready-pairs", { count: Math.min(count, kept.left_out) }), sequel: t("export.ready-pairs.sequel") };
+  }
+  const answer = t(choice.isForChats ? "export.ready-chats" : "export.ready-of", { count, total });
+  return { answer, sequel: last ? growth(count, { ...last, is_exported: true }) : "" };
+}
+
+/** @type {(rows: number, earlier: {version: string, is_exported: boolean, examples: number}) => string} */
 function growth(rows, { version, is_exported: isExported, examples }) {
   const last = t(isExported ? "export.last-export" : "export.last-version", { name: version });
   const direction = rows > examples ? "more" : rows < examples ? "fewer" : "same";

@@ -11,11 +11,19 @@ import { isActive } from "../versions/verdict.js";
 import { addedNotice, addedQuestions, isAskingAgain } from "./added-questions.js";
 import { showCard } from "./card.js";
 import { FormatStep } from "./format-step.js";
+import { requestKeeping } from "./purposes.js";
 import { RowPreview } from "./row-preview.js";
+import { RowsStep } from "./rows-step.js";
 import { SplitStep } from "./split-step.js";
-import { mayExport } from "./state.js";
+import { mayExport, rowsWritten } from "./state.js";
 
-/** @typedef {import("./state.js").State} State */
+/**
+ * @typedef {import("./state.js").State} State
+ *
+ * @typedef {import("./format-step.js").Choice & {judge: string | null, isPairs: boolean}} Choice with its conditions
+ */
+
+const LINK = new URLSearchParams(location.search);
 
 /** The form that plans an export: its steps and the card. It exports today's labels, unless a version is chosen. */
 export class Plan {
@@ -26,6 +34,7 @@ export class Plan {
   #element = /** @type {HTMLFormElement} */ (byId("plan"));
   #form;
   #format;
+  #selection;
   #splits;
   #preview;
   /** @type {State | null} null until the form is shown */
@@ -34,6 +43,10 @@ export class Plan {
   #version = null;
   /** Whether the user has changed the splits or the version since the last export. */
   #hasOtherRows = false;
+  /** The conditions and the judge that the preview was last asked about. */
+  #counted = "";
+  /** @type {{job: import("./state.js").Job, rows: number} | null} the last export that has finished */
+  #last = null;
 
   /**
    * @param {import("./state.js").ProjectPage} page
@@ -48,6 +61,7 @@ export class Plan {
     this.#onChange = onChange;
     this.#preview = new RowPreview(() => this.#count(), () => this.#render(), new Notice(byId("split-error")));
     this.#format = new FormatStep(page, reload);
+    this.#selection = new RowsStep(page.project, () => this.#render());
     this.#splits = new SplitStep(page, () => {
       this.#hasOtherRows = true;
       return this.#preview.now();
@@ -55,7 +69,7 @@ export class Plan {
     // `Form` skips hidden fields, so invalid options are unfolded before it looks at them.
     this.#element.addEventListener("submit", () => this.#hasValidSplits());
     this.#form = new Form(this.#element, {
-      check: () => (this.#version ? null : this.#splits.fields.check()),
+      check: () => this.#check(),
       fields: { ratios: "train" },
       submit: () => this.#export(),
     });
@@ -71,6 +85,23 @@ export class Plan {
     return this.#preview.rows;
   }
 
+  /** @returns {Choice} */
+  get choice() {
+    const { choice } = this.#format;
+    const request = requestKeeping(this.#page.project, choice, this.#selection.keep);
+    const judge = this.#version === null ? this.#selection.judge : null;
+    return { ...choice, request, judge, isPairs: Boolean(choice.isForChats) && request?.format === "preference" };
+  }
+
+  /** What the headline needs besides `rows`, or null until the form is shown. */
+  get summary() {
+    if (this.#state === null) return null;
+    const { choice } = this;
+    const job = this.#last?.job;
+    const isAlike = job?.format === choice.request?.format && String(job?.options?.keep) === String(choice.request?.keep);
+    return { choice, last: this.#last && isAlike ? { version: this.#last.job.version, examples: this.#last.rows } : null };
+  }
+
   /** @param {State} state */
   async show(state) {
     const { project } = this.#page;
@@ -78,7 +109,11 @@ export class Plan {
     renderIfChanged(byId("blanks"), addedQuestions(project, state.tasks), (added) =>
       added.map((question) => addedNotice(project, question)));
     this.#splits.showOptions(state.versions, await countImportedSplits(this.#page));
+    const job = state.jobs.find((each) => each.export_name && each.state === "done");
+    const rows = await rowsWritten(this.#page, state, job);
+    this.#last = job && rows !== null ? { job, rows } : null;
     const hasOtherTasks = state.tasks.settled !== this.#state?.tasks.settled;
+    if (this.#state === null) this.#preselect(state);
     this.#state = state;
     this.#render();
     // During a job the page refreshes every second, which is too often to count.
@@ -96,17 +131,71 @@ export class Plan {
     /** @type {HTMLElement | null} */ (byId("purposes").querySelector(":checked"))?.focus();
   }
 
+  /**
+   * Starts from the conditions and the judge in the address, where the Model page puts them, or else from the last export.
+   *
+   * @param {State} state
+   */
+  #preselect(state) {
+    const job = LINK.has("keep") ? undefined : state.jobs.find((each) => each.export_name);
+    this.#format.show(state.options, { hasRows: this.#hasRows(state), isEarlier: false }, job);
+    if (LINK.has("keep")) this.#format.chooseFilterable();
+    const isForChats = Boolean(this.#format.choice.isForChats);
+    const judge = LINK.get("judge") ?? state.versions.find(({ name }) => name === job?.version)?.judge ?? null;
+    if (LINK.has("keep") || job) this.#selection.preselect(isForChats, job ? job.options?.keep ?? [] : LINK.getAll("keep"), judge);
+    this.#showSelection(state);
+    this.#counted = this.#subjectOfCount;
+  }
+
+  /** @param {State} state */
+  #hasRows({ tasks, options }) {
+    const gradesChats = options.formats.some((/** @type {any} */ format) => format.writes_chats);
+    const hasVerdicts = options.models.length > 0 && (gradesChats || LINK.has("judge"));
+    return this.#version !== null || tasks.settled > 0 || hasVerdicts;
+  }
+
+  /** @param {State} state */
+  #showSelection({ options }) {
+    const { request, isForChats = false } = this.#format.choice;
+    this.#selection.show(options, { isOffered: request !== null, isForChats, isEarlier: this.#version !== null });
+  }
+
+  get #subjectOfCount() {
+    return JSON.stringify([this.#selection.keep, this.#selection.judge]);
+  }
+
+  /** The options with which to freeze today's labels. */
+  get #draft() {
+    return { ...this.#splits.fields.draft, judge: this.#selection.judge ?? undefined };
+  }
+
+  /** @returns {[string, string] | null} */
+  #check() {
+    const { isPairs, request, judge } = this.choice;
+    if (isPairs && !request?.keep) return ["", t("export.keep.needed")];
+    if (this.#version !== null) return null;
+    if (request !== null && judge === null && this.#state?.tasks.settled === 0) return ["", t("export.keep.no-labels")];
+    return this.#splits.fields.check();
+  }
+
   #render() {
     const state = this.#state;
     if (state === null) return;
     const isEarlier = this.#version !== null;
-    const hasRows = isEarlier || state.tasks.settled > 0;
+    const hasRows = this.#hasRows(state);
     this.#element.hidden = !hasRows && !isAskingAgain(this.#page.project, state.tasks);
     byId("next-step").hidden = !this.#element.hidden;
     byId("split-step").hidden = !hasRows;
     this.#format.show(state.options, { hasRows, isEarlier }, state.jobs.find((job) => job.export_name));
-    const { choice } = this.#format;
-    this.#splits.showRows(this.#preview, isEarlier, choice.request === null);
+    this.#showSelection(state);
+    if (this.#counted !== this.#subjectOfCount) {
+      this.#counted = this.#subjectOfCount;
+      this.#hasOtherRows = true;
+      // Counting renders the plan again.
+      return void this.#preview.now();
+    }
+    const { choice } = this;
+    this.#splits.showRows(this.#preview, isEarlier, remarkOnSplits(choice, isEarlier));
     const isCertain = !this.#preview.isOutdated && (isEarlier || !this.#splits.fields.draft.tie_rewordings);
     showCard(this.#page, state, { choice, rows: this.rows, isCertain, outcome: this.#ownOutcome(choice) });
     this.#onChange();
@@ -115,7 +204,7 @@ export class Plan {
   /**
    * The outcome of the last export, for as long as pressing the button would only repeat it.
    *
-   * @param {import("./format-step.js").Choice} choice
+   * @param {Choice} choice
    */
   #ownOutcome({ request }) {
     const { outcome } = this.#delivery;
@@ -129,7 +218,9 @@ export class Plan {
     const { api, path } = this.#page;
     const name = this.#version;
     const { fields } = this.#splits;
-    if (name === null) return fields.isValid ? api.post(`${path}/version-preview`, fields.draft) : null;
+    const { keep } = this.#selection;
+    const draft = { ...this.#draft, keep: keep.length > 0 ? keep : undefined };
+    if (name === null) return fields.isValid ? api.post(`${path}/version-preview`, draft) : null;
     return api.get(`${path}/versions/${name}/splits`).then((/** @type {{splits: Record<string, number>}} */ { splits }) =>
       ({ name, isEarlier: true, splits, examples: Object.values(splits).reduce((sum, rows) => sum + rows, 0) }));
   }
@@ -141,14 +232,14 @@ export class Plan {
   }
 
   async #export() {
-    const { choice } = this.#format;
+    const { choice } = this;
     const { request } = choice;
     if (this.#ownOutcome(choice)?.phase === "running") return;
-    const hasLabels = Boolean(this.#state?.tasks.settled);
+    const hasLabels = Boolean(this.#state?.tasks.settled) || choice.judge !== null;
     if (request === null) await this.#delivery.saveSpreadsheet(this.#format.fileType);
     if (this.#version === null && !hasLabels) return;
     this.#hasOtherRows = false;
-    const started = this.#delivery.start(request, this.#version ?? this.#splits.fields.draft);
+    const started = this.#delivery.start(request, this.#version ?? this.#draft);
     this.#render();
     await started.finally(() => this.#render());
     this.#preview.refresh();
@@ -160,9 +251,17 @@ export class Plan {
     // Submitting shows what is wrong, and goes no further.
     if (!this.#hasValidSplits()) return this.#element.requestSubmit();
     const earlier = this.#state?.versions ?? [];
-    const version = await api.post(`${path}/versions`, this.#splits.fields.draft);
+    const version = await api.post(`${path}/versions`, this.#draft);
     showToast(describeFreezing(version, earlier));
     await this.#reload();
     byId("split-notes").textContent = version.notes?.join(" ") ?? "";
   }
+}
+
+/** @type {(choice: Choice, isEarlier: boolean) => string} what the sizes of the splits do not show */
+function remarkOnSplits({ request, judge, isPairs }, isEarlier) {
+  if (request === null) return t("splits.not-in-spreadsheet");
+  if (isEarlier && request.keep) return t("splits.before-conditions");
+  if (isPairs) return t("splits.before-pairing");
+  return judge === null ? "" : t("splits.only-people");
 }

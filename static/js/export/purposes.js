@@ -9,10 +9,14 @@ import { questionTitle } from "../tasks/questions.js";
  * @property {string} name selects its messages
  * @property {string} [subject] the title of its question
  * @property {Request | null} request the export, or null for the table of all tasks
+ * @property {boolean} [isForChats] whether the rows are the graded chats themselves, or pairs of them
+ * @property {boolean} [isSecondary] whether it is listed under "Something else"
  *
  * @typedef {{format: string, question?: string, features?: string, dtype?: string, columns?: string[], tags?: string,
- *   styles?: string[]}} Request
- * @typedef {{name: string, tags?: string, questions?: string[]}} Format
+ *   styles?: string[], keep?: string[]}} Request
+ * @typedef {{name: string, tags?: string, questions?: string[], writes_chats?: boolean}} Format
+ * @typedef {{formats: Format[], features: string[], filters?: {question: string}[]}} Options a project's export options
+ * @typedef {import("../tasks/questions.js").Project} Project
  */
 
 /** @type {(Purpose & {kinds: string[]})[]} */
@@ -37,20 +41,51 @@ const PURPOSES = [
   { name: "answers", kinds: ["span"], request: { format: "squad" } },
   { name: "preference", kinds: ["pairwise", "ranking"], request: { format: "preference" } },
   { name: "chat-preference", kinds: ["pairwise", "ranking"], request: { format: "preference", styles: ["messages"] } },
+  { name: "corrections", kinds: ["text"], request: { format: "preference" } },
   { name: "chat", kinds: ["classification", "multilabel", "rating", "span", "text"], request: { format: "chat" } },
 ];
 /** @type {Purpose} */
 const SPREADSHEET = { name: "spreadsheet", request: null };
 const MAX_CLASSIFIERS = 2;
+/** The purposes that a project of graded chats lists only under "Something else". */
+const GENERAL = ["spreadsheet", "form", "classifier"];
 
 /**
  * The purposes that a project's data suits, the likeliest first.
  *
- * @param {import("../tasks/questions.js").Project} project
- * @param {{formats: Format[], features: string[]}} options its export options
+ * @param {Project} project
+ * @param {Options} options
  * @returns {Purpose[]}
  */
-export function purposesFor({ kind, form }, { formats, features }) {
+export function purposesFor(project, options) {
+  const [graded, others] = [purposesOfGradedChats(project, options), purposesOfLabels(project, options)];
+  if (graded.length === 0) return others;
+  // In a project of one kind, the chat model that gives the labels is the grader.
+  const rest = others.filter(({ name }) => name !== "chat" || project.kind === "form");
+  return [...graded, ...rest.map((each) => ({ ...each, isSecondary: GENERAL.includes(each.name) }))];
+}
+
+/** @type {(project: Project, options: Options) => Purpose[]} */
+function purposesOfGradedChats(project, { formats, filters = [] }) {
+  const [chat, pairs] = ["chat", "preference"].map((name) => formats.find((each) => each.name === name && each.writes_chats));
+  if (!chat) return [];
+  // A project of one kind has no question to name.
+  const questions = chat.questions?.filter((name) => filters.some(({ question }) => question === name)) ?? [undefined];
+  const graders = questions.map((question, index) => ({
+    name: "grader",
+    subject: question && questions.length > 1 ? questionTitle(project, question) : undefined,
+    request: { format: "chat", question },
+    isSecondary: index > 0,
+  }));
+  return [
+    { name: "chats", request: { format: "chat" }, isForChats: true },
+    ...(pairs ? [{ name: "graded-pairs", request: { format: "preference", styles: ["messages"] }, isForChats: true }] : []),
+    ...graders,
+  ];
+}
+
+/** @type {(project: Project, options: Options) => Purpose[]} */
+function purposesOfLabels({ kind, form }, { formats, features }) {
   const suited = PURPOSES.flatMap(/** @returns {Purpose[]} */ ({ name, kinds, request }) => {
     const format = formats.find((each) => each.name === request?.format);
     if (!request || !format) return [];
@@ -84,16 +119,33 @@ function suitsSpans(purpose, question, { fields }) {
 }
 
 /**
+ * The request for the rows that meet some conditions.
+ *
+ * With conditions and without a question, the format "chat" writes the chats themselves instead of their labels.
+ *
+ * @type {(project: Project, purpose: {request: any, isForChats?: boolean}, keep: string[]) => Request | null}
+ */
+export function requestKeeping({ kind, form }, { request, isForChats }, keep) {
+  if (request === null) return null;
+  const isChat = request.format === "chat";
+  if (keep.length === 0) return isChat && isForChats ? { ...request, styles: ["chats"] } : request;
+  return isChat && !isForChats && kind !== "form" ? { ...request, keep, question: form.questions[0].name } : { ...request, keep };
+}
+
+/**
  * The purpose whose request started an export, if any.
  *
- * @param {import("../tasks/questions.js").Project} project
- * @param {{formats: Format[], features: string[]}} options its export options
+ * @param {Project} project
+ * @param {Options} options
  * @param {Record<string, any>} job
  */
 export function purposeOf(project, options, job) {
   // A reason and the omission of long clips are added when an export is repeated.
   const sent = { ...job.options, format: job.format, reason: null, omit_too_long: null };
-  return purposesFor(project, options).find(({ request }) => request !== null && spelled(request) === spelled(sent));
+  return purposesFor(project, options).find((purpose) => {
+    const request = requestKeeping(project, purpose, job.options?.keep ?? []);
+    return request !== null && spelled(request) === spelled(sent);
+  });
 }
 
 /** @param {object} request */

@@ -12,6 +12,16 @@
  * @property {"settings" | "copies" | "ties" | null} cause
  * @property {number[]} copies the new tasks that connect rows of different splits
  *
+ * @typedef {object} Kept the rows that meet the export's conditions
+ * @property {number} examples
+ * @property {number} by_people
+ * @property {number} by_judge
+ * @property {number} left_out
+ * @property {Record<string, number>} splits
+ * @property {number | null} bad how many of the judge's rows people would not keep
+ * @property {number | null} max_bad its upper bound
+ * @property {boolean} flatters whether the judge's instructions were changed after people had labeled the sample
+ *
  * @typedef {object} Rows what an export would hold
  * @property {string} name of its version
  * @property {boolean} [isEarlier] whether they are those of an earlier version that the user chose
@@ -20,6 +30,7 @@
  * @property {number} [withheld]
  * @property {number} [omitted_model_labels]
  * @property {Comparison | null} [comparison]
+ * @property {Kept | null} [kept]
  */
 
 /** Counting searches all texts for copies, so it pauses this many times its own duration before it counts again. */

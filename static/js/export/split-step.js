@@ -48,14 +48,14 @@ export class SplitStep {
     });
   }
 
-  /** @type {(preview: import("./row-preview.js").RowPreview, isEarlier: boolean, isSpreadsheet: boolean) => void} */
-  showRows({ rows, isOutdated }, isEarlier, isSpreadsheet) {
+  /** @type {(preview: import("./row-preview.js").RowPreview, isEarlier: boolean, remark: string) => void} */
+  showRows({ rows, isOutdated }, isEarlier, remark) {
     byId("change-splits").hidden = isEarlier;
     byId("use-current").hidden = !isEarlier;
     if (isEarlier) this.unfold(false);
     byId("split-sizes").classList.toggle("outdated", isOutdated);
-    renderIfChanged(byId("split-sizes"), [rows?.splits, isSpreadsheet], () =>
-      rows ? splitSizes(rows.splits, isSpreadsheet) : caption(t("splits.counting")));
+    const sizes = (rows?.kept ?? rows)?.splits;
+    renderIfChanged(byId("split-sizes"), [sizes, remark], () => (sizes ? splitSizes(sizes, remark) : caption(t("splits.counting"))));
     const problem = isEarlier ? null : this.fields.check()?.[1];
     const comparison = isOutdated ? null : rows?.comparison;
     const tiesRewordings = !isEarlier && this.fields.draft.tie_rewordings;
@@ -88,15 +88,15 @@ function caption(text) {
   return element("p", { class: "caption" }, text);
 }
 
-/** @type {(sizes: Record<string, number>, isSpreadsheet: boolean) => HTMLElement[]} a bar and its legend */
-function splitSizes(sizes, isSpreadsheet) {
+/** @type {(sizes: Record<string, number>, remark: string) => HTMLElement[]} a bar and its legend */
+function splitSizes(sizes, remark) {
   const filled = SPLITS.filter((split) => sizes[split] > 0);
   const parts = filled.map((split) => element("i", { class: split, style: { "--rows": sizes[split] } }));
   const legend = SPLITS.map((split) =>
     element("p", { class: split }, element("b", {}, formatCount(sizes[split] ?? 0)), " ", t(`split.${split}`)));
-  const remark = isSpreadsheet && element("span", { class: "caption push" }, t("splits.not-in-spreadsheet"));
+  const aside = remark !== "" && element("span", { class: "caption push" }, remark);
   return [
     element("div", { class: "split-bar" }, parts),
-    element("div", { class: "split-legend" }, legend, termTip("split"), remark),
+    element("div", { class: "split-legend" }, legend, termTip("split"), aside),
   ];
 }

@@ -1,5 +1,7 @@
 // What all parts of the Export page show, loaded together so that they agree.
 
+import { nullOn } from "../api.js";
+
 /**
  * @typedef {import("../frame/project-page.js").ProjectPage} ProjectPage
  * @typedef {Record<string, any>} Version as the API has it
@@ -16,6 +18,9 @@
  */
 
 const RESOURCES = ["versions?include=snapshots", "version-jobs", "export-options", "counts"];
+
+/** @type {Map<number, number | null>} the rows that each finished job has written, or null if its files are gone */
+const writtenRows = new Map();
 
 /** @type {(page: ProjectPage) => Promise<State>} */
 export async function loadState({ api, path }) {
@@ -42,6 +47,19 @@ export function bytesOf({ stored }, job) {
 /** @type {(state: State, job: Job) => boolean} an erasure deletes an export's files, but not the record of its job */
 export function hasFiles(state, job) {
   return bytesOf(state, job) !== undefined;
+}
+
+/**
+ * The rows of a finished export. Its format or options may have left out some of the version's.
+ *
+ * @type {(page: ProjectPage, state: State, job: Job | undefined) => Promise<number | null>}
+ */
+export async function rowsWritten({ api, path }, state, job) {
+  if (job?.state !== "done" || !hasFiles(state, job)) return null;
+  const manifest = `${path}/versions/${job.version}/exports/${job.export_name}`;
+  const load = () => api.get(manifest).then((/** @type {any} */ { rows }) => rows, nullOn(404));
+  if (!writtenRows.has(job.id)) writtenRows.set(job.id, await load());
+  return writtenRows.get(job.id) ?? null;
 }
 
 /** @type {(page: ProjectPage) => boolean} whether the user may freeze, check and export */

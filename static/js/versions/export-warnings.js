@@ -11,6 +11,9 @@ import { serverMessage } from "../i18n/server-messages.js";
  * @property {{count: number, most_common: {tag: string}[]}} [removed_tags]
  */
 
+/** @type {Record<string, string>} the reasons for skipping rows that have a message of their own */
+const SKIPPED = { tie: "export.warning.ties", "no partner": "export.warning.no-partner" };
+
 /**
  * What an export cut short, left out or wrote in a surprising way.
  *
@@ -19,9 +22,7 @@ import { serverMessage } from "../i18n/server-messages.js";
  */
 export function exportWarnings({ truncated, skipped, caveats, warnings: sentences, removed_tags: removed }) {
   const warnings = (skipped ?? []).map(({ reason, rows }) =>
-    t(reason === "tie" ? "export.warning.ties" : "export.warning.skipped", {
-      number: rows, reason: serverMessage(reason),
-    }),
+    t(SKIPPED[reason] ?? "export.warning.skipped", { number: rows, reason: serverMessage(reason) }),
   );
   if (truncated) warnings.push(t("export.warning.truncated", { number: truncated }));
   const told = caveats?.map(({ reason, rows }) => t("export.warning.caveat", { rows, reason: serverMessage(reason) }));
