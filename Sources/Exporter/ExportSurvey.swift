@@ -109,7 +109,8 @@ struct ExportSurvey: Sendable {
             if span.channel != nil { hasChannels = true }
         case .text:
             hasPassages = true
-            hasConversationalPairs = hasConversationalPairs || PreferencePair(trainedOn: example)?.isConversational == true
+            hasConversationalPairs =
+                hasConversationalPairs || PreferencePair(trainedOn: example)?.isConversational == true
         }
         splits[example.split, default: SplitStatistics()].add(example, mediaSize: mediaSize)
         deciders[example.labelSource, default: 0] += 1

@@ -9,7 +9,10 @@ struct TranscriptOptions: ParsableArguments {
     @Option(help: ArgumentHelp("The recording, if the transcript is not named after it.", valueName: "name"))
     var recording: String?
 
-    @Option(help: ArgumentHelp("Who wrote the transcript, or the answers of a table without annotators, for --as annotations.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "Who wrote the transcript, or the answers of a table without annotators, for --as annotations.",
+            valueName: "name"))
     var author: String?
 
     @Option(help: ArgumentHelp("A TextGrid or EAF tier, or an ASS style, to read; may be repeated.", valueName: "name"))
