@@ -192,7 +192,8 @@ export class Plan {
       this.#counted = this.#subjectOfCount;
       this.#hasOtherRows = true;
       // Counting renders the plan again.
-      return void this.#preview.now();
+      this.#preview.now();
+      return;
     }
     const { choice } = this;
     this.#splits.showRows(this.#preview, isEarlier, remarkOnSplits(choice, isEarlier));
