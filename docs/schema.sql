@@ -1533,6 +1533,7 @@ CREATE TABLE version_example (
     decided_at INTEGER NOT NULL,
     split TEXT CHECK (split IN ('train', 'validation', 'test')),
     questions INTEGER NOT NULL DEFAULT 1,
+    is_verdict INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (version, ordinal),
     UNIQUE (version, task),
     FOREIGN KEY (version, group_name) REFERENCES version_group (version, group_name)
@@ -1563,6 +1564,42 @@ CREATE TABLE version_group (
     group_name TEXT NOT NULL,
     split TEXT NOT NULL CHECK (split IN ('train', 'validation', 'test')),
     PRIMARY KEY (version, group_name)
+);
+
+-- The judge whose verdicts a version has, and what the sample said about it at that time.
+CREATE TABLE version_judge (
+    version INTEGER PRIMARY KEY REFERENCES version (id),
+    model TEXT NOT NULL,
+    problem TEXT,
+    drawn INTEGER NOT NULL,
+    older_labels INTEGER NOT NULL,
+    flatters INTEGER NOT NULL,
+    may_know_labels INTEGER NOT NULL
+);
+
+-- A task of the sample, with the judge's verdict and people's label when a version was frozen.
+CREATE TABLE version_judge_sample (
+    version INTEGER NOT NULL REFERENCES version (id),
+    ordinal INTEGER NOT NULL,
+    task INTEGER REFERENCES task (id),
+    unit INTEGER NOT NULL,
+    verdict TEXT,
+    label TEXT,
+    is_correct INTEGER,
+    PRIMARY KEY (version, ordinal)
+);
+CREATE INDEX version_judge_sample_task ON version_judge_sample (task);
+
+-- How many tasks outside the sample had the same verdict and label when a version was frozen.
+CREATE TABLE version_judge_tally (
+    version INTEGER NOT NULL REFERENCES version (id),
+    ordinal INTEGER NOT NULL,
+    kind TEXT NOT NULL,
+    verdict TEXT,
+    label TEXT,
+    is_correct INTEGER,
+    tasks INTEGER NOT NULL,
+    PRIMARY KEY (version, ordinal)
 );
 
 -- The project's labels at the time of a version.

@@ -76,11 +76,11 @@ struct ExportRun {
             shards: shards, files: try folder.finish() + dataFiles, answers: measures.answers,
             measures: measures.values(with: unsettled), gate: gateResult, view: view,
             accepted: survey.content.hasModelLabels ? try await acceptedLabels() : [],
-            omittedModelLabels: try await omittedModelLabels())
+            omittedModelLabels: try await omittedModelLabels(), judge: try await judgedRows(among: selection))
         for (name, bytes) in description.metadataFiles { try folder.write(bytes, to: name) }
         let manifest = Manifest(
             context, format: format, tags: tags, gate: gateResult, shards: shards,
-            files: try folder.finish() + dataFiles)
+            files: try folder.finish() + dataFiles, judge: description.judge)
         try folder.write(manifest.json(), to: Manifest.fileName)
 
         try await publish(staging, removing: journal)
@@ -91,6 +91,16 @@ struct ExportRun {
     private func omittedModelLabels() async throws(ExportError) -> Int {
         do {
             return try await store.versions.versionHistory(of: version.project).caveats(of: version).omittedModelLabels
+        } catch {
+            throw ExportError(store: error)
+        }
+    }
+
+    private func judgedRows(among selection: [Split?]) async throws(ExportError) -> JudgedRows? {
+        let conditions: [KeepCondition] = []
+        do {
+            return try await JudgedRows(
+                of: version, form: view.form, keeping: conditions, selection: selection, in: store)
         } catch {
             throw ExportError(store: error)
         }

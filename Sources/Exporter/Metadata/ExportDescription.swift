@@ -29,6 +29,8 @@ struct ExportDescription {
     var accepted: [AcceptedLabels] = []
     /// The rows that the version left out to keep a model's labels out of validation and test.
     var omittedModelLabels = 0
+    /// nil unless the version was frozen with a judge.
+    var judge: JudgedRows?
 
     var metadataFiles: [(name: String, bytes: [UInt8])] {
         var files: [(name: String, bytes: [UInt8])] = [

@@ -115,12 +115,14 @@ package struct Manifest: Sendable, Hashable, Codable {
     package let warnings: [String]?
     /// The same warnings in parts, so that the pages can translate them.
     let caveats: [Skipped]?
+    /// Nil unless the version was frozen with a judge.
+    let judge: JudgedRows?
     /// Nil in exports of releases that had no gate.
     package let gate: GateResult?
 
     init(
         _ context: ExportContext, format: ExportFormat, tags: TranscriptTags?, gate: GateResult, shards: [Shard],
-        files: [File]
+        files: [File], judge: JudgedRows? = nil
     ) {
         let (project, survey) = (context.project, context.survey)
         let classes = project.form.bareQuestion?.classes ?? []
@@ -156,6 +158,7 @@ package struct Manifest: Sendable, Hashable, Codable {
         warnings = survey.caveats.isEmpty ? nil : survey.warnings
         let caveats = survey.caveats.sorted { $0.key < $1.key }.map { Skipped(reason: $0.key.text, rows: $0.value) }
         self.caveats = caveats.isEmpty ? nil : caveats
+        self.judge = judge
         self.gate = gate
     }
 

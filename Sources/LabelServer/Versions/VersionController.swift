@@ -56,15 +56,17 @@ struct VersionController: Controller {
                 "Count the rows and splits that freezing would give, and find the rows that would change their split",
             access: .member(.results, scopes: [.read]),
             query: [since],
-            body: .json(VersionDraft.self),
+            body: .json(VersionPreviewDraft.self),
             response: .json(VersionPreviewJSON.self)
-        ) { request, context, draft in
+        ) { request, context, body in
+            let draft = body.version
+            let form = try await store.projects.project(context.project).form
+            let conditions = try body.keep.map { try [KeepCondition](parsing: $0, in: form) }
             let (preview, baseline) = try await versions.preview(
                 context.project, draft, since: request[since], for: context.user)
             let moved = (preview.comparison?.moves ?? []).prefix(VersionPreviewJSON.maxMovedTasks).map(\.task)
             let json = try await VersionPreviewJSON(
-                preview, since: baseline, listed: store.review.contents(of: moved),
-                form: store.projects.project(context.project).form)
+                preview, since: baseline, keeping: conditions, listed: store.review.contents(of: moved), form: form)
             // That a task matches a filter can give its label away.
             if draft.filter != nil {
                 try await store.review.recordViewing(

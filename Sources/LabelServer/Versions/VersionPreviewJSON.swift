@@ -57,6 +57,46 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
         let copies: [TaskID]
     }
 
+    struct Kept: Codable, Sendable {
+        /// The number of rows that meet all conditions.
+        let examples: Int
+        /// Those of them that people labeled.
+        let byPeople: Int
+        /// Those of them that have the judge's verdict.
+        let byJudge: Int
+        /// Those of them that have an accepted prediction.
+        let accepted: Int
+        /// The number of rows that fail a condition.
+        let leftOut: Int
+        /// The kept rows by split.
+        let splits: [String: Int]
+        /// About how many of the judge's rows people would not keep, or without conditions, how many are wrong. null
+        /// without a judge, or if there is a `problem`.
+        @Nullable var bad: Int?
+        /// The upper bound of `bad`, with 95 % confidence. Also null if `flatters` is true.
+        @Nullable var maxBad: Int?
+        /// About how many rows the judge's verdict leaves out although people would keep them. null if `bad` is.
+        @Nullable var goodLeftOut: Int?
+        /// Why the sample says nothing about the judge. null if it does, or without a judge.
+        @Nullable var problem: JudgeEvidence.Problem?
+        /// Whether the judge's instructions were changed after the labels of the sample existed.
+        let flatters: Bool
+
+        init(_ rows: KeptRows) {
+            examples = rows.sizes.values.reduce(0, +)
+            byPeople = rows.origins[.people] ?? 0
+            byJudge = rows.origins[.verdict] ?? 0
+            accepted = rows.origins[.accepted] ?? 0
+            leftOut = rows.leftOut
+            splits = VersionPreviewJSON.splits(rows.sizes)
+            flatters = rows.evidence?.flatters ?? false
+            bad = rows.errors?.expected
+            maxBad = rows.errors?.bound
+            goodLeftOut = rows.errors?.goodLeftOut
+            problem = rows.evidence?.problem
+        }
+    }
+
     /// The name that freezing would return.
     let name: String
     /// Whether a version with just this content exists already.
@@ -69,18 +109,26 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
     let withheld: Int
     /// The tasks that are left out because they have a model's label and belong to validation or test.
     let omittedModelLabels: Int
+    /// The unanswered tasks that are left out because the judge has no usable verdict. 0 without a judge.
+    let unjudged: Int
+    /// What an export with the conditions in `keep` would hold. null without `keep`.
+    @Nullable var kept: Kept?
     /// The difference from the last export, or else from the last version. null if there is no version.
     @Nullable var comparison: Comparison?
 
     /// - Parameter listed: The moved tasks to describe.
-    init(_ preview: VersionPreview, since baseline: VersionService.Baseline?, listed: [TaskID: TaskContent], form: Form)
-    {
+    init(
+        _ preview: VersionPreview, since baseline: VersionService.Baseline?, keeping conditions: [KeepCondition]?,
+        listed: [TaskID: TaskContent], form: Form
+    ) {
         name = preview.name
         isFrozen = preview.isFrozen
         examples = preview.sizes.values.reduce(0, +)
-        splits = Dictionary(uniqueKeysWithValues: Split.allCases.map { ($0.rawValue, preview.sizes[$0] ?? 0) })
+        splits = Self.splits(preview.sizes)
         withheld = preview.withheld
         omittedModelLabels = preview.omittedModelLabels
+        unjudged = preview.unjudged
+        kept = conditions.map { Kept(KeptRows(of: preview, keeping: $0)) }
         guard let baseline, let found = preview.comparison else { return }
         let cause: Cause = !baseline.hasSameSettings ? .settings : found.copies.isEmpty ? .ties : .copies
         let moves = Split.allCases.reversed().flatMap { from in
@@ -101,5 +149,9 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
             removed: found.removed, moved: found.moves.count, moves: moves.filter { $0.examples > 0 },
             movedTasks: movedTasks, cause: found.moves.isEmpty ? nil : cause,
             copies: cause == .copies ? Array(found.copies.prefix(Self.maxCopies)) : [])
+    }
+
+    private static func splits(_ sizes: [Split: Int]) -> [String: Int] {
+        Dictionary(uniqueKeysWithValues: Split.allCases.map { ($0.rawValue, sizes[$0] ?? 0) })
     }
 }

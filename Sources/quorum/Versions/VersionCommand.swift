@@ -47,6 +47,7 @@ struct VersionOptions: ParsableArguments {
         if let parent = history.parent(of: version) { line += ", parent \(parent.name)" }
         if history.isSnapshot(version) { line += ", snapshot of a training" }
         if history.keepsSplits(version) { line += ", imported splits" }
+        if let judge = history.judge(of: version) { line += ", verdicts of \(judge.escapingControlCharacters)" }
         let tags = history.tags(of: version)
         return tags.isEmpty ? line : "\(line), tags: \(tags.joined(separator: " "))"
     }
@@ -107,6 +108,11 @@ struct VersionFreezeCommand: AsyncParsableCommand {
     @Flag(help: "Keep texts that say the same in other words in one split, in this and every later version.")
     var tieRewordings = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Label the tasks that nobody has answered with this model's latest verdicts.", valueName: "model"))
+    var judge: String?
+
     @OptionGroup var subject: VersionOptions
 
     func validate() throws { _ = try shares() }
@@ -116,7 +122,7 @@ struct VersionFreezeCommand: AsyncParsableCommand {
             let project = try await store.project(idOrName: subject.project)
             let (version, notes) = try await OperatorProjects(store: store).freeze(
                 project.id, ratios: try shares(), seed: seed, includesGold: includeGold, keepsSplits: keepSplits,
-                tiesRewordings: tieRewordings, findTies: TextTies.ofQualityGate, by: by)
+                tiesRewordings: tieRewordings, judge: judge, findTies: TextTies.ofQualityGate, by: by)
             try await subject.print([version], of: store, notes: notes)
         }
     }

@@ -65,7 +65,7 @@ struct VersionDiffCommand: AsyncParsableCommand {
             return values.first == values.last ? values[0] : values.joined(separator: " -> ")
         }
         let split = change { $0.split.rawValue }
-        let label = change { "\"\($0.label.escapingControlCharacters)\"" }
+        let label = change { "\"\($0.label.escapingControlCharacters)\"" + ($0.isFromModel ? " (model)" : "") }
         print("  \(ExampleKey(in: example.source).key(of: example.chunk))  \(split)  \(label)")
         guard let text = example.text else { return }
         let excerpt = String(text.prefix(Self.maxTextLength))

@@ -66,8 +66,7 @@ export class SplitFields {
   /** @returns {[string, string] | null} what is wrong with the shares together, as `Form` expects it */
   check() {
     const total = this.#shares.reduce((sum, share) => sum + (share || 0), 0);
-    if (Math.abs(total - 100) > 1e-5) return ["train", t("freeze.wrong-total", { total })];
-    return this.#shares[0] > 0 ? null : ["train", t("freeze.no-train")];
+    return Math.abs(total - 100) > 1e-5 ? ["train", t("freeze.wrong-total", { total })] : null;
   }
 
   get #shares() {

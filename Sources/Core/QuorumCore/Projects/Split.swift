@@ -46,10 +46,10 @@ public struct SplitRatios: Sendable, Hashable, Codable {
         self.test = test
     }
 
-    /// - Throws: `SplitRatiosError` unless each ratio is in 0...1, `train` is positive, and they sum to 1.
+    /// - Throws: `SplitRatiosError` unless each ratio is in 0...1 and they sum to 1.
     public init(train: Double, validation: Double, test: Double) throws(SplitRatiosError) {
         let all = [train, validation, test]
-        guard all.allSatisfy({ $0 >= 0 && $0 <= 1 }), abs(all.reduce(0, +) - 1) < 1e-9, train > 0 else {
+        guard all.allSatisfy({ $0 >= 0 && $0 <= 1 }), abs(all.reduce(0, +) - 1) < 1e-9 else {
             throw SplitRatiosError(train: train, validation: validation, test: test)
         }
         self.init(unchecked: train, validation, test)
@@ -65,6 +65,6 @@ public struct SplitRatiosError: Error, Explained, Equatable, CustomStringConvert
 
     package var explanation: Message {
         "The split ratios (train \(train), validation \(validation), test \(test)) must each be from 0 to 1 "
-            + "and add up to 1, and train must be above 0."
+            + "and add up to 1."
     }
 }

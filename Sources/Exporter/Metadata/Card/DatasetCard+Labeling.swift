@@ -4,7 +4,7 @@ internal import QuorumCore
 extension DatasetCard {
     /// The paragraphs on how the labels were decided.
     var labeling: [String] {
-        var paragraphs = [decisions] + export.accepted.map(promise)
+        var paragraphs = [decisions] + export.accepted.map(promise) + verdicts
         if let warning = export.version.testOrigin?.warning { paragraphs.append(warning.text) }
         if export.version.testOrigin == .sample {
             paragraphs.append(
@@ -90,9 +90,13 @@ extension DatasetCard {
     }
 
     private var decisions: String {
+        let origins = [
+            export.judge == nil || !export.accepted.isEmpty ? "an accepted model prediction" : nil,
+            export.judge == nil ? nil : "a judge's verdict",
+        ]
         let names: [(LabelSource, String)] = [
             (.people, "annotator consensus"), (.expert, "a reviewer's decision"),
-            (.model, "an accepted model prediction"), (.gold, "the known answer of a gold task"),
+            (.model, origins.compactMap { $0 }.joined(separator: ", or ")), (.gold, "the known answer of a gold task"),
         ]
         let rows = names.compactMap { decider, name -> [String]? in
             survey.deciders[decider].map { [name, "\($0)", percent(Double($0) / Double(survey.rows))] }

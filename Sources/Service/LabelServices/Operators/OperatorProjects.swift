@@ -31,7 +31,8 @@ package struct OperatorProjects: Sendable {
     ///   - actor: The account recorded in the audit log. It must have permission to freeze.
     package func freeze(
         _ project: ProjectID, ratios: (train: Double, validation: Double, test: Double)?, seed: UInt64,
-        includesGold: Bool, keepsSplits: Bool, tiesRewordings: Bool, findTies: @escaping TextTies.Search,
+        includesGold: Bool, keepsSplits: Bool, tiesRewordings: Bool, judge: String?,
+        findTies: @escaping TextTies.Search,
         by actor: String
     ) async throws -> (version: DatasetVersion, notes: [Message]) {
         try await asOperator {
@@ -40,7 +41,7 @@ package struct OperatorProjects: Sendable {
             }
             let draft = VersionDraft(
                 ratios: splitRatios, seed: Seed(seed), includeGold: includesGold, keepSplits: keepsSplits,
-                tieRewordings: tiesRewordings)
+                tieRewordings: tiesRewordings, judge: judge)
             let (user, _) = try await store.actor(named: actor, requiring: .curate, in: project)
             let versions = VersionService(store: store, onJobQueued: {}, findTies: findTies)
             let frozen = try await versions.freeze(project, draft, by: user)

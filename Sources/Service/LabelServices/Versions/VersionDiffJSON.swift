@@ -39,6 +39,14 @@ package struct VersionDiffJSON: Codable, Sendable, NamedSchema {
         let label: String
         /// The example's split.
         let split: Split
+        /// `model` if the label is an accepted prediction or a judge's verdict. Absent otherwise.
+        let labelSource: String?
+
+        init(_ state: VersionDiff.State) {
+            label = state.label
+            split = state.split
+            labelSource = state.isFromModel ? LabelSource.model.rawValue : nil
+        }
     }
 
     struct Move: Codable, Sendable, NamedSchema {
@@ -91,7 +99,7 @@ extension VersionDiffJSON.Example {
         self.init(
             id: ExampleKey(in: example.source).key(of: example.chunk), task: example.task,
             filename: example.source.filename, text: example.text,
-            before: example.before.map { VersionDiffJSON.State(label: $0.label, split: $0.split) },
-            after: example.after.map { VersionDiffJSON.State(label: $0.label, split: $0.split) })
+            before: example.before.map { VersionDiffJSON.State($0) },
+            after: example.after.map { VersionDiffJSON.State($0) })
     }
 }

@@ -1,3 +1,6 @@
+import LabelStore
+import QuorumCore
+
 /// The options for freezing a dataset version (an immutable snapshot of the labeled tasks), before validation.
 package struct VersionDraft: Decodable, Sendable {
     struct Ratios: Decodable, Sendable {
@@ -18,4 +21,19 @@ package struct VersionDraft: Decodable, Sendable {
     let tieRewordings: Bool?
     /// Freezes only the settled tasks that match.
     package var filter: TaskFilterJSON?
+    /// The name of a model whose latest verdicts label the tasks that nobody has answered. Tasks of the random sample
+    /// never take a verdict, and the project itself does not change.
+    var judge: String?
+
+    /// - Throws: `DomainError` if the filter is invalid, or tests a label that the judge's tasks do not have yet.
+    func versionFilter() throws -> VersionFilter? {
+        let validated = try filter?.versionFilter()
+        guard judge == nil || validated?.filter.label == nil else {
+            throw DomainError.invalid(
+                "judge",
+                "A filter by label finds no task that has only a verdict; freeze without it, and keep rows by their "
+                    + "label when you export.")
+        }
+        return validated
+    }
 }

@@ -28,6 +28,8 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     let tags: [String]
     /// The filter that selected the tasks, or null if the version has all. An erasure empties it.
     @Nullable var filter: TaskFilterJSON?
+    /// The model whose verdicts label the tasks that nobody had answered, or null if the version has no judge.
+    @Nullable var judge: String?
     /// The number of examples.
     let examples: Int
     /// How many of the examples have been erased since the version was frozen.
@@ -58,6 +60,7 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
         digest = version.digest
         parent = history.parent(of: version)?.name
         filter = history.filter(of: version).flatMap { try? TaskFilterJSON(storedJSON: $0) }
+        judge = history.judge(of: version)
         testOrigin = version.testOrigin
         missingFromSample = history.caveats(of: version).sampleGaps.map(SampleGapJSON.init)
         omittedModelLabels = history.caveats(of: version).omittedModelLabels

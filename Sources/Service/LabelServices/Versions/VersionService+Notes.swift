@@ -23,21 +23,41 @@ extension VersionService {
             lacksEvaluation = try await store.versions.lacksEvaluationForAcceptedLabels(version)
         }
         // Another seed helps only if the sample has its labels.
-        if lacksEvaluation, missing == 0 || caveats.sampleGaps.contains(where: { $0.reason == .train }) {
+        let needsOtherSeed = lacksEvaluation && (missing == 0 || caveats.sampleGaps.contains { $0.reason == .train })
+        if needsOtherSeed, draft.judge != nil {
+            notes.append(
+                "Validation and test are empty, because every group has a model's label; draw a sample of whole groups, "
+                    + "have people label it, and freeze with another seed.")
+        } else if needsOtherSeed {
             notes.append(
                 "Validation and test are empty, because every group has a model's label; undo the acceptance, freeze "
                     + "with another seed to set groups aside, and accept an offer then.")
         } else if missing > 0, lacksEvaluation || version.testOrigin == .chosen {
             notes.append("Tasks of the sample that are not in validation and test: \(missing).")
         }
-        notes += Self.notes(on: caveats)
+        notes += Self.notes(on: caveats) + (try await judgeNotes(on: frozen))
         if !caveats.dividesDuplicates { notes += Self.notes(on: frozen.divided) }
         let withheld = try await store.versions.withheldCount(
-            in: version.project, matching: filter, includingGold: includesGold)
+            in: version.project, matching: filter, includingGold: includesGold, judge: draft.judge)
         if withheld > 0 { notes.append("Tasks that were left out because they are flagged as private: \(withheld).") }
         let partial = try await includesGold ? store.versions.partialGoldCount(in: version.project) : 0
         guard partial > 0 else { return notes }
         return notes + ["Gold tasks that were left out because they do not answer every question: \(partial)."]
+    }
+
+    private func judgeNotes(on frozen: FreezeResult) async throws -> [Message] {
+        guard let judge = try await store.versions.judge(of: frozen.version.id) else { return [] }
+        var notes = [judge.evidence.warning].compactMap { $0 }
+        if frozen.unjudged > 0 {
+            notes.append("Unanswered tasks that were left out because they have no usable verdict: \(frozen.unjudged).")
+        }
+        let versions = try await store.models.judgeVersions(of: frozen.version.project)
+        if let used = versions.first(where: { $0.model == judge.model }),
+            let newest = versions.first(where: { $0.judge == used.judge }), newest != used
+        {
+            notes.append("The judge has newer instructions, whose verdicts are named \"\(newest.model)\".")
+        }
+        return notes
     }
 
     private static func notes(on caveats: VersionCaveats) -> [Message] {

@@ -18,7 +18,7 @@ extension VersionService {
         -> (preview: VersionPreview, baseline: Baseline?)
     {
         let ratios = try Self.ratios(draft.ratios)
-        let filter = try draft.filter?.versionFilter()
+        let filter = try draft.versionFilter()
         let (seed, keepsSplits) = (draft.seed?.value ?? 0, draft.keepSplits == true)
         let history = try await store.versions.versionHistory(of: project)
         let exported = try await store.versions.exportedVersions(in: project)
@@ -30,7 +30,8 @@ extension VersionService {
         let earlier = named ?? latest(withFilter: filter?.json) ?? latest(withFilter: nil)
         let preview = try await store.versions.preview(
             project: project, ratios: ratios, seed: seed, includingGold: draft.includeGold == true,
-            keepingSplits: keepsSplits, matching: filter, tying: findTies, since: earlier?.id, by: user.id, at: .now)
+            keepingSplits: keepsSplits, matching: filter, judge: draft.judge, tying: findTies, since: earlier?.id,
+            by: user.id, at: .now)
         let baseline = earlier.map {
             Baseline(
                 version: $0, isExported: exported.contains($0.id),

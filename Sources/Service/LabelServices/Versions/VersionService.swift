@@ -25,19 +25,19 @@ package struct VersionService: Sendable {
 
     package func freeze(_ project: ProjectID, _ draft: VersionDraft, by user: User) async throws -> FreezeResult {
         let ratios = try Self.ratios(draft.ratios)
-        let filter = try draft.filter?.versionFilter()
+        let filter = try draft.versionFilter()
         let seed = draft.seed?.value ?? 0
         let includesGold = draft.includeGold == true
         let keepsSplits = draft.keepSplits == true
         if draft.tieRewordings == true {
             let preview = try await store.versions.previewSplits(
                 project: project, ratios: ratios, seed: seed, includingGold: includesGold, keepingSplits: keepsSplits,
-                matching: filter, by: user.id, at: .now)
+                matching: filter, judge: draft.judge, by: user.id, at: .now)
             try await tieRewordings(in: preview, of: project, by: user)
         }
         return try await store.versions.freeze(
             project: project, ratios: ratios, seed: seed, includingGold: includesGold, keepingSplits: keepsSplits,
-            matching: filter, tying: findTies, by: user.id, at: .now)
+            matching: filter, judge: draft.judge, tying: findTies, by: user.id, at: .now)
     }
 
     package func measure(_ version: String, of project: ProjectID, by user: User) async throws -> (Job, DatasetVersion)

@@ -177,6 +177,9 @@ extension DeclaredTable {
         DeclaredTable("split_tie_task", [:], deleteWithTasks),
         DeclaredTable("split_tie", [.nothingPersonal: "finding"]),
         DeclaredTable("version_sample_gap", [.nothingPersonal: "reason first_tasks"]),
+        DeclaredTable("version_judge", [.setting: "model", .nothingPersonal: "problem"]),
+        DeclaredTable("version_judge_sample", [.item: "verdict label"], deleteWithTasks),
+        DeclaredTable("version_judge_tally", [.setting: "verdict label", .nothingPersonal: "kind"]),
         DeclaredTable("version_label", [.setting: "label"]),
         DeclaredTable("version_tag", [.setting: "name"]),
         DeclaredTable(

@@ -88,12 +88,13 @@ extension ErasureStore.Transaction {
         """
     }
 
-    /// SQL for the time at which a task of `source s` was first frozen in a listed version.
+    /// SQL for the time at which a task of `source s` was first frozen in a listed version. A judge's verdict does not
+    /// count, because the labels that people give later would then expire before a version has them.
     private static var firstVersion: String {
         """
         SELECT MIN(v.created_at) FROM chunk c JOIN task t ON t.chunk = c.id
         JOIN version_example e ON e.task = t.id JOIN version v ON v.id = e.version AND \(ListedVersions.condition)
-        WHERE c.source = s.id
+        WHERE c.source = s.id AND e.is_verdict = 0
         """
     }
 

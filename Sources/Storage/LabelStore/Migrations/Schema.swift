@@ -52,6 +52,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v96StoredFiles(db) },
         Migration { (db) throws(StoreError) in try v97ClassifierProgress(db) },
         sql(v98JudgeVersions),
+        sql(v99FrozenVerdicts),
     ]
 
     /// A migration that only runs statements.

@@ -52,7 +52,7 @@ struct EvaluationGroups {
         ratios: SplitRatios, seed: UInt64
     ) -> [String: Split] {
         let share = ratios.validation + ratios.test
-        guard sample != nil || !predicted.isEmpty, share > 0 else { return previous }
+        guard sample != nil || !predicted.isEmpty, share > 0, ratios.train > 0 else { return previous }
         let leaders = GroupSplit.leaders(of: ties)
         let clusters = Dictionary(grouping: groups) { leaders[$0.name] ?? $0.name }.values
         let sampled = Dictionary(sampled.map { ($0.group, 1) }, uniquingKeysWith: +)

@@ -11,6 +11,7 @@ struct FrozenContent {
         let examples: Int
         let testOrigin: DatasetVersion.TestOrigin
         let caveats: VersionCaveats
+        let judge: VersionJudge?
         /// The ID of the project's latest erasure in the snapshot.
         let lastErasure: Int64
         /// The ID of its latest rename or merge of labels.
@@ -19,6 +20,8 @@ struct FrozenContent {
 
     let summary: Summary
     let divided: DividedTexts
+    /// The number of unanswered tasks that the judge has no verdict for.
+    var unjudged: Int { tasks.unjudged }
     private let tasks: SettledTasks
     private let splits: SplitPlan
     private let settings: FrozenSettings
@@ -65,6 +68,7 @@ struct FrozenContent {
         var evaluated = 0
         var digest = NetstringDigest()
         digest.add(project, request)
+        preview.judge?.add(to: &digest)
         let languages = try db.changedLanguages(in: project.id)
         try tasks.read(from: db) { (page, _) throws(StoreError) in
             for task in page {
@@ -83,7 +87,7 @@ struct FrozenContent {
         try db.distinguish(&digest, claiming: origin, caveats, in: project.id)
         summary = Summary(
             digest: digest.hexadecimal, parent: preview.parent, examples: tasks.count, testOrigin: origin,
-            caveats: caveats,
+            caveats: caveats, judge: preview.judge,
             lastErasure: try db.lastErasure(in: project.id), lastRelabeling: try db.lastRelabeling(in: project.id))
         self.tasks = tasks
         self.splits = splits
@@ -221,11 +225,12 @@ extension VersionStore.Transaction {
                     version.sql, (first + offset).sql, label.task.sql, task.group.sql, label.text.sql, label.key.sql,
                     label.support.sql, label.votes.sql, label.method.sql, label.decidedAt.sql,
                     splits.ownSplit(of: task).map(\.rawValue).sql, task.revealedQuestions(of: form).sql,
+                    task.isVerdict.sql,
                 ]
             }, into: "version_example",
             [
                 "version", "ordinal", "task", "group_name", "label", "answer_key", "support", "votes", "method",
-                "decided_at", "split", "questions",
+                "decided_at", "split", "questions", "is_verdict",
             ])
         for (table, column, evidence) in [
             ("version_vote", "annotation", \SettledTask.answers),

@@ -9,6 +9,7 @@ package struct SplitPreview: Sendable {
     private(set) var examples: [UnsplitExample] = []
     private let request: FreezeRequest
     let tasks: SettledTasks
+    let judge: VersionJudge?
     let parent: VersionID?
     let previous: [String: Split]
     let ties: [[String]]
@@ -18,8 +19,9 @@ package struct SplitPreview: Sendable {
         let project = try db.project(request.project)
         form = project.form
         tasks = try SettledTasks(
-            of: project, matching: request.filter?.filter, includingGold: request.includesGold,
+            of: project, matching: request.filter?.filter, includingGold: request.includesGold, judge: request.judge,
             in: db)
+        judge = try request.judge.map { (model) throws(StoreError) in try VersionJudge(model, of: project, in: db) }
         let ancestry = try db.ancestry(of: request, groups: Set(tasks.groups.keys))
         parent = ancestry.parent
         previous = ancestry.splits

@@ -30,10 +30,11 @@ package struct TrainingSplits: Sendable {
             preconditionFailure("The default shares add up to 1.")
         }
         let current = ListedVersions.current(where: Self.hasTestSplit)
-        // The settings come from the version of all tasks, or else from the latest filtered one.
+        // The settings come from the version of all tasks, or else from the latest filtered one. A benchmark has no
+        // training split, so it only holds its tasks out.
         if let row = try db.first(
             """
-            SELECT \(SplitRatios.columns), v.seed, v.keeps_splits FROM version v WHERE v.id IN (\(current))
+            SELECT \(SplitRatios.columns), v.seed, v.keeps_splits FROM version v WHERE v.id IN (\(current)) AND v.train > 0
             ORDER BY CASE WHEN v.task_filter IS NULL THEN 0 ELSE 1 END, v.id DESC LIMIT 1
             """, project)
         {

@@ -10,6 +10,8 @@ package struct VersionDiff: Sendable {
     package struct State: Sendable, Hashable {
         package let label: String
         package let split: Split
+        /// Whether the label is an accepted prediction or a judge's verdict.
+        package var isFromModel = false
     }
 
     package struct Example: Sendable {
@@ -65,9 +67,10 @@ extension VersionDiff {
 
 extension VersionDiff.State: RowRecord {
     /// Columns of `version_example e`.
-    static let columns: ColumnList = "e.label, \(VersionExample.splitLookup)"
+    static let columns: ColumnList = "e.label, \(VersionExample.splitLookup), e.method"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(label: row.next(), split: row.next())
+        try self.init(
+            label: row.next(), split: row.next(), isFromModel: row.next(String.self) == ConsensusLabel.predicted)
     }
 }

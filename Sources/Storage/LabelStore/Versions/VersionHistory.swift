@@ -9,12 +9,13 @@ package struct VersionHistory: Sendable {
     private let tagsByVersion: [VersionID: [String]]
     private let seeds: [VersionID: String]
     private let filters: [VersionID: String]
+    private let judges: [VersionID: String]
     private let keepingSplits: Set<VersionID>
     private let caveats: [VersionID: VersionCaveats]
 
     init(
         versions: [DatasetVersion], listed: Set<VersionID>, tags: [String: VersionID], seeds: [VersionID: String],
-        filters: [VersionID: String],
+        filters: [VersionID: String], judges: [VersionID: String],
         keepingSplits: Set<VersionID>, caveats: [VersionID: VersionCaveats]
     ) {
         self.listed = listed
@@ -22,6 +23,7 @@ package struct VersionHistory: Sendable {
         self.keepingSplits = keepingSplits
         self.seeds = seeds
         self.filters = filters
+        self.judges = judges
         all = versions
         versionsByID = Dictionary(uniqueKeysWithValues: versions.map { ($0.id, $0) })
         tagsByVersion = Dictionary(grouping: tags, by: \.value).mapValues { $0.map(\.key).sorted() }
@@ -46,6 +48,9 @@ package struct VersionHistory: Sendable {
 
     /// The JSON of the filter that selected the version's tasks, if any. An erasure replaces it with an empty object.
     package func filter(of version: DatasetVersion) -> String? { filters[version.id] }
+
+    /// The model whose verdicts label the tasks that nobody had answered, if any.
+    package func judge(of version: DatasetVersion) -> String? { judges[version.id] }
 
     package func caveats(of version: DatasetVersion) -> VersionCaveats { caveats[version.id] ?? VersionCaveats() }
 

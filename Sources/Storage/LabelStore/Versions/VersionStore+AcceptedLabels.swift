@@ -22,6 +22,8 @@ extension VersionStore {
                         FROM version_prediction v CROSS JOIN acceptance_task c CROSS JOIN acceptance y
                         WHERE v.version = $1 AND c.prediction = v.prediction AND c.outcome <> 'checked'
                             AND y.id = c.acceptance AND y.created_at <= $2
+                            AND NOT EXISTS (SELECT 1 FROM version_example e
+                                WHERE e.version = $1 AND e.task = c.task AND e.is_verdict = 1 \(Dialect.perRow))
                         GROUP BY v.prediction) latest
                     GROUP BY acceptance) n
                 JOIN acceptance x ON x.id = n.acceptance LEFT JOIN offer f ON f.id = x.offer

@@ -30,14 +30,17 @@ extension VersionStore {
     }
 
     /// Freezes a version whose splits keep the texts together that `search` ties.
+    ///
+    /// - Parameter judge: The model whose latest verdicts label the tasks that nobody has answered.
     package func freeze(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool, keepingSplits: Bool,
-        matching filter: VersionFilter?, tying search: TextTies.Search?, by admin: UserID, at: Timestamp
+        matching filter: VersionFilter?, judge: String? = nil, tying search: TextTies.Search?, by admin: UserID,
+        at: Timestamp
     ) async throws(StoreError) -> FreezeResult {
         try await freeze(
             FreezeRequest(
                 project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
-                filter: filter, admin: admin, at: at, tieSearch: search))
+                filter: filter, admin: admin, at: at, judge: judge, tieSearch: search))
     }
 
     func freeze(_ request: FreezeRequest) async throws(StoreError) -> FreezeResult {
@@ -61,11 +64,11 @@ extension VersionStore {
     /// What `freeze` would divide, given the same arguments.
     package func previewSplits(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool, keepingSplits: Bool,
-        matching filter: VersionFilter?, by admin: UserID, at: Timestamp
+        matching filter: VersionFilter?, judge: String? = nil, by admin: UserID, at: Timestamp
     ) async throws(StoreError) -> SplitPreview {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
-            filter: filter, admin: admin, at: at)
+            filter: filter, admin: admin, at: at, judge: judge)
         try await OperationStore(database: database).finish(in: project, at: at)
         return try await read { (db) throws(StoreError) in
             var preview = try SplitPreview(of: request, in: db)
@@ -99,11 +102,12 @@ extension VersionStore {
                 guard try db.operations(of: request.project).isEmpty else { return nil }
                 let content = try FrozenContent(of: request, in: db)
                 if let existing = try db.version(of: request.project, digest: content.summary.digest) {
-                    return .existing(FreezeResult(version: existing, divided: content.divided))
+                    return .existing(
+                        FreezeResult(version: existing, divided: content.divided, unjudged: content.unjudged))
                 }
                 try content.write(to: id, from: db, over: self)
                 if request.filter == nil { try copyUnsettledVotes(in: request.project, to: id, from: db) }
-                return .complete(content.summary, content.divided)
+                return .complete(content.summary, content.divided, unjudged: content.unjudged)
             }
         } catch {
             // A foreign key violation means that rows were erased or retracted after the snapshot.
@@ -113,9 +117,9 @@ extension VersionStore {
         switch copied {
         case nil: return nil
         case .existing(let result): return result
-        case .complete(let summary, let divided):
+        case .complete(let summary, let divided, let unjudged):
             let version = try await write { (db) throws(StoreError) in try db.finishVersion(id, summary, request) }
-            return version.map { FreezeResult(version: $0, divided: divided) }
+            return version.map { FreezeResult(version: $0, divided: divided, unjudged: unjudged) }
         }
     }
 }
@@ -124,6 +128,8 @@ extension VersionStore {
 package struct FreezeResult: Sendable {
     package let version: DatasetVersion
     package let divided: DividedTexts
+    /// The number of unanswered tasks that were left out because the judge has no usable verdict.
+    package let unjudged: Int
 }
 
 struct FreezeRequest: Sendable {
@@ -135,6 +141,7 @@ struct FreezeRequest: Sendable {
     let filter: VersionFilter?
     let admin: UserID
     let at: Timestamp
+    var judge: String?
     var tieSearch: TextTies.Search?
     /// Set for the snapshot of a training.
     var training: TrainingSplits?
@@ -145,7 +152,7 @@ struct FreezeRequest: Sendable {
 private enum CopiedVersion: Sendable {
     /// A version with the same content already exists.
     case existing(FreezeResult)
-    case complete(FrozenContent.Summary, DividedTexts)
+    case complete(FrozenContent.Summary, DividedTexts, unjudged: Int)
 }
 
 extension VersionStore.Transaction {
@@ -192,6 +199,7 @@ extension VersionStore.Transaction {
             request.keepsSplits, request.filter == nil ? contested : 0, summary.testOrigin.rawValue, request.isSnapshot)
         guard finished == 1 else { return nil }
         try insert(summary.caveats, of: id)
+        try summary.judge?.insert(into: id, in: self)
         if !request.isSnapshot {
             try enqueueWebhookEvent(
                 .versionFrozen, in: request.project,

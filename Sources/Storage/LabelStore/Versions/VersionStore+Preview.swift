@@ -19,6 +19,19 @@ package struct VersionPreview: Sendable {
         package let copies: [TaskID]
     }
 
+    /// Where a label comes from.
+    package enum Origin: Sendable {
+        case people, accepted, verdict
+    }
+
+    /// What decides whether an export keeps a row, and where it puts the row.
+    struct RowKind: Sendable, Hashable {
+        let split: Split
+        let origin: Origin
+        /// The answers that a condition can test.
+        let choices: String
+    }
+
     /// The name of the version with this content, or else the next free one.
     package let name: String
     package let isFrozen: Bool
@@ -27,7 +40,12 @@ package struct VersionPreview: Sendable {
     package let withheld: Int
     /// The tasks that are left out because they have a model's label and belong to validation or test.
     package let omittedModelLabels: Int
+    /// The unanswered tasks that are left out because the judge has no usable verdict.
+    package let unjudged: Int
     package let comparison: Comparison?
+    let form: Form
+    let judge: VersionJudge?
+    let rows: [RowKind: Int]
 }
 
 extension VersionStore {
@@ -36,12 +54,13 @@ extension VersionStore {
     /// - Parameter earlier: The version to compare with.
     package func preview(
         project: ProjectID, ratios: SplitRatios, seed: UInt64, includingGold: Bool, keepingSplits: Bool,
-        matching filter: VersionFilter?, tying search: TextTies.Search?, since earlier: VersionID?, by user: UserID,
+        matching filter: VersionFilter?, judge: String? = nil, tying search: TextTies.Search?,
+        since earlier: VersionID?, by user: UserID,
         at: Timestamp
     ) async throws(StoreError) -> VersionPreview {
         let request = FreezeRequest(
             project: project, ratios: ratios, seed: seed, includesGold: includingGold, keepsSplits: keepingSplits,
-            filter: filter, admin: user, at: at, tieSearch: search)
+            filter: filter, admin: user, at: at, judge: judge, tieSearch: search)
         try await OperationStore(database: database).finish(in: project, at: at)
         // One at a time, because each holds all texts in memory and a connection for as long as the search takes.
         return try await database.freezeLock.withLock("preview") { () async throws(StoreError) in
@@ -76,8 +95,13 @@ extension VersionStore.Transaction {
         var keptCount = 0
         var moves: [VersionPreview.Move] = []
         var movedGroups: Set<String> = []
-        try tasks.forEachExample(from: self) { example in
+        var rows: [VersionPreview.RowKind: Int] = [:]
+        var choicesByKey: [String: String] = [:]
+        try tasks.forEachExample(from: self) { example, key, origin in
             let split = plan.splits.split(of: example)
+            let choices = choicesByKey[key] ?? draft.form.choices(in: key)
+            if choicesByKey.count < SettledTasks.pageSize { choicesByKey[key] = choices }
+            rows[VersionPreview.RowKind(split: split, origin: origin, choices: choices), default: 0] += 1
             sizes[split, default: 0] += 1
             guard let before = former[example.task] else { return }
             keptCount += 1
@@ -94,13 +118,18 @@ extension VersionStore.Transaction {
         }
         let nextName = try nextVersionName(in: request.project)
         var existing: DatasetVersion?
-        if tasks.count > 0 {
+        // The digest reads every label and answer, so it is computed only if a version could have it.
+        if try exists(
+            "SELECT 1 FROM version WHERE project = $1 AND unfinished = 0 AND examples = $2", request.project,
+            tasks.count)
+        {
             let content = try FrozenContent(of: request, draft, splitBy: plan, in: self)
             existing = try version(of: request.project, digest: content.summary.digest)
         }
         return VersionPreview(
             name: existing?.name ?? nextName, isFrozen: existing != nil, sizes: sizes, withheld: tasks.withheld,
-            omittedModelLabels: omitted, comparison: comparison)
+            omittedModelLabels: omitted, unjudged: tasks.unjudged, comparison: comparison, form: draft.form,
+            judge: draft.judge, rows: rows)
     }
 }
 

@@ -25,6 +25,10 @@ extension VersionStore {
                 filters: db.all(
                     "SELECT id, task_filter FROM version WHERE project = $1 AND task_filter IS NOT NULL", project
                 ).decodeDictionary(),
+                judges: db.all(
+                    "SELECT v.id, j.model FROM version v JOIN version_judge j ON j.version = v.id WHERE v.project = $1",
+                    project
+                ).decodeDictionary(),
                 keepingSplits: Set(
                     db.all("SELECT id FROM version WHERE project = $1 AND keeps_splits = 1", project).decodeAll(
                         VersionID.self)),

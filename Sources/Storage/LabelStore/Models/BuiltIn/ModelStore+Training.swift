@@ -183,6 +183,7 @@ extension ModelStore {
                     """
                     DELETE FROM prediction WHERE task IN \($0) AND \(BuiltInModel.wrote("prediction")) AND model NOT IN ($1, $2)
                         AND NOT EXISTS (SELECT 1 FROM acceptance_task x WHERE x.prediction = prediction.id \(Dialect.perRow))
+                        AND NOT EXISTS (SELECT 1 FROM version_prediction v WHERE v.prediction = prediction.id \(Dialect.perRow))
                         AND NOT EXISTS (SELECT 1 FROM offer_prediction k CROSS JOIN offer f
                             WHERE k.prediction = prediction.id AND f.id = k.offer AND \(Offer.isAccepted) \(Dialect.perRow))
                     """

@@ -9,10 +9,14 @@ internal import Statistics
 package struct JudgeErrors: Sendable, Hashable {
     /// The rows with a verdict, by whether the verdict meets the conditions.
     package struct Rows: Sendable, Hashable {
-        package var kept = 0
-        package var leftOut = 0
+        package private(set) var kept = 0
+        package private(set) var leftOut = 0
 
         package init() {}
+
+        package mutating func add(_ rows: Int, areKept: Bool) {
+            if areKept { kept += rows } else { leftOut += rows }
+        }
     }
 
     package let rows: Rows
@@ -26,6 +30,22 @@ package struct JudgeErrors: Sendable, Hashable {
 
 extension JudgeEvidence {
     private static let (bad, good) = (0, 1)
+
+    /// Why no bound can be promised, or nil if one can.
+    package var warning: Message? {
+        switch problem {
+        case .noSample: "Nothing bounds the bad rows among the judge's, because the project had no random sample."
+        case .tooFewLabels:
+            "Nothing bounds the bad rows among the judge's, because the random sample had fewer than "
+                + "\(RandomSample.minLabels) labels."
+        case .notRandom:
+            "Nothing bounds the bad rows among the judge's, because the sample did not represent all tasks."
+        case nil where flatters:
+            "Nothing bounds the bad rows among the judge's, because its instructions were changed after people had "
+                + "labeled the sample. A bound needs \(RandomSample.minLabels) newer labels."
+        case nil: nil
+        }
+    }
 
     /// Estimates and bounds the errors of taking the judge's verdicts as labels.
     ///
@@ -47,7 +67,7 @@ extension JudgeEvidence {
                 continue
             }
             verdicts[keeps ? Self.good : Self.bad] += tasks
-            if tally.kind != .other { unanswered[keyPath: keeps ? \.kept : \.leftOut] += tasks }
+            if tally.kind != .other { unanswered.add(tasks, areKept: keeps) }
             if keeps, tally.kind == .excluded { excluded += tasks }
             if keeps, isGood(tally.label, tally.isCorrect) == false { knownBad += tasks }
         }

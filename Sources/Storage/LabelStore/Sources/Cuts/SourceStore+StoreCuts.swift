@@ -45,7 +45,7 @@ package struct SourceChange: Sendable {
 private let workTables = [
     "annotation", "uncounted_answer", "answer_return", "adjudication", "consensus", "settled_part", "replaced_label",
     "gold", "flag",
-    "version_example", "task_group_member", "group_act_move",
+    "version_example", "version_judge_sample", "task_group_member", "group_act_move",
 ]
 
 /// The tables whose rows go with a task that nobody has worked on, besides those that cascade.

@@ -27,7 +27,7 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
         let name = String(text.unicodeScalars.prefix { !"<>=!".unicodeScalars.contains($0) })
         let rest = text.unicodeScalars.dropFirst(name.unicodeScalars.count)
         guard let relation = Relation.allCases.first(where: { rest.starts(with: $0.rawValue.unicodeScalars) }) else {
-            throw Self.invalid(
+            throw Self.rejection(
                 "\"\(text)\" is not a condition; write QUESTION=LABEL, QUESTION=LABEL|LABEL, QUESTION>=RATING or "
                     + "QUESTION<=RATING.")
         }
@@ -66,14 +66,14 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
     private static func question(named name: String, in form: Form) throws(StoreError) -> QuestionSettings {
         let fitting = form.questions.filter { choices(of: $0) != nil }
         guard !fitting.isEmpty else {
-            throw invalid(
+            throw rejection(
                 "A condition needs a question with labels, a rating or a comparison, and this project has none; "
                     + "remove the condition.")
         }
         if let bare = form.bareQuestion, name == bareName { return bare }
         if let question = fitting.first(where: { $0.name == name }) { return question }
         let names = form.encoding == .bare ? bareName : fitting.map(\.name).joined(separator: ", ")
-        throw invalid("No question with labels or ratings is named \"\(name)\"; choose one of \(names).")
+        throw rejection("No question with labels or ratings is named \"\(name)\"; choose one of \(names).")
     }
 
     private static func values(_ relation: Relation, _ operand: String, of question: QuestionSettings)
@@ -81,7 +81,7 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
     {
         let known = choices(of: question) ?? []
         guard relation == .equal || question.kind == .rating else {
-            throw invalid("Only a rating can be compared with \(relation.rawValue); list the labels after = instead.")
+            throw rejection("Only a rating can be compared with \(relation.rawValue); list the labels after = instead.")
         }
         switch (relation, known.firstIndex(of: trimmed(operand))) {
         case (.atLeast, let index?): return Set(known[index...])
@@ -89,7 +89,8 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
         case (.equal, _): if let listed = alternatives(in: operand, among: Set(known)) { return listed }
         default: break
         }
-        throw invalid("\"\(operand)\" is not an answer to this question; choose from \(known.joined(separator: ", ")).")
+        throw rejection(
+            "\"\(operand)\" is not an answer to this question; choose from \(known.joined(separator: ", ")).")
     }
 
     /// Splits a text at the bars that belong to no label. A longer label is preferred, so that `a|b` is one label if
@@ -114,7 +115,7 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
         String(text.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
     }
 
-    private static func invalid(_ message: Message) -> StoreError { StoreError(.invalid, message, field: "keep") }
+    private static func rejection(_ message: Message) -> StoreError { StoreError(.invalid, message, field: "keep") }
 }
 
 extension [KeepCondition] {
@@ -128,5 +129,13 @@ extension [KeepCondition] {
         guard !isEmpty else { return true }
         let answer = form.values(in: label)
         return allSatisfy { $0.matches(answer) }
+    }
+}
+
+extension Form {
+    /// Returns a key without the answers that no `KeepCondition` can test.
+    func choices(in key: String) -> String {
+        if let question = bareQuestion { return KeepCondition.choices(of: question) == nil ? "" : key }
+        return FormAnswer(key).without(questions.filter { KeepCondition.choices(of: $0) == nil }).json
     }
 }

@@ -1,0 +1,77 @@
+internal import Consensus
+internal import LabelStore
+internal import QuorumCore
+
+/// The exported examples that have a judge's verdict, and how many of them are bad. It is the manifest's `judge`.
+struct JudgedRows: Sendable, Hashable, Codable {
+    /// The tasks of the random sample that the figures rest on.
+    struct Sample: Sendable, Hashable, Codable {
+        let labeled: Int
+        let unlabeled: Int
+        let erased: Int
+    }
+
+    private static let examplesPerRead = 10_000
+
+    let model: String
+    /// The conditions that a good row meets. Without any, a good row has a correct verdict.
+    let keep: [String]
+    /// The exported examples whose verdict meets the conditions.
+    let rows: Int
+    /// The version's examples whose verdict fails a condition.
+    let leftOut: Int
+    let bad: Int?
+    let maxBad: Int?
+    let goodLeftOut: Int?
+    /// nil if the project had no sample.
+    let sample: Sample?
+    let problem: JudgeEvidence.Problem?
+    let flatters: Bool
+    let mayKnowLabels: Bool
+    /// Why `maxBad` is nil.
+    let warning: String?
+    /// The questions that none of the verdicts answers.
+    let unanswered: [String]
+
+    /// Returns nil if the version has no judge.
+    ///
+    /// - Parameter selection: The split of each example by its ordinal, or nil if the example is not exported.
+    init?(
+        of version: DatasetVersion, form: Form, keeping conditions: [KeepCondition], selection: [Split?],
+        in store: LabelStore
+    ) async throws(StoreError) {
+        guard let judge = try await store.versions.judge(of: version.id) else { return nil }
+        var counts = JudgeErrors.Rows()
+        var answered: Set<String> = []
+        for first in stride(from: 0, to: version.exampleCount, by: Self.examplesPerRead) {
+            let verdicts = try await store.versions.verdicts(
+                of: version.id, ordinals: first..<first + Self.examplesPerRead)
+            for (key, ordinals) in Dictionary(grouping: verdicts.keys, by: { verdicts[$0, default: ""] }) {
+                answered.formUnion(form.values(in: key).members.keys)
+                let isKept = conditions.matches(label: key, of: form)
+                counts.add(ordinals.count { !isKept || selection[$0] != nil }, areKept: isKept)
+            }
+        }
+        let evidence = judge.evidence
+        let errors = evidence.errors(keeping: conditions, of: form, among: counts)
+        model = judge.model
+        keep = conditions.map(\.description)
+        rows = counts.kept
+        leftOut = counts.leftOut
+        bad = errors.expected
+        maxBad = errors.bound
+        goodLeftOut = errors.goodLeftOut
+        sample =
+            evidence.problem == .noSample
+            ? nil
+            : Sample(
+                labeled: evidence.labelCount, unlabeled: evidence.drawn.count - evidence.labelCount,
+                erased: evidence.erased)
+        problem = evidence.problem
+        flatters = evidence.flatters
+        mayKnowLabels = evidence.mayKnowLabels
+        warning = evidence.warning?.text
+        let asked = form.questions.filter { $0.isVoted && !$0.isRetired }.map(\.name)
+        unanswered = answered.isEmpty ? [] : asked.filter { !answered.contains($0) }
+    }
+}
