@@ -97,10 +97,9 @@ struct ExportRun {
     }
 
     private func judgedRows(among selection: [Split?]) async throws(ExportError) -> JudgedRows? {
-        let conditions: [KeepCondition] = []
         do {
             return try await JudgedRows(
-                of: version, form: view.form, keeping: conditions, selection: selection, in: store)
+                of: version, form: view.form, keeping: view.subject.keep, selection: selection, in: store)
         } catch {
             throw ExportError(store: error)
         }

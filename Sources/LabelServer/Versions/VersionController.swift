@@ -60,13 +60,12 @@ struct VersionController: Controller {
             response: .json(VersionPreviewJSON.self)
         ) { request, context, body in
             let draft = body.version
-            let form = try await store.projects.project(context.project).form
-            let conditions = try body.keep.map { try [KeepCondition](parsing: $0, in: form) }
-            let (preview, baseline) = try await versions.preview(
-                context.project, draft, since: request[since], for: context.user)
+            let (preview, kept, baseline) = try await versions.preview(
+                context.project, draft, keeping: body.keep, since: request[since], for: context.user)
             let moved = (preview.comparison?.moves ?? []).prefix(VersionPreviewJSON.maxMovedTasks).map(\.task)
             let json = try await VersionPreviewJSON(
-                preview, since: baseline, keeping: conditions, listed: store.review.contents(of: moved), form: form)
+                preview, kept: kept, since: baseline, listed: store.review.contents(of: moved),
+                form: store.projects.project(context.project).form)
             // That a task matches a filter can give its label away.
             if draft.filter != nil {
                 try await store.review.recordViewing(

@@ -118,7 +118,7 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
 
     /// - Parameter listed: The moved tasks to describe.
     init(
-        _ preview: VersionPreview, since baseline: VersionService.Baseline?, keeping conditions: [KeepCondition]?,
+        _ preview: VersionPreview, kept: KeptRows?, since baseline: VersionService.Baseline?,
         listed: [TaskID: TaskContent], form: Form
     ) {
         name = preview.name
@@ -128,7 +128,7 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
         withheld = preview.withheld
         omittedModelLabels = preview.omittedModelLabels
         unjudged = preview.unjudged
-        kept = conditions.map { Kept(KeptRows(of: preview, keeping: $0)) }
+        self.kept = kept.map(Kept.init)
         guard let baseline, let found = preview.comparison else { return }
         let cause: Cause = !baseline.hasSameSettings ? .settings : found.copies.isEmpty ? .ties : .copies
         let moves = Split.allCases.reversed().flatMap { from in

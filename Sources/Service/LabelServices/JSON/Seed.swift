@@ -1,6 +1,6 @@
 /// A random seed in a request. It is limited to 0...2⁶³ − 1, which fits the signed 64-bit integers of JSON parsers and
 /// both databases.
-package struct Seed: Decodable, Sendable, CustomSchema {
+package struct Seed: Decodable, Sendable, Equatable, CustomSchema {
     package static let schema = JSONSchema.range(0...Int.max)
     package static let placeholder = Seed(0)
 

@@ -2,8 +2,8 @@ import LabelStore
 import QuorumCore
 
 /// The options for freezing a dataset version (an immutable snapshot of the labeled tasks), before validation.
-package struct VersionDraft: Decodable, Sendable {
-    struct Ratios: Decodable, Sendable {
+package struct VersionDraft: Decodable, Sendable, Equatable {
+    struct Ratios: Decodable, Sendable, Equatable {
         let train: Double
         let validation: Double
         let test: Double

@@ -12,6 +12,7 @@ package struct VersionService: Sendable {
     let onJobQueued: @Sendable () -> Void
     let parseGate: GateRules.Parser?
     let findTies: TextTies.Search?
+    let recentPreviews = RecentPreviews()
 
     package init(
         store: LabelStore, onJobQueued: @escaping @Sendable () -> Void, parseGate: GateRules.Parser? = nil,
