@@ -7,6 +7,7 @@ import pytest
 
 from support.frozen_forms import Frozen
 from support.gallery import LabeledJob
+from support.graded_chats import TOOLS, Graded, agent_run, turn
 from support.site import running_site
 from support.text_projects import GUIDELINES, exported
 
@@ -89,6 +90,35 @@ def test_dpo_trains_on_a_ranking(python_in, tmp_path):
     subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "pairs"], cwd=tmp_path, check=True)
     pairs = [row["chosen_ids"] + row["rejected_ids"] for row in json.loads((tmp_path / "pairs.json").read_text())]
     assert pairs == ["z<end>x<end>", "z<end>y<end>"] * 2
+
+
+def test_trainers_take_graded_chats_and_their_pairs(python_in, tmp_path):
+    rows = [
+        {"messages": agent_run(order, f"{label}ed") + [turn("user", "Bye")] * order, "tools": TOOLS, "verdict": label}
+        for order in range(2) for label in ("pass", "fail")]
+    with running_site(tmp_path / "data") as site:
+        graded = Graded(site, rows).freeze()
+        for format in ("chat", "preference"):
+            graded.rows(format, tmp_path / format, "--keep", "verdict=pass")
+    command = ["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "chat", "preference"]
+    subprocess.run(command, cwd=tmp_path, check=True)
+    chats, pairs = (json.loads((tmp_path / f"{name}.json").read_text()) for name in ("chat", "preference"))
+    assert {row["input_ids"].split("shipped.")[1] for row in chats} == {
+        "[assistant]passed", "[assistant]passed[user]Bye"}
+    assert all(row["prompt_ids"].endswith("shipped.") for row in pairs)
+    assert {(row["chosen_ids"], row["rejected_ids"]) for row in pairs} == {
+        ("[assistant]passed", "[assistant]failed"), ("[assistant]passed[user]Bye", "[assistant]failed[user]Bye")}
+
+
+def test_dpo_trains_on_corrections(python_in, tmp_path):
+    rows = [{"prompt": "Spell it.", "reply": "Teh cat", "better": "The cat"}]
+    question = {"name": "better", "kind": "text", "prefill": "reply"}
+    with running_site(tmp_path / "data") as site:
+        graded = Graded(site, rows, [{"name": "prompt"}, {"name": "reply"}], [question]).freeze()
+        graded.rows("preference", tmp_path / "p")
+    subprocess.run(["env", "HF_HUB_OFFLINE=1", python_in("training"), "-c", TRAIN, "p"], cwd=tmp_path, check=True)
+    assert json.loads((tmp_path / "p.json").read_text()) == [
+        {"prompt_ids": "Spell it.", "chosen_ids": "The cat<end>", "rejected_ids": "Teh cat<end>"}]
 
 
 # Renders the exported chat and the one that was imported with each template of TRL that can render the latter.
