@@ -118,7 +118,9 @@ extension ExportRun {
             guard view.subject.chats == nil else {
                 throw ExportError(
                     .emptyVersion, subject, "none of its examples is a chat with a prompt and a reply (\(reasons))",
-                    remedy: "export a question's labels with \(option: .question, view.form.questions[0].name)")
+                    remedy: view.namesQuestions
+                        ? ExportSubject.remedyForUnclearChats
+                        : "export a question's labels with \(option: .question, view.form.questions[0].name)")
             }
             throw ExportError(
                 .emptyVersion, subject, "\(format) can hold none of its examples (\(reasons))",

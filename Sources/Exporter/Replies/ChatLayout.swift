@@ -14,6 +14,8 @@ struct ChatLayout: Sendable {
     let promptFields: [FormField]
     /// nil if the chat holds its replies itself.
     let reply: FormField?
+    /// Whether only its name suggests that `reply` was graded. No question says so.
+    let isReplyGuessed: Bool
     /// The text field with the definitions of tools. Usually they are an imported column that no field shows.
     let tools: FormField?
 
@@ -23,7 +25,10 @@ struct ChatLayout: Sendable {
     init?(_ form: Form, keep: [KeepCondition] = []) {
         guard form.soleMedium != .audio, !form.hasPair else { return nil }
         guard form.encoding == .object else {
-            (promptFields, reply, tools) = (form.fields, nil, nil)
+            promptFields = form.fields
+            reply = nil
+            isReplyGuessed = false
+            tools = nil
             return
         }
         let tools = form[field: Self.toolsName].flatMap { $0.type.isText && !$0.isList ? $0 : nil }
@@ -45,6 +50,7 @@ struct ChatLayout: Sendable {
         guard replies.count == 1 || replies.isEmpty && chat != nil else { return nil }
         self.tools = tools
         reply = replies.first
+        isReplyGuessed = replies.contains { !graded.contains($0.name) && !form.isJudged($0) }
         promptFields = texts.filter {
             replies.isEmpty ? $0 == chat || $0.isSystemMessage : !others.contains($0)
         }
@@ -59,14 +65,21 @@ struct ChatLayout: Sendable {
 }
 
 extension FormTask {
-    /// The chat that was graded, turn for turn. Empty if the task holds none.
+    /// The chat that was graded, turn for turn. Empty if its reply is missing, or if two texts could be that reply.
     var gradedChat: [ChatMessage] {
         guard let layout = view.subject.chats else { return [] }
         guard view.namesQuestions else { return ChatMessage.wholeTurns(in: fields.plainText(of: layout.fields)) ?? [] }
         guard let reply = layout.reply else { return dialogue }
         guard reply.type == .chat else {
             let text = fields.plainText(of: [reply])
-            return text.isEmpty ? [] : dialogue + [ChatMessage(role: "assistant", content: text)]
+            let prompt = dialogue
+            guard let last = prompt.last, last.role == "assistant" else {
+                return text.isEmpty ? [] : prompt + [ChatMessage(role: "assistant", content: text)]
+            }
+            // Logs often repeat a chat's last reply in a column.
+            if text == last.content { return prompt }
+            // A field such as `answer` may instead be what the chat is graded against.
+            return layout.isReplyGuessed || text.isEmpty ? [] : prompt + [ChatMessage(role: "assistant", content: text)]
         }
         let turns = fields.elements(of: reply.name).map(ChatMessage.init(turn:))
         // A chat that starts with another speaker repeats its prompt.
@@ -85,6 +98,7 @@ extension [ChatMessage] {
     /// Why the chat teaches nothing; nil if it has a prompt and a reply.
     var skipReason: Message? {
         guard replyPositions.isEmpty else { return nil }
+        if isEmpty { return "no single reply" }
         return contains { $0.role == "assistant" } ? "no prompt" : "no reply"
     }
 }

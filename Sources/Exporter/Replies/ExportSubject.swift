@@ -13,6 +13,11 @@ package struct ExportSubject: Sendable {
     /// Whether each row pairs a chat that meets `keep` with one that does not.
     private(set) var pairsTasks = false
 
+    static var remedyForUnclearChats: Message {
+        "say which field the question is about and freeze a new version, or export a question's labels with "
+            + "\(option: .question)"
+    }
+
     /// The labels of one question, or of the whole project.
     init(question: QuestionSettings? = nil) {
         self.question = question
@@ -44,8 +49,7 @@ package struct ExportSubject: Sendable {
         guard let layout else {
             throw ExportError(
                 .invalidSettings, format.rawValue, "the project does not show one chat, or one prompt with one reply",
-                remedy: "say which field the question is about and freeze a new version, or export a question's "
-                    + "labels with \(option: .question)")
+                remedy: Self.remedyForUnclearChats)
         }
         guard format.holdsFiles(of: form) else {
             throw ExportError(

@@ -149,6 +149,19 @@ def test_a_condition_chooses_among_several_replies(site, tmp_path):
     assert "say which field" in graded.export("chat", tmp_path / "which", "--keep", "hard=no").stderr
 
 
+@pytest.mark.parametrize("about, last_replies", [(None, ["4", "6"]), ("messages", ["4", "5"])])
+def test_reply_beside_a_chat_is_not_added_to_a_finished_one(site, tmp_path, about, last_replies):
+    chats = [("2+2?", ["4"], "4"), ("2+3?", ["5"], "The right answer is 5."), ("3+3?", [], "6")]
+    rows = [
+        {"messages": [turn("user", prompt), *(turn("assistant", text) for text in said)], "answer": answer}
+        for prompt, said, answer in chats]
+    questions = [VERDICT | {"about": about}]
+    graded = Graded(site, [row | {"verdict": "pass"} for row in rows], [*CHAT, {"name": "answer"}], questions).freeze()
+    rows = graded.rows("chat", tmp_path / "sft", *PASSING)
+    assert [[each["content"] for each in row["messages"][1:]] for row in rows] == [[text] for text in last_replies]
+    assert sum(skipped(tmp_path / "sft").values()) == 1
+
+
 def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     team = Team(site, [], 0, labels=["pass", "fail"])
     rows = [{"text": json.dumps(agent_run(1, label)), "label": label} for label in ("pass", "fail")]

@@ -31,7 +31,8 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   renderIfChanged(byId("card-counts"), counts(state, rows, choice), (lines) =>
     lines.map(([key, count]) => [element("dt", {}, t(`export.count.${key}`)), element("dd", {}, formatCount(count))]));
   const kept = rows?.kept?.by_judge ? rows.kept : null;
-  renderIfChanged(byId("card-remarks"), kept, () => kept && badRows(page.project, kept));
+  renderIfChanged(byId("card-remarks"), [kept, choice.isPairs], () =>
+    kept && [badRows(page.project, kept), choice.isPairs && caption(t("export.bad.pairs"))]);
   const version = state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
   const job = outcome?.phase === "done" ? outcome.job : null;
@@ -61,7 +62,9 @@ function counts({ tasks }, rows, { request, judge, isPairs }) {
   const leftOut = [["waiting", waiting], ["withheld", withheld], ["by-model", byModel]];
   if (!kept) return withoutZeros(["labeled", examples], ...leftOut);
   const others = isPairs ? "rejected" : "not-kept";
-  return withoutZeros(["by-people", kept.by_people], ["by-judge", kept.by_judge], [others, kept.left_out], ...leftOut);
+  return withoutZeros(
+    ["by-people", kept.by_people], ["by-judge", kept.by_judge], ["accepted", kept.accepted], [others, kept.left_out], ...leftOut,
+  );
 }
 
 /** @type {(...lines: [string, number][]) => [string, number][]} the first line always stays */
@@ -70,10 +73,10 @@ function withoutZeros(first, ...others) {
 }
 
 /** @type {(project: any, kept: import("./row-preview.js").Kept) => HTMLElement} how many of the judge's rows are wrong */
-function badRows(project, { bad, max_bad: bound, flatters }) {
+function badRows(project, { bad, max_bad: bound, flatters, problem }) {
   const why = element("a", { href: pageURL(project, "model") }, t("export.bad.why"));
   if (flatters || bad === null || bound === null) {
-    return element("p", {}, t(flatters ? "export.bad.flatters" : "export.bad.unknown"), " ", why);
+    return element("p", {}, t(flatters ? "export.bad.flatters" : `export.bad.${problem ?? "no_sample"}`), " ", why);
   }
   return element("p", {}, tNodes("export.bad", { bad: element("b", {}, formatCount(bad)), bound }), " ", why);
 }

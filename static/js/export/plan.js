@@ -219,8 +219,8 @@ export class Plan {
     const { api, path } = this.#page;
     const name = this.#version;
     const { fields } = this.#splits;
-    const { keep } = this.#selection;
-    const draft = { ...this.#draft, keep: keep.length > 0 ? keep : undefined };
+    const { keep, judge } = this.#selection;
+    const draft = { ...this.#draft, keep: keep.length > 0 || judge !== null ? keep : undefined };
     if (name === null) return fields.isValid ? api.post(`${path}/version-preview`, draft) : null;
     return api.get(`${path}/versions/${name}/splits`).then((/** @type {{splits: Record<string, number>}} */ { splits }) =>
       ({ name, isEarlier: true, splits, examples: Object.values(splits).reduce((sum, rows) => sum + rows, 0) }));

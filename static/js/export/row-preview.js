@@ -16,10 +16,12 @@
  * @property {number} examples
  * @property {number} by_people
  * @property {number} by_judge
+ * @property {number} accepted the rows with an accepted prediction
  * @property {number} left_out
  * @property {Record<string, number>} splits
  * @property {number | null} bad how many of the judge's rows people would not keep
  * @property {number | null} max_bad its upper bound
+ * @property {string | null} problem why the sample says nothing about the judge
  * @property {boolean} flatters whether the judge's instructions were changed after people had labeled the sample
  *
  * @typedef {object} Rows what an export would hold

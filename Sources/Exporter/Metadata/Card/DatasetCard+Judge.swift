@@ -14,6 +14,11 @@ extension DatasetCard {
                 "The judge did not answer \(listed(judge.unanswered.map(Markdown.code))), so its examples have no "
                     + "value there.")
         }
+        if export.view.subject.pairsTasks {
+            origin.append(
+                "The figures on the judge count only `chosen`. The judge may also be wrong about `rejected`, and no "
+                    + "bound covers that.")
+        }
         guard judge.rows + judge.leftOut > 0 else { return [origin.joined(separator: " ")] }
         return [origin, errors(of: judge)].map { $0.joined(separator: " ") }
     }

@@ -12,7 +12,8 @@ extension ExportRequest {
     /// - Throws: `DomainError` that names the invalid field.
     package func validated(for project: Project, parseGate: GateRules.Parser?) throws -> ExportRequest {
         let suitable = ExportFormat.allCases.filter {
-            $0.suits(project.form) || keep?.isEmpty == false && $0.suitsChats(of: project.form)
+            $0.suits(project.form)
+                || (project.kind == .form || keep?.isEmpty == false) && $0.suitsChats(of: project.form)
         }
         let chosen = try FieldRules.choice(
             ExportFormat(rawValue: format)?.rawValue ?? format, field: "format", from: suitable
@@ -95,6 +96,9 @@ extension ExportRequest {
             let names = format.questions(of: project.form).map(\.name).joined(separator: ", ")
             guard names.isEmpty else {
                 throw DomainError.invalid("question", "Choose one of the questions that fit this format: \(names).")
+            }
+            if question == nil, format.suitsChats(of: project.form) {
+                throw DomainError.invalid("keep", "\(error.explanation).")
             }
             throw DomainError.invalid("question", "No question fits this format on its own; export the whole form.")
         }
