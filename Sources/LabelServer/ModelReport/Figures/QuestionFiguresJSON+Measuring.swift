@@ -144,13 +144,13 @@ extension QuestionFiguresJSON.Kept {
         for (tally, count) in evidence.others {
             let isKept = question.index(in: tally.verdict) == index
             if tally.kind != .other, tally.verdict != nil {
-                if isKept { byJudge.kept += count } else { byJudge.leftOut += count }
+                byJudge.add(count, areKept: isKept)
             }
             guard let assisted = tally.assisted, question.index(in: assisted.label) == index else { continue }
             if assisted.source == .prefilled {
                 labeled += count
             } else if isKept {
-                byJudge.kept += count
+                byJudge.add(count, areKept: true)
             } else {
                 byOtherModels += count
             }
