@@ -43,7 +43,7 @@ function menuEntries(page, address, view) {
   const entry = (key, run) => actionButton(null, t(key), () => page.notice.attempt(async () => run()));
   const hasRows = view.rows.length > 0;
   const mayDecide = page.may("adjudicate");
-  const mayReveal = view.reveals || view.rows.some((row) => row.hidden);
+  const mayReveal = view.reveals || view.rows.some((row) => row.hidden) || (page.may("label") && address.get("verdict") !== "");
   return [
     entry("tasks.view.open", () => openViewDialog(page.project, address, view.choices)),
     mayReveal && entry(view.reveals ? "tasks.reveal.stop" : "tasks.reveal.open", () => view.toggleReveal()),

@@ -279,3 +279,28 @@ def test_a_version_names_its_filter_and_export_options_in_words(site, new_page):
     version = page.get_by_role("dialog", name="Version v1")
     expect(version).to_contain_text(f"Source: {chunk['filename']}, Agreement at least 50%, and year is at least 2000")
     expect(version).to_contain_text("Stop on: Nothing (do not check)")
+
+
+def test_a_link_filters_by_verdict_but_never_reveals_one(site, new_page):
+    tasks = create_messages(site.lead, "judged")
+    verdicts = [{"id": item, "model": "judge", "label": "ham", "reason": f"Why {item}"} for item in "acg"]
+    tasks.add("predictions", verdicts)
+    page = open_tasks(site, new_page, tasks.id, "?sample=false&model=judge&verdict=ham&reveal=true")
+    expect_rows(page, "ac")
+    expect(page.locator("#chips button")).to_have_text(["Judged by: judge", "Verdict: ham", "Not in the random sample"])
+    expect(page.locator("#panel")).to_contain_text("Why a")
+
+    page.get_by_role("button", name="Remove the filter: Verdict: ham").click()
+    page.locator("td.cell-text").get_by_text(TEXTS["g"]).click()
+    expect(page.locator("#panel")).to_contain_text("A model has graded this task")
+    page.get_by_role("button", name="Open the answers").click()
+    expect(page.locator("#panel")).to_contain_text("Why g")
+
+    page.get_by_role("button", name="Filter", exact=True).click()
+    page.get_by_role("dialog").get_by_label("Verdict", exact=True).select_option("ham")
+    page.get_by_role("button", name="Apply").click()
+    expect_rows(page, "ac")
+    more_actions(page, "Show answers")
+    page.get_by_role("button", name="Show the answers").click()
+    expect_rows(page, "acg")
+    expect(page.locator("#range")).to_have_text("3 tasks")

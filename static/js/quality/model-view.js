@@ -6,7 +6,7 @@ import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 import { showToast } from "../ui/toast.js";
 import { dayTable } from "./day-table.js";
-import { errorRateCell, matchRateCell } from "./rate-cells.js";
+import { errorRateCell, matchRateCell, shareCell } from "./rate-cells.js";
 
 const headers = (names) => names.map((name) => t(`quality.column.${name}`));
 
@@ -43,17 +43,21 @@ export class ModelView {
   }
 
   #table(models) {
-    return table(
+    const sides = models.some(({ agreement }) => agreement) ? ["judge", "person"] : [];
+    const names = ["predictions", ...sides.map((side) => `${side}-agrees`), "labels", ...(this.#isText ? ["word-errors"] : [])];
+    const content = table(
       t("quality.models-table"),
-      [t("quality.model"), ...headers(["predictions", "labels", ...(this.#isText ? ["word-errors"] : [])])],
+      [t("quality.model"), ...headers(names)],
       models.map((entry) => [
         entry.model,
         formatCount(entry.predictions),
+        ...sides.map((side) => (entry.agreement ? shareCell(entry.agreement[side]) : "–")),
         matchRateCell(entry.labels),
         ...(this.#isText ? [errorRateCell(entry.word_error_rate)] : []),
       ]),
-      [1, 2, 3],
+      names.map((_, index) => index + 1),
     );
+    return [content, element("p", { class: "hint readable" }, t(sides.length > 0 ? "quality.alike-hint" : "quality.no-alike-hint"))];
   }
 
   #updateModelOptions(names) {

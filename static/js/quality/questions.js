@@ -4,7 +4,7 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { questionTitle } from "../tasks/questions.js";
 import { table } from "../ui/table.js";
-import { errorRateCell, formatCoefficient, matchRateCell } from "./rate-cells.js";
+import { alikeCell, errorRateCell, formatCoefficient, matchRateCell } from "./rate-cells.js";
 
 /**
  * @typedef {{name: string, annotators: any[], models: any[]}} Accuracies those on one question
@@ -49,13 +49,13 @@ export function questionTable(questions) {
  */
 export function accuracyByQuestion(project, { questions = [], annotators, models }) {
   const titles = questions.map(({ name }) => questionTitle(project, name));
-  /** @type {(title: string, subjects: any[], shareOf: ShareOf) => Element[]} */
-  const section = (title, subjects, shareOf) => {
+  /** @type {(title: string, subjects: any[], shareOf: ShareOf, cell?: (share: any) => any) => Element[]} */
+  const section = (title, subjects, shareOf, cell = matchRateCell) => {
     const rows = subjects.flatMap((subject) => {
       const shares = questions.map((question) => shareOf(question, subject));
-      const cells = shares.map((share) => (share ? matchRateCell(share) : "–"));
+      const cells = shares.map((share) => (share ? cell(share) : "–"));
       const name = element("bdi", {}, subject.name ?? subject.model);
-      return shares.some((share) => share?.compared) ? [[name, ...cells]] : [];
+      return shares.some((share) => share?.compared || share?.tasks) ? [[name, ...cells]] : [];
     });
     if (rows.length === 0) return [];
     const numeric = titles.map((_, index) => index + 1);
@@ -64,11 +64,12 @@ export function accuracyByQuestion(project, { questions = [], annotators, models
   };
   /** @type {(field: string) => ShareOf} */
   const ofPerson = (field) => (question, { id }) => question.annotators.find((each) => each.id === id)?.[field];
-  /** @type {ShareOf} */
-  const ofModel = (question, { model }) => question.models.find((each) => each.model === model)?.labels;
+  /** @type {(field: string) => ShareOf} */
+  const ofModel = (field) => (question, { model }) => question.models.find((each) => each.model === model)?.[field];
   return [
     ...section(t("quality.questions.people"), annotators, ofPerson("labels")),
     ...section(t("quality.questions.gold"), annotators, ofPerson("gold")),
-    ...section(t("quality.questions.models"), models, ofModel),
+    ...section(t("quality.questions.alike"), models, ofModel("agreement"), alikeCell),
+    ...section(t("quality.questions.models"), models, ofModel("labels")),
   ];
 }

@@ -18,6 +18,16 @@ export function matchRateCell({ compared, matched, share: { value, interval } })
   return withDetail(formatPercent(value), `${formatInterval(interval, formatPercent)} ${counts}`);
 }
 
+/** @type {(estimate: {value: number, interval: any}) => any[]} a share with its confidence interval */
+export function shareCell({ value, interval }) {
+  return withDetail(formatPercent(value), formatInterval(interval, formatPercent));
+}
+
+/** @type {(agreement: any) => any[]} how often a model agrees with people, beside a person's figure on the same tasks */
+export function alikeCell({ judge, person }) {
+  return withDetail(formatPercent(judge.value), t("quality.a-person", { value: formatPercent(person.value) }));
+}
+
 /** An error rate with its confidence interval. */
 export function errorRateCell({ value, interval }) {
   return value === null ? "–" : withDetail(formatRate(value), formatInterval(interval, formatRate));

@@ -2,13 +2,17 @@
 const FILTERS = [
   "q", "state", "label", "source", "annotator", "group", "min_agreement", "max_agreement", "since", "until", "flagged",
   "skipped", "differs_from_model", "differs_from_annotator", "omits_marks", "tasks", "columns", "question",
+  "sample", "model", "verdict", "newer_than_model",
 ];
 const ORDER = ["sort", "sort_column", "sort_question", "order"];
-const SWITCHES = new Set(["flagged", "skipped", "omits_marks"]);
+const SWITCHES = new Set(["flagged", "skipped", "omits_marks", "sample"]);
 const NUMBERS = new Set(["source", "annotator", "min_agreement", "max_agreement", "differs_from_annotator"]);
 
 /** The page's state, kept in its address: the filter, the order, the columns, the page of results and the open task. */
 export class Address extends EventTarget {
+  /** Whether a filter by verdict matches unsettled tasks too. A link cannot set this, because it can cost the reader tasks. */
+  matchesUnsettled = false;
+
   constructor() {
     super();
     addEventListener("popstate", () => this.dispatchEvent(new Event("change")));
@@ -28,7 +32,7 @@ export class Address extends EventTarget {
   /** The model and the person whose answers are shown beside the label, or "". A filter's own are shown by default. */
   get compared() {
     const chosen = (name) => this.get(`show_${name}`) || this.get(`differs_from_${name}`);
-    return { show_model: chosen("model"), show_annotator: chosen("annotator") };
+    return { show_model: chosen("model") || this.get("model"), show_annotator: chosen("annotator") };
   }
 
   /** The conditions on imported columns, as `{name, equals, contains, min, max}`. */
@@ -63,6 +67,7 @@ export class Address extends EventTarget {
       else filter[name] = NUMBERS.has(name) ? Number(value) : value;
     }
     if (/^#?\d+$/.test(filter.q ?? "")) filter.by_number = true;
+    if (filter.verdict && this.matchesUnsettled) filter.reveal = true;
     return filter;
   }
 

@@ -81,10 +81,15 @@ export function isSortedBy(address, { order }) {
   return order !== null && Object.entries(order).every(([key, value]) => address.get(key) === value);
 }
 
+/** Whether a row hides people's answers or a gold label, and not only a model's verdict. */
+function hasHiddenAnswers({ hidden, state, annotators }) {
+  return hidden && (state === "settled" || annotators.length > 0);
+}
+
 /** The task's label, else its most frequent answer or the reader's own, else why there is none. */
 export function label(project, row, describe = (answer) => shortText(project, answer, row.chunk)) {
   const answer = row.consensus?.label ?? row.leading?.answer ?? row.own_answer;
-  if (answer === null) return row.hidden && muted("tasks.hidden");
+  if (answer === null) return hasHiddenAnswers(row) && muted("tasks.hidden");
   const text = excerpt(describe(answer));
   if (!row.consensus) text.classList.add("muted");
   return row.hidden ? element("span", { class: "marked" }, muted("tasks.yours"), text) : text;
@@ -162,7 +167,7 @@ function settledValues(form, standings) {
 }
 
 function compared(project, row, field, title) {
-  if (row[field] === null) return field === "answer" && row.hidden && muted("tasks.hidden");
+  if (row[field] === null) return row.hidden && muted("tasks.hidden");
   const properties = { class: "differs", role: "img", "aria-label": t("tasks.differs"), title: t("tasks.differs") };
   const mark = element("span", properties, t("tasks.differs-sign"));
   const text = excerpt(shortText(project, row[field].answer, row.chunk).replaceAll("\n", " · "));

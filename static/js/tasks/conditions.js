@@ -29,6 +29,8 @@ export function furtherConditions({ columns = [], ...filter }, people) {
     omits_marks: (omits) => t(omits ? "tasks.omits-marks" : "tasks.omits-no-marks"),
     differs_from_model: (value) => t("tasks.chip.differs-from-model", { value }),
     differs_from_annotator: (id) => t("tasks.chip.differs-from-annotator", { value: personName(people, id) }),
+    sample: (isSampled) => t(isSampled ? "tasks.in-sample" : "tasks.not-in-sample"),
+    newer_than_model: (value) => t("tasks.chip.newer-than-model", { value }),
     tasks: (ids) => t("tasks.chip.tasks", { count: ids.length }),
   };
   const own = Object.keys(texts).filter((key) => key in filter)

@@ -12,7 +12,7 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
     element("p", {}, t("tasks.download.explanation")),
     field(t("tasks.download.format"), select("format", formats)),
     may("label") && [
-      labeledBox({ name: "reveal", value: "true" }, t("tasks.download.reveal")),
+      labeledBox({ name: "reveal", value: "true", checked: address.filter.reveal }, t("tasks.download.reveal")),
       element("p", { class: "notice" }, t("tasks.download.warning")),
     ],
   ];
@@ -21,8 +21,8 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
     content,
     action: t("tasks.download.open"),
     submit(form) {
-      const data = new FormData(form);
-      saveFile(api.url(`${path}/task-search/download?${address.query(Object.fromEntries(data))}`));
+      const options = { ...(may("label") && { reveal: "" }), ...Object.fromEntries(new FormData(form)) };
+      saveFile(api.url(`${path}/task-search/download?${address.query(options)}`));
     },
   });
 }

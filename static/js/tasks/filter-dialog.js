@@ -6,7 +6,7 @@ import { COMPARISONS } from "./conditions.js";
 
 const SIMPLE_FIELDS = [
   "group", "flagged", "skipped", "differs_from_model", "differs_from_annotator", "min_agreement", "max_agreement",
-  "since", "until", "omits_marks",
+  "since", "until", "omits_marks", "sample",
 ];
 /** The kinds of question whose answers mark things and label them. */
 const MARKING_KINDS = ["span", "segments", "relations", "multilabel"];
@@ -23,10 +23,12 @@ export function openFilterDialog(address, choices, picks, form) {
   const flags = [["", t("tasks.filter.either")], ["true", t("tasks.flagged")], ["false", t("tasks.not-flagged")]];
   const skips = [["", t("tasks.filter.either")], ["true", t("tasks.skipped")], ["false", t("tasks.not-skipped")]];
   const omissions = [["", t("tasks.filter.either")], ["true", t("tasks.omits-marks")], ["false", t("tasks.omits-no-marks")]];
+  const samples = [["", t("tasks.filter.anywhere")], ["true", t("tasks.in-sample")], ["false", t("tasks.not-in-sample")]];
+  const judging = picks.filter(({ name }) => name === "model" || name === "verdict");
   const picker = ({ name, value, options }) =>
     field(t(`tasks.column.${name}`), select(name, [["", t(`tasks.any.${name}`)], ...options], value));
   const content = [
-    columns(picks.map(picker)),
+    columns(picks.filter((pick) => !judging.includes(pick)).map(picker)),
     input("group", { dir: "auto", maxlength: 1000 }),
     columns(
       field(t("tasks.filter.flags"), select("flagged", flags, address.get("flagged"))),
@@ -34,6 +36,10 @@ export function openFilterDialog(address, choices, picks, form) {
     ),
     form.questions.some(({ kind }) => MARKING_KINDS.includes(kind)) &&
       field(t("tasks.filter.omissions"), select("omits_marks", omissions, address.get("omits_marks"))),
+    judging.length > 0 && [
+      columns(judging.map(picker), field(t("tasks.filter.sample"), select("sample", samples, address.get("sample")))),
+      element("p", { class: "hint" }, t("tasks.filter.verdict-hint")),
+    ],
     comparedFields("differs_from", address, choices),
     columns(input("min_agreement", percent), input("max_agreement", percent)),
     element("p", { class: "hint" }, t("tasks.filter.agreement-hint")),
@@ -51,10 +57,13 @@ export function openFilterDialog(address, choices, picks, form) {
       const conditions = values.flatMap((value, index) =>
         value === "" ? [] : { name: names[index], [comparisons[index]]: value },
       );
-      const changed = picks.filter(({ name, value }) => data.get(name) !== value);
+      // Removals come first, so that they do not clear the question of a new label or verdict.
+      const changed = picks.filter(({ name, value }) => data.get(name) !== value)
+        .sort((a, b) => Boolean(data.get(a.name)) - Boolean(data.get(b.name)));
       address.change({
         ...Object.assign({}, ...changed.map(({ name, change }) => change(data.get(name)))),
-        ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name)?.trim() ?? ""])),
+        ...Object.fromEntries(SIMPLE_FIELDS.map((name) => [name, data.get(name)?.trim() ?? address.get(name)])),
+        ...(data.get("verdict") && !data.get("model") && !address.get("model") && { model: choices.models[0] }),
         columns: conditions.length > 0 ? JSON.stringify(conditions) : "",
       });
     },

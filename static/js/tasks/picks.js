@@ -1,4 +1,4 @@
-// The filters that choose one of a project's labels, sources or people.
+// The filters that choose one of a project's labels, models, sources or people.
 
 import { questionAsProject } from "../answers/forms.js";
 import { labelChoices } from "../answers/kinds.js";
@@ -16,20 +16,33 @@ import { questionTitle, splitLabel, votedQuestions } from "./questions.js";
  * @property {(value: string) => object} change what to change in the address
  */
 
-/** @type {(project: any, address: any, choices: {sources: Option[], annotators: Option[]}) => Pick[]} */
-export function picksOf(project, address, { sources, annotators }) {
-  const lists = { label: labelsOf(project), source: sources, annotator: annotators };
+/** @type {(project: any, address: any, choices: {sources: Option[], annotators: Option[], models: string[]}) => Pick[]} */
+export function picksOf(project, address, { sources, annotators, models }) {
+  const labels = labelsOf(project);
+  const judges = { model: models.map((name) => ({ id: name, name })), verdict: models.length > 0 ? labels : [] };
+  const lists = { label: labels, source: sources, annotator: annotators, ...judges };
   return Object.entries(lists).flatMap(([name, list]) => {
-    const isQualified = name === "label" && project.kind === "form";
+    const isQualified = ["label", "verdict"].includes(name) && project.kind === "form";
     const [own, question] = [address.get(name), address.get("question")];
     const value = isQualified && own && question ? `${question}/${own}` : own;
     /** @type {[string, string][]} */
     const options = list.map((option) => [String(option.id), option.name]);
     // An address may name something that is not offered, such as a label that was renamed.
     if (value !== "" && !options.some(([id]) => id === value)) options.push([value, value]);
-    const change = (/** @type {string} */ chosen) => (isQualified ? splitLabel(chosen) : { [name]: chosen });
+    const change = (/** @type {string} */ chosen) => ({
+      ...(isQualified ? answerChange(name, chosen, address) : { [name]: chosen }),
+      // A verdict needs its model.
+      ...(name === "model" && chosen === "" && { verdict: "" }),
+    });
     return options.length > 0 ? [{ name, value, options, change }] : [];
   });
+}
+
+/** @type {(name: string, chosen: string, address: any) => object} a form's label and verdict share their question */
+function answerChange(name, chosen, address) {
+  const { question, label } = splitLabel(chosen);
+  const isStillNeeded = chosen === "" && address.get(name === "label" ? "verdict" : "label") !== "";
+  return isStillNeeded ? { [name]: "" } : { [name]: label, question };
 }
 
 /** @type {(project: any) => Option[]} those of a form have IDs such as "safe/yes" */

@@ -30,12 +30,21 @@ export function ownAnswer(project, { own_answer: answer, chunk }) {
   return section(t("tasks.panel.own-answer"), text);
 }
 
+/** @type {(project: any, row: any) => HTMLElement | null} the verdict and the reason of the model in the filter */
+export function modelVerdict(project, { prediction, chunk }) {
+  if (!prediction?.model) return null;
+  const text = element("div", { class: "whole-answer" }, said(shortText(project, prediction.label, chunk), { tag: "p" }));
+  const reason = prediction.reason && said(prediction.reason, { tag: "p" });
+  return section(t("tasks.panel.verdict", { name: prediction.model }), [text, reason]);
+}
+
 /** Says what opening the answers costs, before they are opened. */
 export function hiddenAnswers(page, row, onOpen) {
   // Among settled tasks, only gold ones are hidden.
   const isGold = row.state === "settled";
+  const count = row.annotators.length;
   return stack(
-    element("p", {}, isGold ? t("tasks.panel.gold") : t("tasks.panel.has-answers", { count: row.annotators.length })),
+    element("p", {}, isGold ? t("tasks.panel.gold") : count > 0 ? t("tasks.panel.has-answers", { count }) : t("tasks.panel.has-verdict")),
     ownAnswer(page.project, row),
     element("p", { class: "notice" }, t("tasks.panel.warning")),
     flexRow(actionButton("button", t("tasks.panel.open-answers"), onOpen)),

@@ -5,7 +5,7 @@ import { Player } from "../player/player.js";
 import { taskState } from "../ui/status.js";
 import { loadNeighbours, saidAround } from "./neighbours.js";
 import { comparedTexts, contentOf } from "./task-content.js";
-import { answerSections, decisions, foldsOf, hiddenAnswers, ownAnswer, withheldNotice } from "./task-details.js";
+import { answerSections, decisions, foldsOf, hiddenAnswers, modelVerdict, ownAnswer, withheldNotice } from "./task-details.js";
 import { taskName } from "./task-numbers.js";
 
 /** The task beside the list. On a narrow screen it lies over the list, and only when it was opened. */
@@ -119,6 +119,7 @@ export class TaskPanel extends EventTarget {
       withheldNotice(this.#page, row),
       contentOf(this.#page, row),
       task && answerSections(this.#page, row, task, this.#onChange),
+      modelVerdict(this.#page.project, row),
       row.hidden && hiddenAnswers(this.#page, row, () => this.#reveal(row)),
       !task && !row.hidden && !isLoading && [
         ownAnswer(this.#page.project, row) ?? element("p", {}, t("tasks.why.unanswered")),
@@ -133,8 +134,12 @@ export class TaskPanel extends EventTarget {
   }
 
   async #reveal({ id }) {
-    if (!(await this.#page.notice.attempt(() => this.#page.api.get(`/tasks/${id}`)))) return;
-    this.#onChange();
+    const { api, path, notice } = this.#page;
+    const model = this.#address.compared.show_model;
+    const query = new URLSearchParams({ tasks: id, model, reveal: "true" });
+    // The task's own call shows only people's answers, so a search opens the model's verdict.
+    const open = () => Promise.all([api.get(`/tasks/${id}`), model && api.get(`${path}/task-search?${query}`)]);
+    if (await notice.attempt(open)) this.#onChange();
   }
 }
 

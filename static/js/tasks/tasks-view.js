@@ -36,6 +36,7 @@ export class TasksView {
   constructor(page, address) {
     this.#page = page;
     this.#address = address;
+    address.matchesUnsettled = !page.may("label");
     this.#filters = new FilterBar(page, address);
     const onChange = () => this.#report(this.load());
     const selection = (this.#selection = new Selection(page, address, onChange));
@@ -71,8 +72,8 @@ export class TasksView {
 
   get #rowsQuery() {
     const { order, compared } = this.#address;
-    const reveal = this.#reveals ? "true" : "";
-    return this.#address.query({ ...order, ...compared, after: this.#address.get("after"), limit: PAGE_SIZE, reveal });
+    const reveal = this.#reveals && { reveal: "true" };
+    return this.#address.query({ ...order, ...compared, after: this.#address.get("after"), limit: PAGE_SIZE, ...reveal });
   }
 
   async #update({ reloads = false } = {}) {
@@ -149,7 +150,8 @@ export class TasksView {
     const { project, may } = this.#page;
     if (this.#address.isFiltered || this.#address.get("after") !== "") {
       const clear = actionButton("button", t("tasks.clear"), () => this.#address.clearFilter());
-      return emptyState(t("tasks.empty.filtered"), t("tasks.empty.widen"), clear);
+      const { verdict, reveal } = this.#address.filter;
+      return emptyState(t("tasks.empty.filtered"), t(verdict && !reveal ? "tasks.empty.verdict" : "tasks.empty.widen"), clear);
     }
     if (!may("curate")) return emptyState(t("tasks.empty.title"), t("tasks.empty.wait"));
     const add = element("a", { class: "button primary", href: pageURL(project, "sources") }, t("tasks.empty.add"));
@@ -180,7 +182,7 @@ export class TasksView {
   }
 
   review() {
-    const options = { ...this.#address.order, limit: PAGE_SIZE, reveal: this.#reveals ? "true" : "" };
+    const options = { ...this.#address.order, limit: PAGE_SIZE, ...(this.#reveals && { reveal: "true" }) };
     new ReviewDialog(this.#page, (after) => this.#address.query({ ...options, after }), () => this.#report(this.load()));
   }
 
@@ -198,6 +200,7 @@ export class TasksView {
     const warning = [t("tasks.reveal.warning"), t("tasks.reveal.alternative")];
     if (!this.#reveals && !(await confirmed(t("tasks.reveal.title"), warning, t("tasks.reveal.confirm")))) return;
     this.#reveals = !this.#reveals;
+    this.#address.matchesUnsettled = this.#reveals;
     await this.#update();
   }
 
