@@ -17,22 +17,23 @@ struct AlikeAgreementJSON: Codable, Sendable, NamedSchema {
     /// `judge` minus `person`. It is negative if a person does better.
     let difference: QualityJSON.Estimate
 
-    /// Compares whole answers. Fails without a task to compare on.
+    /// Compares whole answers. Fails if people see each other's texts, and without a task to compare on.
     init?(of model: String, on answers: [BlindAnswers], in project: Project) {
+        guard !project.form.showsDrafts else { return nil }
         let tasks = answers.compactMap { task in
             task.models[model].map { AlikeAgreement.Task(people: task.people, judge: $0) }
         }
         self.init(AlikeAgreement(tasks, question: project.question))
     }
 
-    /// Compares the values for one question. Fails for a question with `each`, and without a task to compare on.
+    /// Compares the values for one question. Fails for a verified text or a question with `each`, and without a task to compare on.
     ///
     /// - Parameter units: For tasks that were drawn in groups, the group of each.
     init?(
         of model: String, on answers: [BlindAnswers], to question: QuestionSettings, of form: Form,
         units: [TaskID: Int] = [:]
     ) {
-        guard question.each == nil else { return nil }
+        guard question.each == nil, question.matching.match != .verify else { return nil }
         func value(_ key: String) -> String? { form.values(in: key)[question, 0] }
         let tasks = answers.compactMap { task in
             task.models[model].flatMap(value).map {

@@ -1,6 +1,6 @@
 package import QuorumCore
 
-/// What people and models have said about a task, each without knowing the others' answers.
+/// What people and models have said about a task, without the answers that a model prefilled.
 package struct BlindAnswers: Sendable {
     /// The most tasks on which agreement is measured.
     package static let maxTasks = 2_000
@@ -35,8 +35,8 @@ extension StatisticsStore {
         }
     }
 
-    /// SQL condition: `annotation a` counts, and its author saw neither a draft nor other people's answers.
-    fileprivate static let isBlind = "a.pause IS NULL AND a.prediction IS NULL AND a.knew_others = 0"
+    /// SQL condition: `annotation a` counts as a vote, and was not prefilled.
+    fileprivate static let isBlind = "a.pause IS NULL AND a.prediction IS NULL"
 }
 
 extension StatisticsStore.Transaction {

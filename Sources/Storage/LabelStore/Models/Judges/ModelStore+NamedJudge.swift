@@ -7,8 +7,7 @@ extension ModelStore {
     /// - Throws: `.notFound` if the project has no such model.
     package func judge(named name: String?, in project: ProjectID) async throws(StoreError) -> String {
         try await read { (db) throws(StoreError) in
-            let predicting: [String] = try db.fetchAll(
-                "SELECT m.name FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst)", project)
+            let predicting = try db.predictingModels(in: project)
             let connected: String? = try db.fetchFirst(
                 """
                 SELECT r.model FROM model m JOIN model_run r ON r.project = m.project
@@ -25,5 +24,19 @@ extension ModelStore {
             }
             return judge
         }
+    }
+}
+
+extension ModelStore.Transaction {
+    /// Returns the models that have predictions, newest first. The built-in model's versions have no debut.
+    fileprivate func predictingModels(in project: ProjectID) throws(StoreError) -> [String] {
+        let debuts: [ModelDebut] = try fetchAll(
+            "SELECT \(ModelDebut.columns) FROM model_debut m WHERE m.project = $1 \(ModelDebut.newestFirst)", project)
+        let trainedAt: Timestamp? = try fetchFirst(
+            "SELECT trained_at FROM classifier WHERE project = $1 AND trained_at IS NOT NULL", project)
+        var names = debuts.map(\.name)
+        guard let trainedAt else { return names }
+        names.insert(contentsOf: try keptBuiltInModels(in: project), at: debuts.count { $0.predictedAt > trainedAt })
+        return names
     }
 }
