@@ -10,6 +10,7 @@ import { formatList } from "./i18n/format.js";
 import { t } from "./i18n/messages.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { lacksRecordings, readFiles } from "./new/dropped-files.js";
+import { propose } from "./new/proposal.js";
 import { proposeForm, templateFor } from "./new/proposed-form.js";
 import { keepChoices, keepFiles, keptSetup } from "./new/setup-draft.js";
 import { SetupForm } from "./new/setup-form.js";
@@ -86,7 +87,8 @@ async function open(files, start = null, dropped = null) {
   const data = files.filter((file) => file !== formFile);
   if (data.length > 0) dropped = await readData(data);
   if (start) await showSetup(dropped, start);
-  else await openTemplate(dropped ? templateFor(dropped) : "", dropped);
+  else if (dropped) await openTemplate(templateFor(dropped), dropped, { name: propose(dropped).name });
+  else await openTemplate("");
 }
 
 /** @param {File[]} files */

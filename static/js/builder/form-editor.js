@@ -244,7 +244,7 @@ function summary(section, part) {
     part.match === "none" && t("builder.comment"),
     part.list && t("builder.list"),
     section === "fields" && part.title && part.name && t("builder.from-column", { name: part.name }),
-    part.each && repetitionText(part.each),
+    part.each && repetitionText(part),
     part.when?.size > 0 && t("builder.conditional"),
     part.optional && t("builder.optional"),
     part.retired && t("builder.retired"),

@@ -31,6 +31,7 @@ export const isChoice = (/** @type {Question} */ { kind }) => kind === "classifi
 /** Whether its labels can be renamed, merged and retired. Those of a ranking are the things to be ranked. */
 export const hasEditableLabels = (/** @type {Question} */ { kind, labels }) => Boolean(labels?.length) && kind !== "ranking";
 export const isText = (/** @type {Field} */ { type }) => type === "text" || type === "markdown";
+export const isChat = (/** @type {any} */ part) => part?.type === "chat" && !part.list;
 export const hasElements = (/** @type {Field} */ { type, list }) => list || type === "chat";
 
 export class Outline {
@@ -97,11 +98,11 @@ export class Outline {
     const earlier = this.questions.slice(0, this.questions.indexOf(question));
     const regions = earlier.filter(({ each, kind }) => !each && (kind === "span" || kind === "segments"));
     const lists = this.fields.filter(hasElements);
-    const own = this.fields.filter((field) => field === question.each);
+    const own = this.fields.filter((field) => field === question.each && !question.calls);
     const single = [...own, ...this.fields.filter((field) => !hasElements(field))];
     const texts = single.filter((field) => !holdsFiles(field));
-    const isAlongside = (/** @type {Question} */ { each, role }) =>
-      !each || (each === question.each && (role || "") === (question.role || ""));
+    const isAlongside = (/** @type {Question} */ { each, role, calls }) =>
+      !each || (each === question.each && (role || "") === (question.role || "") && !calls === !question.calls);
     const recordings = single.filter(({ type }) => type === "audio");
     /** @type {Record<string, any[]>} */
     const subjects = {
@@ -131,14 +132,15 @@ export class Outline {
       for (const key of REFERENCES) {
         if (!this.candidates(question)[key].includes(question[key])) delete question[key];
       }
-      if (question.each?.type !== "chat") delete question.role;
+      if (!isChat(question.each)) question.role = question.calls = undefined;
       const { on, options, when, match } = this.candidates(question);
       question.on ??= on[0];
       const { shape, minLabels, mayHaveLabels, hasTextPair } = kindOfQuestion(question);
       question.options = hasTextPair ? sides(question.options, options) : keptOptions(question, options);
       // A condition outlasts the typing of a role, during which it does not fit.
       for (const parent of question.when.keys()) {
-        const mayFit = this.questions.includes(parent) && hasChoices(parent) && parent.each === question.each;
+        const mayFit = this.questions.includes(parent) && hasChoices(parent) && parent.each === question.each &&
+          !parent.calls === !question.calls;
         if (!when.includes(parent) && !mayFit) question.when.delete(parent);
       }
       if (match.length > 0 && !match.includes(question.match)) question.match = match[0];
@@ -225,9 +227,9 @@ export class Outline {
     const parts = this.fields.includes(part) ? this.fields : this.questions;
     const index = parts.indexOf(part);
     const referring = this.questions.flatMap((question) => {
-      const { each, role, on, prefill, about, options, when } = question;
+      const { each, role, calls, on, prefill, about, options, when } = question;
       const refers = [each, on, prefill, about, ...options, ...when.keys()].includes(part);
-      return refers ? [[question, { each, role, on, prefill, about, options, when: new Map(when) }]] : [];
+      return refers ? [[question, { each, role, calls, on, prefill, about, options, when: new Map(when) }]] : [];
     });
     parts.splice(index, 1);
     return () => {

@@ -7,7 +7,7 @@ import { t } from "../i18n/messages.js";
 import { lines } from "../settings/controls.js";
 import { edgesInput, matchingInputs } from "./matching-inputs.js";
 import { optionInputs } from "./option-inputs.js";
-import { answersTo, hasEditableLabels, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
+import { answersTo, hasEditableLabels, isChat, isChoice, kindOfQuestion, MAX_SCALE, QUESTION_KINDS } from "./outline.js";
 
 /** @typedef {import("./outline.js").Question} Question */
 /** @typedef {import("./part-inputs.js").PartInputs} PartInputs */
@@ -17,6 +17,9 @@ const OF_ONE_KIND = [
   "scale", "scale_ends", "match", "tolerance", "overlap", "normalisation",
   "similarity", "collar", "ties", "symmetric", "transitive", "leaves",
 ];
+
+/** What a question can be asked about in a chat: its tool calls, the assistant's turns, or any turns. */
+const CHAT_PARTS = [{ calls: true }, { role: "assistant" }, {}];
 
 /** @type {WeakMap<Question, string[]>} Labels outlast a kind that has none. */
 const formerLabels = new WeakMap();
@@ -120,11 +123,15 @@ function matchInput(question, matches, inputs) {
 
 /** @type {(question: Question, candidates: Record<string, any[]>, inputs: PartInputs) => HTMLElement | false} */
 function subjectInputs(question, { each, on, prefill, about }, inputs) {
-  const repeats = each.map((part) => [part, repetitionText(part)]);
+  const repeats = each.flatMap((part) => (isChat(part) ? CHAT_PARTS : [{}]).map((scope) => ({ each: part, ...scope })));
+  const value = repeats.find((repeat) => repeat.each === question.each && unitOf(repeat) === unitOf(question));
+  const set = (/** @type {Question=} */ repeat) =>
+    Object.assign(question, { each: repeat?.each, role: repeat?.role, calls: repeat?.calls });
+  const choices = [[undefined, t("builder.once")], ...repeats.map((repeat) => [repeat, repetitionText(repeat)])];
   const starts = [[undefined, t("builder.no-prefill")], ...titled(prefill)];
   const shown = [
-    each.length > 0 && inputs.choice("each", t("builder.each"), [[undefined, t("builder.once")], ...repeats]),
-    question.each?.type === "chat" && inputs.text("role", t("builder.role"), { hint: t("builder.role-hint") }),
+    each.length > 0 && inputs.choice("each", t("builder.each"), choices, { value, set }),
+    value && unitOf(value) === "turn" && inputs.text("role", t("builder.role"), { hint: t("builder.role-hint") }),
     about.length > 2 && inputs.choice("about", t("builder.on"), [[undefined, t("builder.whole-task")], ...titled(about)]),
     on.length > 1 && inputs.choice("on", t("builder.on"), titled(on)),
     prefill.length > 0 && inputs.choice("prefill", t("builder.prefill"), starts),
@@ -154,10 +161,16 @@ function conditionInputs({ when }, parents, inputs) {
   return [conditions, others.length > 0 && inputs.choice("when", t("builder.add-condition"), choices, { set })];
 }
 
-/** @param {any} part the field or question about whose elements a question is asked */
-export function repetitionText(part) {
-  const unit = part.kind === "segments" ? "segment" : part.kind ? "span" : part.type === "chat" ? "turn" : "item";
-  return t(`builder.each-of.${unit}`, { name: titleOf(part) });
+/** @param {Question} question one that is asked about the elements of a field or of another question */
+export function repetitionText(question) {
+  return t(`builder.each-of.${unitOf(question)}`, { name: titleOf(question.each) });
+}
+
+/** @param {Question} question one with `each` */
+function unitOf({ each, role, calls }) {
+  if (each.kind) return each.kind === "segments" ? "segment" : "span";
+  if (!isChat(each)) return "item";
+  return calls ? "call" : role === "assistant" ? "reply" : "turn";
 }
 
 /** @param {string} title */

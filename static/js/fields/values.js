@@ -185,8 +185,12 @@ function shuffledItems(form, name) {
   return shuffles(form).find(({ names }) => names.length === 1 && names[0] === name)?.positions;
 }
 
-/** @type {(form: Form, chunk: any) => string | null} chats often start alike, so one is known by its last request */
+/**
+ * The text by which a task is listed. A chat is known by what the user said, since it may open with a mere greeting.
+ *
+ * @type {(form: Form, chunk: any) => string | null}
+ */
 export function gistOf(form, { fields, text }) {
   const requests = [fields?.[form.fields[0].name]].flat().filter((turn) => turn?.role === "user");
-  return textOf(requests.at(-1)) || text;
+  return requests.map(textOf).filter(Boolean).join(" · ") || text;
 }

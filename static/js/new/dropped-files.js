@@ -41,7 +41,8 @@ const NAMELESS_TRANSCRIPTS = ["whisper", "whisper-tsv", "srt", "vtt", "sbv", "as
  * @property {"text" | "audio"} media
  * @property {string} subject
  * @property {string[]} subjects
- * @property {{fields: import("../builder/outline.js").Field[], first: Record<string, any>, needed: boolean}} [form]
+ * @property {{fields: import("../builder/outline.js").Field[], first: Record<string, any>, needed: boolean,
+ *   calls?: boolean}} [form]
  */
 
 /**

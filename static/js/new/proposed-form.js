@@ -28,10 +28,21 @@ function needsForm({ previews: [preview] }) {
  * @param {Dropped} dropped
  */
 export function templateFor({ files, companions, previews: [preview] }) {
+  if (holdsAgentRuns(preview)) return "check-agent";
   const others = [...files.flatMap(filesIn), ...companions].filter((file) => sortOf(file) !== "recording");
   // Beside a transcript, turns are more likely meant to cut the recording.
   const areTurns = others.length > 0 && others.every(({ name }) => /\.rttm$/i.test(name));
   return areTurns || preview?.tool === "rttm" ? "speaker-turns" : "";
+}
+
+/**
+ * Whether a table holds one chat with tool calls in each row, and neither labels nor replies to compare.
+ *
+ * @param {import("./dropped-files.js").TablePreview | undefined} preview
+ */
+function holdsAgentRuns(preview) {
+  if (!preview?.form?.calls || bringsAnswers(preview) || preview.questions.length > 0) return false;
+  return preview.form.fields.filter(({ type }) => type === "chat").length === 1 && replyColumns(preview).length < 2;
 }
 
 /**
