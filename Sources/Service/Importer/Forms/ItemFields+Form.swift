@@ -3,6 +3,7 @@ internal import Crypto
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import TableIO
 
 extension ItemFields {
     /// Fills a form's fields. The text is empty if the main field is a recording.
@@ -61,6 +62,12 @@ extension ItemFields {
         let fields = fieldsInMetadata
         guard !fields.isEmpty else { return (metadata, []) }
         var members = metadata.flatMap { JSONTree.string($0).unpacked().members } ?? [:]
+        // Exports for fine-tuning write the tools' schemas, so those stay a text as a whole if they are nested too deeply.
+        if members["tools"] != nil, let tools = metadata.flatMap(NestedCell.init(text:))?.member("tools")?.string,
+            JSONTree(tools) != members["tools"]
+        {
+            members["tools"] = .string(tools)
+        }
         var notes: [Message] = []
         for field in fields where field.isList && field.type.isText {
             guard let items = cells[field.name].flatMap(ListItems.init) else { continue }

@@ -88,7 +88,8 @@ final class ChatTables {
             return nil
         }
         if let chosen, chosen.position != position {
-            if !chat.fingerprints.isSubset(of: chosen.fingerprints) { omissions.add(.earlierCall, at: place) }
+            let isCovered = chosen.isCutOff || chat.fingerprints.isSubset(of: chosen.fingerprints)
+            if !isCovered { omissions.add(.earlierCall, at: place) }
             return nil
         }
         guard !chat.isCutOff else {
@@ -98,6 +99,8 @@ final class ChatTables {
         omissions.add(.otherChoice, count: chat.otherChoices, at: place)
         omissions.add(.attachment, count: chat.attachments, at: place)
         if chat.hasUnknownInput { omissions.add(.unknownInput, at: place) }
+        if span.input == nil { omissions.add(.missingInput, at: place) }
+        if !chat.hasReply { omissions.add(.missingReply, at: place) }
         return Chat(span: span, turns: chat.json, tools: chat.tools)
     }
 
@@ -122,7 +125,9 @@ final class ChatTables {
         // A column that the user chose must not depend on the batch.
         let chosen = [names.specified(.id), names.specified(.group)]
         added.removeAll { new in kept.contains { $0.name == new.name } || !new.hasValues && !chosen.contains(new.name) }
-        var table = Table(columns: [cells(column, \.turns)] + added + kept, notes: spans.table.notes)
+        // That the spans of OTLP lie under a key is no news.
+        let notes = spans.table.notes.filter { !spans.isOTLP || $0.code != .part }
+        var table = Table(columns: [cells(column, \.turns)] + added + kept, notes: notes)
         table.classLabels = spans.table.classLabels
         return table
     }

@@ -1,3 +1,4 @@
+internal import DatasetReader
 internal import QuorumCore
 internal import TableIO
 
@@ -11,7 +12,7 @@ struct RecordedChat {
     init?(_ span: TraceSpan) {
         guard span.kind != .other else { return nil }
         let input = RecordedMessages(span.input, from: .user)
-        guard span.kind == .modelCall || input.source == .messages && !input.turns.isEmpty else { return nil }
+        guard span.kind == .modelCall || input.hasMessages else { return nil }
         var output = RecordedMessages(span.output, from: .assistant)
         if span.followsConventions, span.kind == .modelCall { output.keepFirstChoice() }
         self.input = input
@@ -34,10 +35,16 @@ struct RecordedChat {
     var isCutOff: Bool { input.source == .cutOff || output.source == .cutOff }
 
     /// Whether the input or the output is more than a plain text.
-    var hasMessages: Bool { [input, output].contains { $0.source == .messages && !$0.turns.isEmpty } }
+    var hasMessages: Bool { input.hasMessages || output.hasMessages }
 
-    /// Whether the input is JSON in which no messages were found.
-    var hasUnknownInput: Bool { input.source == .otherJSON }
+    var hasInputMessages: Bool { input.hasMessages }
+
+    var hasRequest: Bool { turns.contains { $0.speaker == .user } }
+
+    var hasReply: Bool { !output.turns.isEmpty }
+
+    /// Whether the input is JSON or a printed chat, in which no messages were found.
+    var hasUnknownInput: Bool { input.source == .unknown }
 
     var otherChoices: Int { output.otherChoices }
 

@@ -9,8 +9,8 @@ struct RecordedMessages {
 
     enum Source {
         case messages, text
-        /// JSON without messages, which is kept as text.
-        case otherJSON
+        /// JSON without messages, or a chat that was printed as lines. Either is kept as one text.
+        case unknown
         /// Messages whose JSON is incomplete. There are no turns.
         case cutOff
     }
@@ -37,14 +37,17 @@ struct RecordedMessages {
             let isCutOff =
                 start.hasPrefix("[{\"") && (start.contains("\"role\"") || start.contains("\"parts\""))
                 || start.hasPrefix("{\"") && start.contains("\"messages\":[")
-            source = isCutOff ? .cutOff : .text
+            let isPrinted = ["system:", "developer:", "user:"].contains { start.hasPrefix($0) }
+            source = isCutOff ? .cutOff : isPrinted ? .unknown : .text
             if !isCutOff { turns = [ChatTurn(role: side.rawValue, text: Array(text.utf8))] }
             return
         }
         guard !read(value, from: side, depth: 0) else { return }
-        source = .otherJSON
+        source = .unknown
         turns = [ChatTurn(role: side.rawValue, text: Array(text.utf8))]
     }
+
+    var hasMessages: Bool { source == .messages && !turns.isEmpty }
 
     /// Keeps the first of several replies. In `gen_ai.output.messages`, each message of a model is an alternative.
     mutating func keepFirstChoice() {
@@ -79,8 +82,10 @@ struct RecordedMessages {
         let wrapped = (side == .assistant ? Self.outputKeys : Self.inputKeys).compactMap { members[$0]?.unpacked }
             .filter { $0.isList || $0.isObject || depth > 0 || members["model"] != nil }
         for inner in wrapped where read(inner, from: side, depth: depth + 1) {
-            system = system ?? Self.systemKeys.compactMap { members[$0]?.string }.first
-            tools = tools ?? members["tools"]?.string
+            // Gemini has these settings in `config`.
+            func setting(_ key: String) -> String? { (members[key] ?? members["config"]?.member(key))?.string }
+            system = system ?? Self.systemKeys.compactMap(setting).first
+            tools = tools ?? setting("tools")
             return true
         }
         return false

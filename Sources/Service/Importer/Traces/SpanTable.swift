@@ -6,7 +6,8 @@ internal import TableIO
 struct SpanTable {
     /// The lists of OTLP that hold spans or log records, or lists of those. The reader of JSON may have entered the first.
     private static let envelopes: Set = [
-        "resourcespans", "scopespans", "spans", "resourcelogs", "scopelogs", "logrecords",
+        "resourcespans", "scopespans", "instrumentationlibraryspans", "spans", "resourcelogs", "scopelogs",
+        "logrecords",
     ]
     private static let innermost: Set = ["spans", "logrecords"]
 

@@ -1,9 +1,8 @@
-internal import TableIO
-
 /// Chooses the span whose chat stands for each trace. The spans can come in any order.
 ///
-/// That span is the last model call. If the call lacks the user's request, because the model's server kept the history, an
-/// enclosing span with the whole chat takes its place.
+/// That span is the model call that started last. The call may lack the user's request, if the model's server kept the
+/// history, or its reply, if that was streamed. The span that ended last then takes its place, provided that it has the
+/// call's turns and more.
 ///
 /// - Complexity: The index keeps a few numbers for each turn of a trace, and no text.
 struct TraceIndex {
@@ -11,19 +10,23 @@ struct TraceIndex {
         /// The span's position among all spans of the file.
         let position: Int
         let fingerprints: Set<Int>
+        let isCutOff: Bool
+        fileprivate let isWhole: Bool
         fileprivate let rank: Rank
-        fileprivate let hasRequest: Bool
     }
 
     /// Where times are missing or equal, the longer history is the later one.
     fileprivate typealias Rank = (hasInput: Int, time: Double, inputBytes: Int)
 
     private struct Trace {
-        var call, enclosing: Candidate?
+        var lastCall, lastEnded: Candidate?
 
         var chosen: Candidate? {
-            guard let call, let enclosing else { return call ?? enclosing }
-            return !call.hasRequest && enclosing.fingerprints.isStrictSuperset(of: call.fingerprints) ? enclosing : call
+            guard let lastCall, let lastEnded else { return lastCall ?? lastEnded }
+            let isCompleted =
+                !lastCall.isWhole && !lastCall.isCutOff
+                && lastEnded.fingerprints.isStrictSuperset(of: lastCall.fingerprints)
+            return isCompleted ? lastEnded : lastCall
         }
     }
 
@@ -32,14 +35,19 @@ struct TraceIndex {
     private var reported: Set<String> = []
 
     mutating func add(_ span: TraceSpan, at position: Int) {
-        guard let id = span.trace else { return }
-        let slot = span.kind == .modelCall ? \Trace.call : \Trace.enclosing
-        let rank: Rank = (span.input == nil ? 0 : 1, span.time, span.input?.utf8.count ?? 0)
-        if let best = traces[id]?[keyPath: slot], best.rank > rank { return }
-        guard let chat = RecordedChat(span) else { return }
-        traces[id, default: Trace()][keyPath: slot] = Candidate(
-            position: position, fingerprints: chat.fingerprints, rank: rank,
-            hasRequest: chat.isCutOff || chat.turns.contains { $0.speaker == .user })
+        guard let id = span.trace, let chat = RecordedChat(span) else { return }
+        let fingerprints = chat.fingerprints
+        func offer(to best: inout Candidate?, time: Double) {
+            let rank: Rank = (span.input == nil ? 0 : 1, time, span.input?.utf8.count ?? 0)
+            if let best, best.rank > rank { return }
+            best = Candidate(
+                position: position, fingerprints: fingerprints, isCutOff: chat.isCutOff,
+                isWhole: chat.hasRequest && chat.hasReply, rank: rank)
+        }
+        var trace = traces[id] ?? Trace()
+        if span.kind == .modelCall { offer(to: &trace.lastCall, time: span.start) }
+        if chat.hasInputMessages { offer(to: &trace.lastEnded, time: span.end) }
+        traces[id] = trace
     }
 
     /// Returns the span that stands for a trace, or nil if none of its spans has messages.

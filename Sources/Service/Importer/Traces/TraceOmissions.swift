@@ -3,7 +3,8 @@ internal import QuorumCore
 /// Counts what the chats of a file leave out of its spans.
 struct TraceOmissions {
     enum Reason: CaseIterable {
-        case emptyTrace, emptyRow, cutOff, spanWithoutMessages, earlierCall, otherChoice, attachment, unknownInput
+        case emptyTrace, emptyRow, cutOff, spanWithoutMessages, earlierCall, otherChoice, attachment
+        case unknownInput, missingInput, missingReply
     }
 
     private var counts: [Reason: (count: Int, first: Message)] = [:]
@@ -38,7 +39,9 @@ struct TraceOmissions {
         case .otherChoice: "\(count) alternative choice\(plural: count) left out: only the first reply is taken"
         case .attachment:
             "\(count) part\(plural: count) without text left out: a marker such as [image] stands in the chat"
-        case .unknownInput: "\(count) input\(plural: count) kept as plain JSON: no messages were found there"
+        case .unknownInput: "\(count) input\(plural: count) kept as one text: no messages were found there"
+        case .missingInput: "\(count) chat\(plural: count) with only a reply: the call has no input"
+        case .missingReply: "\(count) chat\(plural: count) without a last reply: the call has no output"
         }
     }
 }

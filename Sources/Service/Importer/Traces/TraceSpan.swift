@@ -16,8 +16,8 @@ struct TraceSpan {
     /// Nil if the span stands alone.
     let trace: String?
     let kind: Kind
-    /// When a model call started, or when any other span ended. Only its order within the trace matters.
-    let time: Double
+    /// In any unit, since only the order within a trace matters. A missing time is the other one, or else 0.
+    let start, end: Double
     let input, output, system, tools, conversation, model: String?
     /// Whether the messages come from the `gen_ai` attributes.
     let followsConventions: Bool
@@ -43,8 +43,9 @@ struct TraceSpan {
         } else {
             kind = Self.otherKinds.contains(stated) ? .other : .enclosing
         }
-        let stamp = kind == .modelCall ? values[.start] ?? values[.end] : values[.end] ?? values[.start]
-        time = isGrouped ? stamp.flatMap(Self.time) ?? 0 : 0
+        let times = isGrouped ? [values[.start], values[.end]].compactMap { $0.flatMap(Self.time) } : []
+        start = times.first ?? 0
+        end = times.last ?? 0
     }
 
     private static func time(_ text: String) -> Double? {
