@@ -26,7 +26,6 @@ NOT_DRAWN = {
     "complete_login": NEEDS_PROVIDER,
     "connect_identity": NEEDS_PROVIDER,
     "disconnect_identity": NEEDS_PROVIDER,
-    "preview_version": "changes no task or version, and is compared with freezing in test_version_preview.py",
 }
 
 

@@ -11,12 +11,16 @@ RATIOS = [{"train": 0.5, "validation": 0.25, "test": 0.25}] * 3 + [{"train": 0.8
 TAGS = ["best", "production"]
 
 
-@step(6)
+@step(6, "freeze_version", "preview_version")
 def freeze_version(history: History):
     body = {"ratios": history.pick(RATIOS), "seed": history.pick([1, 1, 1, 2]), "include_gold": history.chance(0.3)}
     if history.chance(0.4):
         body["filter"] = {"source": history.task("settled").source}
-    history.call(history.member(*MANAGERS), "freeze_version", body)
+    manager = history.member(*MANAGERS)
+    preview = history.call(manager, "preview_version", body)
+    version = history.call(manager, "freeze_version", body)
+    if preview.ok and version.ok:
+        assert (preview.json["name"], preview.json["examples"]) == (version.json["name"], version.json["examples"])
 
 
 @step(0.3, "freeze_version")
