@@ -28,7 +28,7 @@ def other_answer(job: str) -> dict:
     changes = {
         "post-edit": {"adequacy": 5}, "write-reply": {}, "rank-replies": {"ranking": [[3], [2], [1], [0]]},
         "rate-chat": {"helpful": [1, 1]}, "intent-slots": {"slots": []}, "relations": {"relations": []},
-        "sound-events": {"events": []}, "speaker-turns": {"words": ["No.", "Yes."]}}
+        "check-agent": {"verdict": "fail"}, "sound-events": {"events": []}, "speaker-turns": {"words": ["No.", "Yes."]}}
     return first | changes[job] if job in changes else ANSWERS[job][1]
 
 

@@ -28,6 +28,10 @@ def turns(*times: int) -> list[dict]:
 
 # For each sample row of each job.
 ANSWERS: dict[str, list[dict]] = {
+    "check-agent": [
+        {"call": ["right", "right"], "verdict": "pass"},
+        {"call": ["right", "right", "wrong arguments"], "verdict": "fail"},
+        {"call": ["right", "not needed"], "verdict": "fail"}],
     "check-caption": [
         {"accurate": "no", "rewritten": "A red boat."}, {"accurate": "yes"},
         {"accurate": "no", "rewritten": "Three balloons."}],
