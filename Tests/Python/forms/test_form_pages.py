@@ -44,7 +44,7 @@ def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
     page = open_form(new_page(site.base), "ann", team.id)
     fields = page.locator(".task-fields")
     expect(fields.locator("td")).to_have_text(["Oslo", "<i>4</i>"])
-    for text in ["<b>Oslo</b>? ![map](/map.png)", "<script>alert(1)</script>", "weather", '{"city": "Oslo"}']:
+    for text in ["<b>Oslo</b>? ![map](/map.png)", "<script>alert(1)</script>", "weather", "city Oslo"]:
         expect(fields).to_contain_text(text)
     expect(fields.locator("img, b, script")).to_have_count(0)
     expect(slot(page, "better")).to_have_count(0)

@@ -38,7 +38,7 @@ def test_marks_move_no_word_and_their_names_do_not_collide(site, new_page, text,
     for words in names:
         page.locator(".marked-text").evaluate(SELECT, span(text, words, ""))
         choose_label(page, "organisation")
-        press(page, "Alt+u")
+        press(page, "Alt+v")
     # Browsers round the edges of an element to a 64th of a pixel, and its characters' rectangles outwards.
     assert characters(page) == [pytest.approx(box, abs=0.25) for box in before]
     assert page.locator(".span-line").count() > len(names), "a mark should cross a line break"
@@ -170,7 +170,7 @@ def test_a_span_replaces_one_with_its_label_unless_both_are_kept(site, new_page)
     press(page, "ArrowRight Shift+ArrowRight Shift+ArrowRight 3 Control+ArrowLeft Shift+ArrowLeft 3")
     assert marks(page) == ["“New York” place"]
     expect(page.locator(".selection-line")).to_contain_text("It replaces “New York City”.")
-    press(page, "Alt+u Control+ArrowRight 1")
+    press(page, "Alt+v Control+ArrowRight 1")
     assert marks(page) == ["“New York City” place", "“New York” place", "“York” person"]
 
 

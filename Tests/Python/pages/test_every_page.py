@@ -14,6 +14,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from support.agent_runs import agent_project
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.evaluations import create_evaluated_project
@@ -52,6 +53,7 @@ SCENES = {
     "desk-rating": ("dora", "/annotate/{rating}", ".said"),
     "desk-spans": ("dora", "/annotate/{span}", ".said"),
     "desk-comparison": ("dora", "/annotate/{pairwise}", ".said"),
+    "desk-agent": ("ann", "/annotate/{agent}", ".call.current"),
     "desk-done": ("dora", "/annotate/{finished}", ".empty"),
     "progress": ("lead", "/projects/{topics}", ".chart"),
     "progress-of-viewer": ("vic", "/projects/{speech}", ".chart"),
@@ -66,6 +68,7 @@ SCENES = {
     "review-empty": ("lead", "/projects/{empty}/review", ".empty a"),
     "settle-speech": ("rae", "/projects/{speech}/review?show=contested", "canvas"),
     "settle-labels": ("rae", "/projects/{topics}/review?show=contested", ".said"),
+    "settle-agent": ("lead", "/projects/{agent}/review?show=contested", ".call-votes p"),
     "review-one-by-one": ("lead", "/projects/{topics}/tasks#review", "dialog .answer-input"),
     "review-similar": ("rae", "/projects/{topics}/review?show=similar&group=1", ".member"),
     "review-no-similar": ("rae", "/projects/{speech}/review?show=similar", ".empty button"),
@@ -143,7 +146,10 @@ def site(tmp_path_factory):
 def projects(site):
     check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
     check.run(check_cleaned=True)
-    return create_sample_projects(site) | {
+    samples, agent = create_sample_projects(site), agent_project(site)
+    agent.vote(*({"call": ["Right", "Right", third, "Right"], "rules": "Yes"} for third in ("Right", "Not needed")))
+    return samples | {
+        "agent": agent.id,
         "drafted": create_model_project(site), "check": check.id,
         "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site)}
 
@@ -195,6 +201,8 @@ def open_scene(page, site, scene, projects):
     if scene == "new-recording":
         speech = {"name": "Interview.wav", "mimeType": "audio/wav", "buffer": recording(["digits/4", "digits/7"], 1)}
         page.locator("input[type=file]").set_input_files(speech)
+    if scene == "desk-agent":
+        page.locator(".call summary").nth(1).click()
     if scene == "evaluation":
         page.locator("#choice .primary").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()

@@ -24,7 +24,7 @@ PLAIN = ["classification", "multilabel", "rating", "span", "pairwise", "transcri
 SHAPES = [name for name in TYPES if name != "opinion"] + [f"plain {name}" for name in PLAIN]
 SAMPLE = [
     ("labeling", "pairwise", 1), ("contested", "span", 1), ("spot check", "ranking", 1),
-    ("similar tasks", "plain multilabel", 1), ("dialog of Tasks", "short text", 1)]
+    ("similar tasks", "plain multilabel", 1), ("dialog of Tasks", "short text", 1), ("labeling", "calls", 1)]
 # Their small errors still leave a result.
 OPPOSITES = {"tree": [lambda path: LEAVES[LEAVES.index(path) - 2]], "ranking": [lambda order: order[::-1]]}
 COMMENT = {"name": "comment", "kind": "text", "match": "none", "optional": True}
@@ -34,6 +34,7 @@ ANSWERING = [*"1122334", "0", *"aabc", "/", "ArrowRight", "Alt+n"]
 CORRECTING = ["ArrowLeft", "Shift+ArrowRight", "Delete", "Control+z", "Alt+b"]
 OWN_KEYS = {
     "ranking": ["Shift+ArrowDown", "Shift+ArrowUp", "="],
+    "calls": ["Alt+u"],
     "span": ["ArrowRight"] * 4,
     "relations": ["ArrowRight"] * 6,
     "segments": ["i", "o", "o", *["Shift+ArrowRight"] * 6],
@@ -120,14 +121,15 @@ class Project(FormTeam):
         return answers, answers.get("comment", "") if note is None else note
 
 
-def next_key(chance: random.Random, state: dict, kind: str, step: int) -> str:
+def next_key(chance: random.Random, state: dict, question: dict, step: int) -> str:
     """The first steps edit freely, and the later ones lead to the end."""
     if state["is_searching"]:
         return chance.choice(SEARCHING)
     if state["field"]:
         return chance.choice(TYPING + (SUBMITTING if step >= FREE_STEPS else []))
     others = SCROLLING + CORRECTING if step < FREE_STEPS else SUBMITTING
-    return chance.choice(ANSWERING + OWN_KEYS.get(kind, []) + others)
+    own = OWN_KEYS.get("calls" if question.get("calls") else question["kind"], [])
+    return chance.choice(ANSWERING + own + others)
 
 
 def press_until_submitted(page, chance: random.Random, project: Project, shown: int, chunk: dict) -> Sight:
@@ -138,7 +140,7 @@ def press_until_submitted(page, chance: random.Random, project: Project, shown: 
 
     state = page.evaluate(STATE, shown)
     for step in range(MAX_STEPS):
-        key, field = next_key(chance, state, project.question["kind"], step), state["field"]
+        key, field = next_key(chance, state, project.question, step), state["field"]
         print(key, end=" ")
         before = Sight(page) if key in SCROLLING + SUBMITTING or (key.isdigit() and project.is_plain) else None
         page.keyboard.press(key)

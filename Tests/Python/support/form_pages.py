@@ -47,6 +47,10 @@ def fill_form(page, form: dict, answer: dict) -> None:
             if own is not None:
                 if question.get("each") in timed:
                     _select_segment(slot(page, question["each"]), position, len(value))
+                if question.get("calls"):
+                    page.locator(".call:has(.call-grade) summary").nth(position).click()
+                elif slot(page, question["name"], position).and_(page.locator("[hidden]")).count() > 0:
+                    page.get_by_role("button", name="The whole run").click()
                 if question.get("match") == "verify" and page.locator(".draft-gate").is_visible():
                     page.get_by_role("button", name="Confirm and continue").click()
                 _fill(slot(page, question["name"], position), question, own)

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 import numpy
 import soundfile
 
+from support.agent_runs import RUN, delivery
+
 COLOURS = ["red", "green", "blue", "grey"]
 LEAVES = ["Warm/Red", "Warm/Orange", "Cold/Blue", "Cold/Green"]
 WORDS = 8
@@ -39,7 +41,7 @@ class QuestionType:
     def row(self, number: int) -> dict:
         chance = random.Random(number)
         values = {"text": words(chance), "replies": [words(chance) for _ in range(4)], "a": words(chance),
-                  "b": words(chance), "audio": f"{number}.wav"}
+                  "b": words(chance), "audio": f"{number}.wav", "run": delivery(words(chance))}
         return {each["name"]: values[each["name"]] for each in self.fields}
 
     def files(self, count: int) -> dict[str, bytes] | None:
@@ -190,6 +192,13 @@ TYPES = {
         [lambda all: [following(COLOURS)(all[0]), *all[1:]]],
         voting="--kind each",
         fields=REPLIES,
+    ),
+    "calls": QuestionType(
+        ask("classification", labels=COLOURS, each="run", calls=True),
+        lambda chance: chance.choices(COLOURS, k=4),
+        [lambda all: [*all[:-1], following(COLOURS)(all[-1])]],
+        voting="--kind each",
+        fields=RUN,
     ),
     "short text": QuestionType(ask("text", match="answer"), words, TEXT_ERRORS, "chat", "--method rover"),
     "edited text": QuestionType(

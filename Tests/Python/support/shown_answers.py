@@ -54,6 +54,7 @@ LOOK = """async () => {
     parts: (slots.length > 0 ? slots : visible(screen, ".answer-input")).map(look),
     texts: Object.fromEntries([...screen.querySelectorAll(".task-item, .task-field, .pair > *")].map(
       (each) => [textOf(each, ".field-title"), each.querySelector(".said")?.textContent])),
+    grades: visible(screen, ".call-grade").map((grade) => grade.innerText),
     note: visible(screen, "#note, .comment textarea")[0]?.value ?? "",
   };
 }"""
@@ -65,6 +66,7 @@ class Sight:
     def __init__(self, page):
         seen = page.evaluate(LOOK)
         self.parts, self.texts, self.note = seen["parts"], seen["texts"], seen["note"]
+        self.grades = seen["grades"]
 
     def press(self, digit: str) -> None:
         """Chooses the option that shows this digit, as on a screen where that also submits."""
@@ -73,6 +75,9 @@ class Sight:
 
     def answer(self, question: dict, chunk: dict):
         """The answer to a question about this chunk. It is None, or empty, if there is none."""
+        # The dock shows one call at a time, and each call's line shows its answer.
+        if question.get("calls"):
+            return [grade if grade in question["labels"] else None for grade in self.grades]
         parts = [part for part in self.parts if part["question"] == question["name"]]
         values = chunk.get("fields") or chunk
         # Relations are asked for once there are spans to relate.

@@ -32,7 +32,7 @@ export class Dock {
 
   /** Fits the panes to the task that was just put into them. */
   arrange() {
-    const isCrowded = this.questions.querySelectorAll(".form-slot").length > MAX_QUESTIONS_BENEATH;
+    const isCrowded = this.questions.querySelectorAll(".form-slot:not(.about-call)").length > MAX_QUESTIONS_BENEATH;
     this.questions.classList.toggle("beside", isCrowded || this.questions.querySelector(TALL_INPUTS) !== null);
     for (const sides of this.reading.querySelectorAll(".sides, .pair")) addSideTabs(sides);
   }

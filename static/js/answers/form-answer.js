@@ -4,6 +4,7 @@ import { FieldsView } from "../fields/fields-view.js";
 import { fieldValues, formAsShown, itemOrder, questionTitle, sideOrder } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
 import { SegmentQuestions } from "../segments/segment-questions.js";
+import { CallQuestions } from "./call-questions.js";
 import { DraftGate } from "./draft-gate.js";
 import { FormCursor } from "./form-cursor.js";
 import { FormSlot } from "./form-slot.js";
@@ -70,6 +71,8 @@ export class FormAnswer {
   #sidePane = element("div", { class: "side-questions" });
   #toolPane = new ToolPane();
   dockedParts = [this.#toolPane.element, this.#sidePane, this.#questionPane];
+  /** @type {CallQuestions | null} only for a form that asks about tool calls */
+  #calls = null;
   #isDocked = false;
   #showsWho = false;
   #cursor;
@@ -104,6 +107,7 @@ export class FormAnswer {
       if (side) showSide(side);
       this.#showTools();
     };
+    if (this.#form.questions.some(({ calls }) => calls)) this.#askAboutCalls();
     const changed = () => {
       this.#update();
       onChange();
@@ -122,6 +126,10 @@ export class FormAnswer {
 
   get text() {
     return this.#fieldPane;
+  }
+
+  get outline() {
+    return this.#fields?.outline;
   }
 
   get value() {
@@ -155,6 +163,7 @@ export class FormAnswer {
     this.#showsWho = showsWho;
     for (const { slots } of this.#pools.values()) for (const slot of slots) slot.showsWho = showsWho;
     for (const questions of this.#segments.values()) questions.showsWho = showsWho;
+    if (this.#calls) this.#calls.showsWho = showsWho;
   }
 
   get currentQuestion() {
@@ -201,6 +210,7 @@ export class FormAnswer {
     this.#form = formAsShown(formAsAsked(this.#project.form, task, this.#options.isLabel), task);
     for (const pane of [this.#panes, this.#questionPane]) pane.classList.toggle("single", this.#isSingle);
     this.#votes = this.#options.showsVotes ? new FormVotes(this.#project, task) : null;
+    this.#calls?.start(this.#isDocked ? this.#fields : null, this.#votes);
     for (const { used } of this.#pools.values()) used.clear();
     this.#update(this.#withCommitted(value) || this.#votes?.settled);
     this.#cursor.rewind();
@@ -220,7 +230,7 @@ export class FormAnswer {
     for (const slot of this.#cursor.slots) if (slotID(slot) in widgets) slot.widget.restore(widgets[slotID(slot)]);
     const changed = this.#cursor.slots.find((slot) => stateOf(slot) !== (before.get(slot) ?? ""));
     // In an optional text, the next undo key would be the field's own.
-    if (changed?.isOptionalText) changed.element.scrollIntoView({ block: "nearest" });
+    if (changed?.isOptionalText && !changed.element.hidden) changed.element.scrollIntoView({ block: "nearest" });
     else this.#cursor.goTo(changed);
   }
 
@@ -234,6 +244,7 @@ export class FormAnswer {
     // Everybody starts by reading, so the page does not scroll to the question.
     if (!this.#votes || ![...this.#segments.values()].some((own) => own.focusFirstGap())) this.#cursor.focus();
     if (this.#votes && this.currentQuestion?.closest(".dock")) bringIntoSight(this.currentQuestion);
+    if (this.#votes) this.#calls?.follow(this.#cursor.current);
   }
 
   focusMissing() {
@@ -260,6 +271,13 @@ export class FormAnswer {
   /** @param {any[]} tasks */
   async prefetch(tasks) {
     for (const task of tasks) await new FieldLoader(this.#options.api, this.#form, task).prefetch();
+  }
+
+  #askAboutCalls() {
+    const calls = (this.#calls = new CallQuestions(this.#project, this.#cursor, this.#questionPane));
+    this.#cursor.onArrive = (slot, from) => calls.follow(slot, from);
+    this.#cursor.reveal = (slot) => calls.reveal(slot);
+    this.dockedParts.unshift(calls.tools);
   }
 
   async #commit() {
@@ -307,7 +325,8 @@ export class FormAnswer {
     this.#values = new Map();
     for (const [number, question] of form.questions.entries()) {
       const previous = form.questions[number - 1];
-      if (question.about ? !previous?.about : !question.each || question.each !== previous?.each) runs.push([]);
+      const hasSameElements = question.each && question.each === previous?.each && !question.calls === !previous.calls;
+      if (question.about ? !previous?.about : !hasSameElements) runs.push([]);
       const aboutSegments = this.#segments.get(question.each)
         ?.ask(commonPart(form, question, fields, this.#values), this.#values);
       if (aboutSegments) {
@@ -409,6 +428,7 @@ export class FormAnswer {
    * @type {(part: Part, field: string) => Element}
    */
   #placeOf(part, field) {
+    if (part.question.calls) return (!this.#isDocked && this.#fields?.call(field, part.position)?.questions) || this.#questionPane;
     const beside = this.#fields?.place(field, part.index);
     const marksText = ["span", "relations"].includes(part.question.kind);
     if (!this.#isDocked || !beside || marksText) return beside ?? this.#questionPane;
@@ -444,6 +464,7 @@ export class FormAnswer {
 
   #showTools() {
     this.#toolPane.show(this.#isDocked ? this.#cursor.slots : [], this.#cursor.current);
+    this.#calls?.update();
   }
 }
 

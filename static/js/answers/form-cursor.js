@@ -16,6 +16,10 @@ export class FormCursor {
   detours = [];
   /** @type {(slot: FormSlot) => void} */
   onMark = () => {};
+  /** @type {(slot: FormSlot | undefined, from: FormSlot | undefined) => void} may scroll to what the question is about */
+  onArrive = () => {};
+  /** @type {(slot: FormSlot) => boolean} shows what the question is about, and says if that was out of sight */
+  reveal = () => false;
   /** Names the next question to screen readers, while the focus stays on the task. */
   status = element("p", { class: "visually-hidden", "aria-live": "polite" });
   /** @type {FormSlot | undefined} */
@@ -74,18 +78,20 @@ export class FormCursor {
 
   /** @param {FormSlot} [slot] */
   goTo(slot = this.#current) {
+    const from = this.#current;
     this.#mark(slot);
     slot?.element.scrollIntoView({ block: "nearest" });
+    this.onArrive(slot, from);
     slot?.focus();
     this.status.textContent = slot && !slot.element.matches(":focus-within") ? partTitle(slot.part) : "";
   }
 
   /**
    * A choice by key leads to the next question, but never into an optional text, which would swallow a digit that
-   * corrects the choice. After a click, nothing moves under the pointer.
+   * corrects the choice. After a click, nothing moves under the pointer, except that the next call takes its turn.
    */
   moveOn() {
-    if (this.#isPointing) return;
+    if (this.#isPointing && !this.#current?.element.matches(".dock .about-call")) return;
     const index = this.slots.findIndex((slot) => slot === this.#current);
     const later = this.slots.slice(index + 1).filter((slot) => slot.isOpen && !slot.isAgreed);
     // Passing a text about a segment would select another segment, so the way on is left to Enter.
@@ -99,12 +105,16 @@ export class FormCursor {
   /** @param {string} digit */
   press(digit) {
     this.#isPointing = false;
+    let slot = this.#current;
+    if (!slot) return false;
     // Once the focus has left an optional text, a digit corrects the choice before it.
-    if (this.#current?.isOptionalText && !this.#current.element.matches(":focus-within")) {
-      const earlier = this.slots.slice(0, this.slots.indexOf(this.#current));
-      this.#mark(earlier.reverse().find((slot) => slot.isOpen && !slot.isOptionalText) ?? this.#current);
+    if (slot.isOptionalText && !slot.element.matches(":focus-within")) {
+      const earlier = this.slots.slice(0, this.slots.indexOf(slot));
+      slot = earlier.reverse().find((each) => each.isOpen && !each.isOptionalText) ?? slot;
     }
-    return Boolean(this.#current?.isOpen && this.#current.press(digit));
+    const wasOutOfSight = !slot.element.querySelector("textarea:focus") && this.reveal(slot);
+    if (slot !== this.#current) this.#mark(slot);
+    return wasOutOfSight || Boolean(slot.isOpen && slot.press(digit));
   }
 
   /** @param {Event} event */

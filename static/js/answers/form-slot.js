@@ -60,6 +60,7 @@ export class FormSlot {
     const properties = { class: "form-slot", dataset: { question: question.name } };
     this.element = element("div", { ...properties, role: "group" }, this.#subject, this.#root, showsVotes && this.#notes);
     if (this.#isReadOnly) this.#root.hidden = true;
+    if (question.calls) this.element.classList.add("about-call");
     if (isComment(question) && !isLabel) this.#showAsComment();
   }
 
@@ -140,8 +141,8 @@ export class FormSlot {
     if (isCommitted !== this.#isCommitted) this.#root.disabled = this.#isCommitted = isCommitted;
     // With texts to verify, the prefill waits in the field until it is chosen.
     this.widget.show({ ...this.#task, ...suggested, prefill }, value || (offered?.length ? "" : prefill));
-    // An item or a turn stands right above its questions.
-    this.#subject.hidden = subject === "" || index !== undefined || Boolean(question.about);
+    // An item, a turn or a call stands right above its questions, or else the dock names it beside them.
+    this.#subject.hidden = subject === "" || index !== undefined || Boolean(question.about || question.calls);
     this.#subject.replaceChildren(said(subject));
     this.#side.textContent = this.#subject.hidden ? subject : "";
     if (subject) this.#root.querySelector("legend")?.prepend(this.#side);

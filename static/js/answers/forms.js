@@ -1,5 +1,6 @@
 // Reads and writes the answers to a form, and works out what it asks of a task.
 
+import { callsOf, callTitle } from "../fields/chats/calls.js";
 import { optionsOf } from "../fields/options.js";
 import { fieldTitle, itemTitle, optionFields, textOf, titleOf } from "../fields/values.js";
 import { t } from "../i18n/messages.js";
@@ -182,6 +183,9 @@ export function partsOf(form, question, fields, values) {
   if (parent) {
     const named = (regions && shapeOf(parent).regionsIn?.(regions, textOf(fields.get(parent.on)))) || [];
     elements = named.map(({ key, text }) => ({ key, subject: text }));
+  } else if (question.calls) {
+    elements = callsOf([fields.get(each) ?? []].flat())
+      .map(({ name }, index, { length }) => ({ subject: [callTitle(index, length), name].filter(Boolean).join(" · ") }));
   } else if (each) {
     elements = [fields.get(each) ?? []].flat()
       .map((item, index) => ({ item, index, subject: itemTitle(form, each, index, item) }))

@@ -24,8 +24,8 @@ const SIZES = { short: 160, medium: 500 };
  *
  * It wraps the widget of a shape. A widget has `parts` (its elements), `value`, `missingMessage`, `show(task, value)` and
  * `focus()`. It may have `press(digit)`, an `isLocked` setter, `draft`, `focusMissing()`, `prefetch(tasks)`, `text` (an
- * element with more of the task's text), and `showsText` if that is all of it. In a `Dock`, its `dockedParts` stay in
- * view, which are all parts by default, and its `isDocked` is set if it has one. A widget with several questions
+ * element with more of the task's text), `showsText` if that is all of it, and an `outline`. In a `Dock`, its `dockedParts`
+ * stay in view, which are all parts by default, and its `isDocked` is set if it has one. A widget with several questions
  * also has `currentQuestion`, `textToWrite` and `startWriting()`. One whose steps are more than its `draft` has
  * `undoState` and `restore(state)`.
  *
@@ -117,6 +117,11 @@ export class AnswerInput {
   /** The panes in which the task is shown, or null if it is not docked. */
   get dock() {
     return this.#root.classList.contains("docked") ? this.#dock : null;
+  }
+
+  /** The outline of an agent's run, if the task is one. */
+  get outline() {
+    return this.#widget.outline;
   }
 
   get isLocked() {

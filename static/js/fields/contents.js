@@ -28,23 +28,6 @@ function fitIntoTask(body) {
   for (const scrolling of body.querySelectorAll("table")) scrolling.setAttribute("tabindex", "0");
 }
 
-/** @param {any} call in OpenAI's form, or only its `function` */
-export function toolCall(call) {
-  const { name, arguments: input } = call?.function ?? call ?? {};
-  const shown = input ?? call;
-  return element(
-    "div",
-    { class: "tool-call" },
-    element("p", { class: "note muted" }, t("fields.tool-call", { name: String(name ?? "") })),
-    toolText(typeof shown === "string" ? shown : JSON.stringify(shown, null, 2)),
-  );
-}
-
-/** @param {string} text what a tool was given or returned */
-export function toolText(text) {
-  return element("pre", { class: "tool-text", dir: "ltr" }, text);
-}
-
 /**
  * A recording or a picture.
  *

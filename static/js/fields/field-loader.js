@@ -37,7 +37,9 @@ export class FieldLoader {
     this.#held = hold(task.id);
     const values = fieldValues(form, task);
     for (const field of form.fields) {
-      const items = [values.get(field.name)].flat(2).map(textOf).filter(Boolean);
+      // What a tool returned is no Markdown.
+      const own = [values.get(field.name)].flat(2).filter((item) => item?.role !== "tool");
+      const items = own.flatMap((item) => [item, item?.reasoning_content]).map(textOf).filter(Boolean);
       if (holdsFiles(field)) this.#urls.push(...items.filter((url) => url !== task.audio));
       else if (field.type === "markdown" || field.type === "chat") this.#texts.push(...items);
     }

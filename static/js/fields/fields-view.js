@@ -1,7 +1,9 @@
 import { actionButton, element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { said } from "../ui/said.js";
-import { fileView, showText, toolCall, toolText } from "./contents.js";
+import { ChatView } from "./chats/chat-view.js";
+import { outline } from "./chats/outline.js";
+import { fileView, showText } from "./contents.js";
 import { FieldLoader } from "./field-loader.js";
 import {
   comparedFields, fieldTitle, fieldValues, formAsShown, holdsFiles, itemOrder, itemTitle, sideOrder, textOf,
@@ -17,13 +19,18 @@ let showsSource = false;
 /** The fields of one task. What is compared stands side by side. A main recording is left to the page's player. */
 export class FieldsView {
   element = element("div", { class: "task-fields" });
+  /** @type {HTMLElement | null} the outline of the task's runs, for the screen to place */
+  outline = null;
   #form;
+  #taskID;
   #values;
   #loader;
   /** @type {Map<string, HTMLElement>} */
   #places = new Map();
   /** @type {Map<HTMLElement, string>} */
   #markdown = new Map();
+  /** @type {Map<string, ChatView>} by field */
+  #chats = new Map();
 
   /**
    * @param {any} api
@@ -32,6 +39,7 @@ export class FieldsView {
    */
   constructor(api, form, task) {
     this.#form = formAsShown(form, task);
+    this.#taskID = task.id;
     this.#values = fieldValues(form, task);
     this.#loader = new FieldLoader(api, form, task);
     const sides = sideOrder(this.#form).flatMap((name) => form.fields.filter((field) => field.name === name));
@@ -42,6 +50,9 @@ export class FieldsView {
       if (field === firstSide) this.element.append(this.#sideBySide(sides.map((side) => this.#field(side))));
       else if (!sides.includes(field) && !isPlayed && !isEmpty) this.element.append(this.#field(field));
     }
+    // Compared runs need the whole width.
+    const entries = sides.length > 0 ? [] : [...this.#chats.values()].flatMap((chat) => chat.entries);
+    if (entries.length > 0) this.outline = outline(entries);
     if (this.#markdown.size === 0) return;
     this.element.append(this.#sourceSwitch());
     this.#showMarkdown();
@@ -57,6 +68,16 @@ export class FieldsView {
    */
   place(name, index) {
     return this.#places.get(JSON.stringify([name, index]));
+  }
+
+  /**
+   * A chat's tool call.
+   *
+   * @param {string} name
+   * @param {number} position among the chat's calls
+   */
+  call(name, position) {
+    return this.#chats.get(name)?.calls[position];
   }
 
   /**
@@ -114,7 +135,7 @@ export class FieldsView {
    * @param {string} title
    */
   #content(field, value, title) {
-    if (field.type === "chat" && Array.isArray(value)) return value.map((turn, index) => this.#turn(field, turn, index));
+    if (field.type === "chat" && Array.isArray(value)) return this.#chat(field, value);
     const isFile = holdsFiles(field) && FILE_URL.test(value);
     if (!isFile) return this.#text(value, field.type === "markdown");
     return fileView(field.type === "audio", title, () => this.#loader.file(value));
@@ -122,18 +143,16 @@ export class FieldsView {
 
   /**
    * @param {Field} field
-   * @param {any} turn
-   * @param {number} index
+   * @param {any[]} turns
    */
-  #turn({ name, list }, turn, index) {
-    const content = [
-      turn.role === "tool" ? toolText(textOf(turn)) : this.#text(turn, true),
-      [turn.tool_calls ?? []].flat().map(toolCall),
-    ];
-    const title = itemTitle(this.#form, name, index, turn);
-    const part = this.#part("task-turn", title, content, list ? undefined : [name, index]);
-    part.dataset.role = turn.role;
-    return part;
+  #chat(field, turns) {
+    const { name, list } = field;
+    const chat = new ChatView(turns, { form: this.#form, field, task: this.#taskID }, {
+      markdown: (text) => this.#text(text, true),
+      turn: (title, content, index) => this.#part("task-turn", title, content, list ? undefined : [name, index]),
+    });
+    if (!list) this.#chats.set(name, chat);
+    return chat.parts;
   }
 
   /**

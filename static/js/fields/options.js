@@ -1,7 +1,7 @@
 // The fields, items or turns that a question compares, ranks, chooses from or links.
 
 import { excerpt } from "../ui/said.js";
-import { fieldTitle, holdsFiles, itemOrder, itemTitle, letter, sideOrder, textOf } from "./values.js";
+import { fieldTitle, holdsFiles, itemOrder, itemTitle, letter, plainLine, sideOrder, textOf } from "./values.js";
 
 /**
  * @typedef {import("./values.js").Form} Form
@@ -82,6 +82,5 @@ function glimpse(form, name, value) {
   if (holdsFiles(field)) return { text: "", picture: field.type === "image" ? value : undefined };
   // Whole chats differ at their ends.
   const text = textOf(Array.isArray(value) ? value.at(-1) : value);
-  const plain = field.type === "text" ? text : text.replace(/^(#+ |> |```.*)|\*\*|`/gm, "");
-  return { text: plain.replace(/\s+/g, " ").trim() };
+  return { text: field.type === "text" ? text.replace(/\s+/g, " ").trim() : plainLine(text) };
 }

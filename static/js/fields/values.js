@@ -52,6 +52,15 @@ export function textOf(value) {
 }
 
 /**
+ * Returns Markdown as one line without its commonest marks, for an excerpt.
+ *
+ * @param {string} markdown
+ */
+export function plainLine(markdown) {
+  return markdown.replace(/^(#+ |> |```.*)|\*\*|`/gm, "").replace(/\s+/g, " ").trim();
+}
+
+/**
  * A form whose options have the order and the names that one person sees in one task.
  *
  * @type {(form: Form, task: Shuffle) => Form}
@@ -120,12 +129,14 @@ export function fieldTitle(form, name) {
  * @param {any} [item]
  */
 export function itemTitle(form, name, index, item) {
-  if (item?.role) {
-    const key = `fields.role.${item.role}`;
-    return [index + 1, hasMessage(key) ? t(key) : item.role, item.name].filter(Boolean).join(" · ");
-  }
+  if (item?.role) return [index + 1, roleTitle(item.role), item.name].filter(Boolean).join(" · ");
   if (isList(form, name) && pairByPosition(form).includes(name)) return positionName(form, index);
   return comparedFields(form).includes(name) ? letter(shuffledItems(form, name)?.indexOf(index) ?? index) : String(index + 1);
+}
+
+/** @param {string} role */
+export function roleTitle(role) {
+  return hasMessage(`fields.role.${role}`) ? t(`fields.role.${role}`) : role;
 }
 
 /** @param {number} index */

@@ -19,6 +19,7 @@ export const ACTIONS = {
   history: ["Alt+ArrowUp"],
   "next-question": ["Alt+N"],
   "previous-question": ["Alt+B"],
+  fold: ["Alt+U"],
   comment: ["/"],
   "next-task": ["Alt+PageDown"],
   "previous-task": ["Alt+PageUp"],
@@ -66,7 +67,7 @@ export const ACTIONS = {
   "segment-zoom-out": ["-"],
 
   "mark-all": ["Alt+C"],
-  "keep-both": ["Alt+U"],
+  "keep-both": ["Alt+V"],
   "next-uncertain": ["Alt+W"],
   silence: ["Alt+S"],
   ...Object.fromEntries(SLOTS.map((slot) => [`tag-${slot}`, [`Alt+${slot}`]])),

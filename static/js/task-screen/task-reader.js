@@ -13,6 +13,8 @@ export class TaskReader {
   #root = element("div", { class: "answer-input", "data-length": "medium" }, this.#reading);
   /** @type {{reading: HTMLElement, questions?: HTMLElement} | null} */
   dock = null;
+  /** @type {HTMLElement | null} */
+  outline = null;
 
   /**
    * @param {import("../api.js").API} api
@@ -28,10 +30,10 @@ export class TaskReader {
   /** @param {any} task */
   show(task) {
     const { kind, form } = this.#project;
-    const content = ["form", "pairwise"].includes(kind)
-      ? new FieldsView(this.#api, form, task).element
-      : element("div", { class: "passage" }, said(task.chunk.text ?? "", { language: task.language, tag: "p" }));
-    this.#content.replaceChildren(content);
+    const fields = ["form", "pairwise"].includes(kind) ? new FieldsView(this.#api, form, task) : null;
+    const text = said(task.chunk.text ?? "", { language: task.language, tag: "p" });
+    this.#content.replaceChildren(fields?.element ?? element("div", { class: "passage" }, text));
+    this.outline = fields?.outline ?? null;
     this.dock = task.audio ? null : { reading: this.#reading };
     this.#root.classList.toggle("docked", this.dock !== null);
   }

@@ -1,6 +1,7 @@
 import { focusTask } from "../answers/choice-focus.js";
 import { AnswerInput } from "../answers/input.js";
 import { element } from "../dom.js";
+import { toggleFold } from "../fields/chats/fold.js";
 import { bindKey, bindLeavingFields } from "../keys/keys.js";
 import { Player } from "../player/player.js";
 import { TextContext } from "../player/text-context.js";
@@ -161,6 +162,7 @@ export class TaskScreen {
     this.heading.show();
     this.#tape.hidden = this.#controls.hidden = this.#form.hidden = true;
     this.element.classList.remove("wide", "has-dock");
+    this.#showOutline(null);
     this.player.unload();
     this.textContext.show(null);
   }
@@ -191,6 +193,13 @@ export class TaskScreen {
     if (this.element.parentElement !== this.#container) this.#container.prepend(this.element);
   }
 
+  /** @param {HTMLElement | null | undefined} outline */
+  #showOutline(outline) {
+    this.element.querySelector(":scope > .run-outline")?.remove();
+    if (outline) this.#form.before(outline);
+    this.element.classList.toggle("has-outline", Boolean(outline));
+  }
+
   #passShowsWho() {
     if (this.input) this.input.showsWho = this.heading.showsWho;
   }
@@ -203,6 +212,8 @@ export class TaskScreen {
       const options = { within, name, when: () => hasTask() && when(), isListed: isOpen };
       if (action) bindKey(action, ({ key }) => run(key), options);
     }
+    const hasFolds = () => hasTask() && this.#answer.querySelector(".chat-fold") !== null;
+    bindKey("fold", () => toggleFold(this.#body.dock?.reading ?? this.element), { within, when: hasFolds, isListed: hasFolds });
     const { actions } = this;
     if (!actions.hasNote) return;
     bindKey("comment", () => actions.startNote(), { within, when: () => hasTask() && actions.hasNote, isListed: isOpen });
@@ -228,6 +239,7 @@ export class TaskScreen {
       this.#answer.after(this.#below);
       this.#form.after(this.#neighbours);
     }
+    this.#showOutline(dock && this.#body.outline);
     this.element.classList.toggle("has-dock", dock !== null);
     this.element.classList.toggle("wide", this.#answer.querySelector(".task-items, .pair, .segment-editor") !== null);
   }
