@@ -46,7 +46,10 @@ package struct Evaluation {
         var votes =
             form != nil || !options.details.isEmpty
             ? nil : RowVotes(data.splits[index], roles: data.roles, predictionColumns: predictions.compactMap(\.column))
-        if options.isRandomSample { data = votes?.settle(data, split: index, options: &options) ?? data }
+        if options.isRandomSample || votes?.needsLabels(data, split: index, for: predictions, options: options) == true
+        {
+            data = votes?.settle(data, split: index, options: &options) ?? data
+        }
         let split = data.splits[index]
         var truth = try TrueAnswers(
             split, roles: data.roles, options: options, question: question ?? data.votes?.question, of: form)

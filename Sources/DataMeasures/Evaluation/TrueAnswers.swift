@@ -73,7 +73,8 @@ struct TrueAnswers {
                     TaskKind(ofParts: Array(lists.joined()))
                         ?? (lists.joined().contains { LabeledSpan(part: $0) != nil } ? .span : .multilabel))
             } else if column.name == label || !column.isUTF8 {
-                Self.holdsRatings(column) ? .rating : .class
+                // Numbers that are stored as text stay classes, unless their mean is wanted.
+                (column.isNumeric || options.isRandomSample) && Self.holdsRatings(column) ? .rating : .class
             } else {
                 .text
             }
@@ -155,7 +156,7 @@ struct TrueAnswers {
     }
 
     static func holdsRatings(_ column: Column) -> Bool {
-        column.isNumeric && QuestionAgreement.Metric(ofColumn: column.name, []) == .ordinal
+        QuestionAgreement.Metric(ofColumn: column.name, []) == .ordinal && column.asNumbers() != nil
     }
 
     /// Returns the label or rating in a cell, as it is compared and as it is shown, or nil if the cell has none.

@@ -28,7 +28,11 @@ extension Evaluation {
     /// Says how the sample and people's answers were read, or why there is no corrected figure.
     var judgeNotes: [String] {
         guard truth.hasSingleAnswers else { return [] }
-        let notes = (votes?.notes ?? []) + figures.map(\.note)
+        var notes = (votes?.notes ?? []) + figures.map(\.note)
+        if truth.kind == .class, let keys = figures.first?.rows.answers.keys, keys.count(where: { Int($0) != nil }) > 2
+        {
+            notes.append("If the labels are ratings, \(option: .kind, "rating") gives their mean")
+        }
         let unlabeled = models.map { $0.match.unknown.count + $0.match.answers.count { $0 != nil } - truth.rows.count }
         guard !options.isRandomSample, options.details.isEmpty, let count = unlabeled.max(), count > 0 else {
             return notes

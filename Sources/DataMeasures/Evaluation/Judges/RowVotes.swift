@@ -52,6 +52,20 @@ struct RowVotes {
         guard tasks.contains(where: { $0.answers.count > 1 }) else { return nil }
     }
 
+    /// Returns whether the rows cannot be scored as they are, so that only `settle` gives something to score.
+    ///
+    /// A text can be the true answer of a row, and can match one prediction with all answers to a task.
+    func needsLabels(
+        _ data: Dataset, split: Int, for predictions: [ModelPredictions], options: EvaluationOptions
+    ) -> Bool {
+        let roles = data.roles
+        let hasContent = roles.text != nil || roles.answer != nil || roles.audio != nil
+        guard let columns else { return !hasContent || [.class, .rating].contains(options.kind) }
+        return !hasContent && [nil, columns.task].contains(roles.id?.column)
+            && [nil, .class, .rating].contains(options.kind) && data.votes?.areTranscripts != true
+            && predictions.allSatisfy { $0.table.rowCount != data.splits[split].rowCount }
+    }
+
     /// Returns the data with one labeled row for each task, and makes `tasks` refer to those rows.
     ///
     /// A label is the most frequent answer, or the median rating. A tie leaves no label. A split that has a column for each
