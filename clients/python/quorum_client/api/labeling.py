@@ -399,6 +399,11 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a recording or a part of it, with their versions and splits.
 
@@ -429,6 +434,11 @@ class LabelingAPI(Resource):
                 "question": question,
                 "by_number": by_number,
                 "omits_marks": omits_marks,
+                "sample": sample,
+                "model": model,
+                "verdict": verdict,
+                "newer_than_model": newer_than_model,
+                "reveal": reveal,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -458,6 +468,11 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a text or a near copy, with their versions and splits.
 
@@ -488,6 +503,11 @@ class LabelingAPI(Resource):
                 "question": question,
                 "by_number": by_number,
                 "omits_marks": omits_marks,
+                "sample": sample,
+                "model": model,
+                "verdict": verdict,
+                "newer_than_model": newer_than_model,
+                "reveal": reveal,
             },
         )
         return cast(Lookup, response.body)
@@ -533,11 +553,15 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
         order: Literal["asc", "desc"] | None = None,
-        reveal: Literal["true", "false"] | None = None,
         after: str | None = None,
         limit: int | None = None,
         show_model: str | None = None,
@@ -572,10 +596,14 @@ class LabelingAPI(Resource):
                 "question": question,
                 "by_number": by_number,
                 "omits_marks": omits_marks,
+                "sample": sample,
+                "model": model,
+                "verdict": verdict,
+                "newer_than_model": newer_than_model,
+                "reveal": reveal,
                 "sort": sort,
                 "sort_column": sort_column,
                 "order": order,
-                "reveal": reveal,
                 "after": after,
                 "limit": limit,
                 "show_model": show_model,
@@ -617,6 +645,11 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
     ) -> CountTasksResponse:
         """Count the tasks that match a filter, by state.
 
@@ -646,6 +679,11 @@ class LabelingAPI(Resource):
                 "question": question,
                 "by_number": by_number,
                 "omits_marks": omits_marks,
+                "sample": sample,
+                "model": model,
+                "verdict": verdict,
+                "newer_than_model": newer_than_model,
+                "reveal": reveal,
             },
         )
         return cast(CountTasksResponse, response.body)
@@ -673,9 +711,13 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
         format: Literal["csv", "jsonl", "table", "xlsx"] | None = None,
         separator: Literal["comma", "semicolon"] | None = None,
-        reveal: Literal["true", "false"] | None = None,
     ) -> Iterator[bytes]:
         """Download the tasks that match a filter as CSV, JSON Lines or the imported table with its labels.
 
@@ -705,9 +747,13 @@ class LabelingAPI(Resource):
                 "question": question,
                 "by_number": by_number,
                 "omits_marks": omits_marks,
+                "sample": sample,
+                "model": model,
+                "verdict": verdict,
+                "newer_than_model": newer_than_model,
+                "reveal": reveal,
                 "format": format,
                 "separator": separator,
-                "reveal": reveal,
             },
         )
 
@@ -891,11 +937,15 @@ class LabelingAPI(Resource):
         question: str | None = None,
         by_number: Literal["true", "false"] | None = None,
         omits_marks: Literal["true", "false"] | None = None,
+        sample: Literal["true", "false"] | None = None,
+        model: str | None = None,
+        verdict: str | None = None,
+        newer_than_model: str | None = None,
+        reveal: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
         sort_column: str | None = None,
         order: Literal["asc", "desc"] | None = None,
-        reveal: Literal["true", "false"] | None = None,
         show_model: str | None = None,
         show_annotator: int | None = None,
         sort_question: str | None = None,
@@ -924,10 +974,14 @@ class LabelingAPI(Resource):
                 question=question,
                 by_number=by_number,
                 omits_marks=omits_marks,
+                sample=sample,
+                model=model,
+                verdict=verdict,
+                newer_than_model=newer_than_model,
+                reveal=reveal,
                 sort=sort,
                 sort_column=sort_column,
                 order=order,
-                reveal=reveal,
                 show_model=show_model,
                 show_annotator=show_annotator,
                 sort_question=sort_question,

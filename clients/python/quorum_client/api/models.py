@@ -11,15 +11,18 @@ from .schemas import (
     CaptionFile,
     ClassifierFeatures,
     ClassifierStatus,
+    FigureSampleUnit,
+    JudgeVersion,
     LocalModels,
     ModelApi,
     ModelFailure,
     ModelReport,
     ModelRun,
+    ModelRunScope,
     ModelStatus,
     ModelTrial,
     Offer,
-    RandomSampleUnit,
+    QuestionFigures,
     Retraining,
     SampleStatus,
     Training,
@@ -67,6 +70,7 @@ class ConnectModelRequest(_ConnectModelRequestRequired, total=False):
     prices: ConnectModelRequestPrices | None
     prompt: str | None
     quorum_url: str | None
+    reasons: bool | None
     url: str | None
     version: str | None
 
@@ -89,6 +93,7 @@ class ListModelRunsResponse(TypedDict):
 class StartModelRunRequest(TypedDict, total=False):
     max_tasks: int | None
     retry_failed: bool | None
+    tasks: ModelRunScope | None
 
 
 class TryModelRequestLimits(TypedDict, total=False):
@@ -123,8 +128,13 @@ class TryModelRequest(_TryModelRequestRequired, total=False):
     prices: TryModelRequestPrices | None
     prompt: str | None
     quorum_url: str | None
+    reasons: bool | None
     url: str | None
     version: str | None
+
+
+class ListJudgeVersionsResponse(TypedDict):
+    versions: list[JudgeVersion]
 
 
 class _CreateOfferChoicesRequestRequired(TypedDict):
@@ -160,7 +170,7 @@ class AcceptOfferRequest(TypedDict, total=False):
 class DrawSampleRequest(TypedDict, total=False):
     comes_first: bool | None
     share: float | None
-    unit: RandomSampleUnit | None
+    unit: FigureSampleUnit | None
 
 
 class ListTrainingsResponse(TypedDict):
@@ -323,7 +333,7 @@ class ModelsAPI(Resource):
     def list_model_failures(
         self, project: int, *, after: int | None = None, limit: int | None = None
     ) -> ListModelFailuresResponse:
-        """List the waiting tasks for which the model gave no prediction.
+        """List the tasks for which the model gave no prediction.
 
         `GET /api/v1/projects/{project}/model/failures`
         Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
@@ -332,6 +342,21 @@ class ModelsAPI(Resource):
             "GET", f"/api/v1/projects/{project}/model/failures", query={"after": after, "limit": limit}
         )
         return cast(ListModelFailuresResponse, response.body)
+
+    def get_model_figures(
+        self, project: int, *, model: str | None = None, question: str | None = None, slice: str | None = None
+    ) -> QuestionFigures:
+        """Get a judge's pass rate, mean rating or win rate, corrected by the random sample.
+
+        `GET /api/v1/projects/{project}/model/figures`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request(
+            "GET",
+            f"/api/v1/projects/{project}/model/figures",
+            query={"model": model, "question": question, "slice": slice},
+        )
+        return cast(QuestionFigures, response.body)
 
     def list_local_models(self, project: int) -> LocalModels:
         """List the models that Quorum can run itself.
@@ -383,7 +408,7 @@ class ModelsAPI(Resource):
         return cast(ListModelRunsResponse, response.body)
 
     def start_model_run(self, project: int, body: StartModelRunRequest) -> ModelRun:
-        """Send the waiting tasks to the model.
+        """Send tasks to the model.
 
         `POST /api/v1/projects/{project}/model/runs`
         Project members with one of these roles: manager, owner. API tokens need the scope manage.
@@ -417,6 +442,15 @@ class ModelsAPI(Resource):
         """
         response = self._transport.request("POST", f"/api/v1/projects/{project}/model/trials", body)
         return cast(ModelTrial, response.body)
+
+    def list_judge_versions(self, project: int) -> ListJudgeVersionsResponse:
+        """List the versions of a chat model's instructions, newest first.
+
+        `GET /api/v1/projects/{project}/model/versions`
+        Project members with one of these roles: viewer, reviewer, manager, owner. API tokens need the scope read.
+        """
+        response = self._transport.request("GET", f"/api/v1/projects/{project}/model/versions")
+        return cast(ListJudgeVersionsResponse, response.body)
 
     def create_offer_choices(self, project: int, body: CreateOfferChoicesRequest) -> CreateOfferChoicesResponse:
         """Make offers for budgets of 2, 5 and 10% in one look at the sample.

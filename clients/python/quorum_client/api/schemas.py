@@ -49,6 +49,7 @@ ExportVersionRequestFormat = Literal[
     "squad",
     "sklearn",
 ]
+FigureSampleUnit = Literal["group", "task"]
 FlagReason = Literal["cut", "overlap", "language", "private", "question", "other"]
 FormQuestionKind = Literal[
     "transcription",
@@ -93,6 +94,7 @@ ModelProblemCode = Literal[
     "unreadable_audio",
     "internal_error",
 ]
+ModelRunScope = Literal["waiting", "labeled", "all"]
 ModelTimeBasis = Literal["holdout", "no_draft", "all"]
 TaskState = Literal["open", "settled", "contested", "discarded"]
 ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans", "form", "segments", "ranking", "relations"]
@@ -112,7 +114,8 @@ ProjectKind = Literal[
 ProjectMatch = Literal[
     "answer", "word", "label", "median", "overlap", "verify", "none", "path", "frame", "pair", "link"
 ]
-RandomSampleUnit = Literal["group", "task"]
+QuestionFiguresKind = Literal["label", "rating", "comparison"]
+QuestionFiguresTableBasis = Literal["sample", "labeled"]
 SampleGapReason = Literal["undecided", "withheld", "discarded", "replaced", "expired", "deleted", "train", "omitted"]
 SourceChannels = Literal["mix", "split"]
 SourceCut = Literal["pauses", "whole", "segments", "lines"]
@@ -240,6 +243,13 @@ class Adjudication(_AdjudicationRequired, total=False):
     can_undo: bool | None
 
 
+class AlikeAgreement(TypedDict):
+    difference: Estimate
+    judge: Estimate
+    person: Estimate
+    tasks: int
+
+
 class AllocationPeopleItem(TypedDict):
     id: int
     answers: int
@@ -337,6 +347,7 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     fail_on: str | None
     features: Literal["whisper-80", "whisper-128", "wav2vec2"] | None
     groups: list[str] | None
+    keep: list[str] | None
     languages: list[str] | None
     licence: str | None
     max_cue_seconds: float | None
@@ -349,7 +360,10 @@ class ExportVersionRequest(_ExportVersionRequestRequired, total=False):
     reason: str | None
     shard_size: int | None
     since_model: str | None
-    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]] | None
+    styles: (
+        list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions", "chats"]]
+        | None
+    )
     tags: Literal["keep", "empty", "omit"] | None
     url: str | None
 
@@ -399,9 +413,13 @@ class CaptionFile(TypedDict):
     name: str
 
 
-class ExampleState(TypedDict):
+class _ExampleStateRequired(TypedDict):
     label: str
     split: SplitMoveAfter
+
+
+class ExampleState(_ExampleStateRequired, total=False):
+    label_source: str | None
 
 
 class ChangedExample(TypedDict):
@@ -480,7 +498,10 @@ class _ComparedAnswerRequired(TypedDict):
 
 
 class ComparedAnswer(_ComparedAnswerRequired, total=False):
+    label: str | None
+    model: str | None
     questions: list[str] | None
+    reason: str | None
 
 
 class Consensus(TypedDict):
@@ -489,6 +510,17 @@ class Consensus(TypedDict):
     method: str
     support: int
     votes: int
+
+
+class CorrectedFigure(TypedDict):
+    corrected: Estimate
+    judge: float | None
+
+
+class CorrectedShare(TypedDict):
+    answer: str
+    corrected: Estimate
+    judge: float | None
 
 
 class Counts(TypedDict):
@@ -773,13 +805,19 @@ class ExportOptionsColumnsItem(TypedDict):
     summary: str
 
 
+class ExportOptionsFiltersItem(TypedDict):
+    answers: list[str]
+    question: str
+
+
 class _ExportOptionsFormatsItemRequired(TypedDict):
     name: str
     stores_extra_columns: bool
     stores_features: bool
-    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions"]]
+    styles: list[Literal["messages", "empty-prompts", "string-arguments", "alternative-answers", "captions", "chats"]]
     summary: str
     title: str
+    writes_chats: bool
 
 
 class ExportOptionsFormatsItem(_ExportOptionsFormatsItemRequired, total=False):
@@ -793,8 +831,32 @@ class ExportOptions(TypedDict):
     columns: list[ExportOptionsColumnsItem]
     dtypes: list[Literal["float32", "float16"]]
     features: list[Literal["whisper-80", "whisper-128", "wav2vec2"]]
+    filters: list[ExportOptionsFiltersItem]
     formats: list[ExportOptionsFormatsItem]
     models: list[str]
+
+
+class FairTest(TypedDict):
+    labels: int
+    share: float
+
+
+class FigureSample(TypedDict):
+    drawn: int
+    groups: int
+    labeled: int
+    lost: int
+    unit: FigureSampleUnit
+    unlabeled: int
+
+
+class FigureSlice(TypedDict):
+    labeled: int
+    mean: CorrectedFigure | None
+    shares: list[CorrectedShare]
+    tasks: int
+    value: str | None
+    win_rate: CorrectedFigure | None
 
 
 class FlagComment(TypedDict):
@@ -862,6 +924,7 @@ class _FormQuestionRequired(TypedDict):
 class FormQuestion(_FormQuestionRequired, total=False):
     about: str | None
     agree: int | None
+    calls: bool | None
     collar: int | None
     each: str | None
     earlier_tasks: Literal["blank", "ask"] | None
@@ -987,10 +1050,14 @@ class PreviewedQuestion(_PreviewedQuestionRequired, total=False):
     scale: PreviewedScale | None
 
 
-class ProposedForm(TypedDict):
+class _ProposedFormRequired(TypedDict):
     fields: list[FormField]
     first: Any
     needed: bool
+
+
+class ProposedForm(_ProposedFormRequired, total=False):
+    calls: bool | None
 
 
 class _ImportPreviewRequired(TypedDict):
@@ -1062,6 +1129,25 @@ class JoinRequest(TypedDict):
     project: int
     project_name: str
     user: int
+
+
+class JudgeVersion(TypedDict):
+    created_at: str | None
+    guidelines: str
+    instructions: str
+    is_in_use: bool
+    judge: str
+    model: str
+    number: int
+    prompt: str | None
+
+
+class KeptAnswer(TypedDict):
+    answer: str
+    bad: int | None
+    good_left_out: int | None
+    max_bad: int | None
+    rows: int
 
 
 class LabelHistoryDecisionsItem(TypedDict):
@@ -1320,6 +1406,7 @@ class Model(TypedDict):
     prices: ModelPrices
     prompt: str | None
     quorum_url: str | None
+    reasons: bool
     url: str
     version: str | None
 
@@ -1410,6 +1497,48 @@ class ModelSavingsDrafts(TypedDict):
     words: ModelSavingsDraftsWords | None
 
 
+class Narrowing(TypedDict):
+    half_width: float
+    labels: int
+    share: float
+
+
+class VerdictCell(TypedDict):
+    label: str
+    tasks: int
+    verdict: str
+
+
+class QuestionFigures(TypedDict):
+    agreement: AlikeAgreement | None
+    answers: list[str]
+    basis: Literal["sample", "all_labeled"] | None
+    compared: int
+    fair_test: FairTest | None
+    flatters: bool
+    judged: int
+    kept: list[KeptAnswer]
+    kind: QuestionFiguresKind
+    matched: int
+    may_know_labels: bool
+    mean: CorrectedFigure | None
+    model: str
+    narrowing: Narrowing | None
+    older_labels: int
+    problem: Literal["no_sample", "too_few_labels", "not_random"] | None
+    question: str
+    sample: FigureSample | None
+    shares: list[CorrectedShare]
+    slice_columns: list[str]
+    slices: list[FigureSlice]
+    table: list[VerdictCell]
+    table_basis: QuestionFiguresTableBasis
+    tasks: int
+    uses_judge: bool
+    uses_newer_labels: bool
+    win_rate: CorrectedFigure | None
+
+
 class ModelTime(TypedDict):
     basis: ModelTimeBasis
     is_per_audio_second: bool
@@ -1430,6 +1559,7 @@ class ModelSavings(TypedDict):
     may_know_sample: bool
     model: str
     predictions: int
+    questions: list[QuestionFigures] | None
     speakers: ModelAccuracyGroups
     time: ModelTime
 
@@ -1461,6 +1591,7 @@ class ModelRun(TypedDict):
     predicted: int
     problem: ModelProblem | None
     retry_at: str | None
+    scope: ModelRunScope
     silent: int
     state: JobState
     tasks: int | None
@@ -1675,6 +1806,7 @@ class QualityModelsItemDaysItem(TypedDict):
 
 
 class QualityModelsItem(TypedDict):
+    agreement: AlikeAgreement | None
     days: list[QualityModelsItemDaysItem]
     labels: Share
     model: str
@@ -1707,6 +1839,7 @@ class QuestionQualityAnnotatorsItem(TypedDict):
 
 
 class QuestionQualityModelsItem(TypedDict):
+    agreement: AlikeAgreement | None
     labels: Share
     model: str
 
@@ -1757,7 +1890,7 @@ class RandomSample(TypedDict):
     share: float
     tasks: int
     undecided: list[int]
-    unit: RandomSampleUnit
+    unit: FigureSampleUnit
 
 
 class Ratios(TypedDict):
@@ -1787,7 +1920,7 @@ class Retraining(TypedDict):
 class SampleStatusProposal(TypedDict):
     share: float
     tasks: int
-    unit: RandomSampleUnit
+    unit: FigureSampleUnit
 
 
 class SampleStatus(TypedDict):
@@ -2065,14 +2198,19 @@ class TaskFilter(TypedDict, total=False):
     label: str | None
     max_agreement: int | None
     min_agreement: int | None
+    model: str | None
+    newer_than_model: str | None
     omits_marks: bool | None
     q: str | None
     question: str | None
+    reveal: bool | None
+    sample: bool | None
     since: str | None
     skipped: bool | None
     source: int | None
     state: TaskState | None
     tasks: list[int] | None
+    verdict: str | None
 
 
 class TasksLeft(TypedDict):
@@ -2225,6 +2363,7 @@ class _VersionRequired(TypedDict):
     examples: int
     filter: TaskFilter | None
     is_snapshot: bool
+    judge: str | None
     keep_splits: bool
     missing_from_sample: list[SampleGap]
     name: str
@@ -2293,13 +2432,29 @@ class VersionPreviewComparison(TypedDict):
     version: str
 
 
+class VersionPreviewKept(TypedDict):
+    accepted: int
+    bad: int | None
+    by_judge: int
+    by_people: int
+    examples: int
+    flatters: bool
+    good_left_out: int | None
+    left_out: int
+    max_bad: int | None
+    problem: Literal["no_sample", "too_few_labels", "not_random"] | None
+    splits: dict[str, int]
+
+
 class VersionPreview(TypedDict):
     comparison: VersionPreviewComparison | None
     examples: int
     is_frozen: bool
+    kept: VersionPreviewKept | None
     name: str
     omitted_model_labels: int
     splits: dict[str, int]
+    unjudged: int
     withheld: int
 
 

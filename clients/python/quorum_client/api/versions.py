@@ -59,6 +59,8 @@ class PreviewVersionRequestRatios(TypedDict):
 class PreviewVersionRequest(TypedDict, total=False):
     filter: TaskFilter | None
     include_gold: bool | None
+    judge: str | None
+    keep: list[str] | None
     keep_splits: bool | None
     ratios: PreviewVersionRequestRatios | None
     seed: int | None
@@ -78,6 +80,7 @@ class FreezeVersionRequestRatios(TypedDict):
 class FreezeVersionRequest(TypedDict, total=False):
     filter: TaskFilter | None
     include_gold: bool | None
+    judge: str | None
     keep_splits: bool | None
     ratios: FreezeVersionRequestRatios | None
     seed: int | None
