@@ -66,6 +66,9 @@ def test_pass_rate_is_corrected_by_the_sample_and_sliced_by_a_column(service):
     kept = figures["kept"][0]
     assert kept["rows"] == list(label.values()).count("pass") and kept["bad"] < kept["max_bad"] >= bad
 
+    preview = project.call("POST", "version-preview", {"judge": "judge", "keep": ["label=pass"]})["kept"]
+    assert (preview["examples"], preview["bad"], preview["max_bad"]) == (kept["rows"], kept["bad"], kept["max_bad"])
+
     assert project.figures(slice="topic") == figures
     assert project.call("GET", "model/report")["models"][0]["questions"] == [figures | {"slices": []}]
 
@@ -209,7 +212,7 @@ def test_form_has_a_mean_rating_a_win_rate_and_a_conditional_share(service):
 
     for query, message in [
         ({"question": "summary"}, "422.*safe, harm, tone, better"), ({"model": "other"}, "404.*check its name"),
-        ({"slice": "old"}, "422.*No imported column"),
+        ({"slice": "old"}, "422.*No imported column"), ({"model": "a\0"}, ": 4[0-9]{2} "),
     ]:
         with pytest.raises(AssertionError, match=message):
             project.figures(**query)
@@ -273,7 +276,7 @@ def test_built_in_model_has_figures(service):
     rows = [row | {"id": f"r{n} {row['truth']['label']}ing"} for n, row in enumerate(replies(300))]
     project = Graded(service, "Built in", rows, model=None)
     drawn = project.draw(0.25)
-    project.label(drawn + [item for item in project.rows if item not in drawn][:80])
+    project.label(drawn + [item for item in project.rows if item not in drawn][:150])
     project.call("PUT", "classifier", {})
     wait_for(lambda: not project.call("GET", "classifier")["classifier"]["is_training"], "the training to end")
     figures = project.figures()

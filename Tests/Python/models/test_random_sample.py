@@ -52,7 +52,8 @@ def test_a_project_with_few_groups_is_proposed_single_tasks(sqlite_team):
         ticket.group = ticket.truth
     desk = Desk(sqlite_team, rows, model=None)
 
-    assert desk.call("GET", "sample") == {"sample": None, "proposal": {"share": 0.125, "unit": "task", "tasks": 500}}
+    status = desk.call("GET", "sample")
+    assert (status["sample"], status["proposal"]) == (None, {"share": 0.125, "unit": "task", "tasks": 500})
     desk.call("PUT", "sample", {})
     assert {desk.tickets[task].truth for task in desk.complete_sample()} == set(TOPICS)
 

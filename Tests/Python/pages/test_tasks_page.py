@@ -304,3 +304,7 @@ def test_a_link_filters_by_verdict_but_never_reveals_one(site, new_page):
     page.get_by_role("button", name="Show the answers").click()
     expect_rows(page, "acg")
     expect(page.locator("#range")).to_have_text("3 tasks")
+
+    page.goto(f"{site.base}/projects/{tasks.id}/quality")
+    # The first two people agree on both tasks, and the judge agrees with them on one.
+    expect(page.locator("#models tbody tr")).to_contain_text(re.compile("judge.*50%.*100%.*1 of 2"))

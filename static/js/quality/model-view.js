@@ -1,4 +1,4 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { byId, element, renderIfChanged, stack } from "../dom.js";
 import { formatCount, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { Form } from "../ui/form.js";
@@ -57,7 +57,7 @@ export class ModelView {
       ]),
       names.map((_, index) => index + 1),
     );
-    return [content, element("p", { class: "hint readable" }, t(sides.length > 0 ? "quality.alike-hint" : "quality.no-alike-hint"))];
+    return stack(content, element("p", { class: "hint readable" }, t(sides.length > 0 ? "quality.alike-hint" : "quality.no-alike-hint")));
   }
 
   #updateModelOptions(names) {
