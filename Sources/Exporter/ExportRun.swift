@@ -45,7 +45,9 @@ struct ExportRun {
         let context = makeContext(survey: survey, plan: plan, extras: extras)
         let dataset = try format.implementation.init(context)
         let selection = survey.splitsByOrdinal
-        let rows = ExportedRows(version: version, store: store, splitsByOrdinal: selection, form: exportedForm)
+        let rows = ExportedRows(
+            version: version, store: store, splitsByOrdinal: selection, form: exportedForm,
+            holdsLabels: view.subject.chats == nil)
         let gateResult = try await gate?.enforce(on: rows) ?? .notChecked
         // Otherwise the memory that the gate freed would add to that of the writers.
         return_free_memory()

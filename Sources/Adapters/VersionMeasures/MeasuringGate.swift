@@ -20,6 +20,8 @@ package struct MeasuringGate: ExportGate {
     private static let maxExampleIDs = 3
     private static let textOverlapChecks = Measures.checkIDs(with: .comparesTexts).intersection(
         Measures.checkIDs(with: .findsCopies))
+    private static let labelLeakageChecks = Measures.checkIDs(with: .readsLabels).intersection(
+        Measures.checkIDs(matching: "leakage"))
 
     let rules: Gate
     /// The rules as the user wrote them.
@@ -50,15 +52,18 @@ package struct MeasuringGate: ExportGate {
         var result = GateResult.notChecked
         if !rules.coveredChecks.isEmpty {
             let needsVotes = !rules.coveredChecks.isDisjoint(with: Measures.checkIDs(matching: "labels"))
-            result = try await measure(rows.table(withVotes: needsVotes), accepting: accepted)
+            // A label that is not written cannot leak. Bad replies are expected to differ from good ones.
+            let needless = rows.holdsLabels ? [] : Self.labelLeakageChecks
+            result = try await measure(rows.table(withVotes: needsVotes), without: needless, accepting: accepted)
         }
         if !accepted.isEmpty { result.accepted = accepted.map { GateResult.Accepted($0) } }
         status.show(result, seconds: (ContinuousClock.now - start) / .seconds(1))
         return result
     }
 
-    private func measure(_ table: VersionTable, accepting accepted: [AcceptedProblem]) async throws(ExportError)
-        -> GateResult
+    /// - Parameter needless: The checks to run only if a rule names them.
+    private func measure(_ table: VersionTable, without needless: Set<String>, accepting accepted: [AcceptedProblem])
+        async throws(ExportError) -> GateResult
     {
         let recordings = StoredRecordings(of: table, in: media)
         let profiles = KeptProfiles(of: table, reading: recordings, in: store, threads: threads)
@@ -69,7 +74,8 @@ package struct MeasuringGate: ExportGate {
             let input = MeasureInput(table, media: recordings.folder, copies: copies?.path)
             result = try await withTaskCancellationHandler {
                 try await withTaskExecutorPreference(BlockingIOExecutor()) {
-                    try runChecks(on: input, recordings: recordings, profiles: profiles, accepting: accepted)
+                    try runChecks(
+                        on: input, without: needless, recordings: recordings, profiles: profiles, accepting: accepted)
                 }
             } onCancel: {
                 recordings.cancel()
@@ -92,13 +98,14 @@ package struct MeasuringGate: ExportGate {
     }
 
     private func runChecks(
-        on input: MeasureInput, recordings: StoredRecordings, profiles: KeptProfiles,
+        on input: MeasureInput, without needless: Set<String>, recordings: StoredRecordings, profiles: KeptProfiles,
         accepting accepted: [AcceptedProblem]
     ) throws
         -> GateResult
     {
         // Different recordings of the same words are not a leak, so transcripts are compared only on request.
-        let omitted = input.roles.textIsAnswer ? Self.textOverlapChecks.subtracting(rules.requiredChecks) : []
+        let omitted = needless.union(input.roles.textIsAnswer ? Self.textOverlapChecks : [])
+            .subtracting(rules.requiredChecks)
         var settings = MeasureSettings(
             checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
         settings.pictures = FFmpegPictureReader()

@@ -30,6 +30,8 @@ package struct ExportedRows: Sendable {
     let splitsByOrdinal: [Split?]
     /// The fields and questions of a form that are exported.
     let form: Form
+    /// Whether the rows hold their labels. Otherwise the labels only chose the rows.
+    package let holdsLabels: Bool
 
     package func acceptedProblems() async throws(ExportError) -> [AcceptedProblem] {
         do {

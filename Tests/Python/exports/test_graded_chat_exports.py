@@ -163,7 +163,7 @@ def test_reply_beside_a_chat_is_not_added_to_a_finished_one(site, tmp_path, abou
 
 
 def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
-    team = Team(site, [], 0, labels=["pass", "fail"])
+    team = Team(site, ["ann"], 0, labels=["pass", "fail"])
     rows = [{"text": json.dumps(agent_run(1, label)), "label": label} for label in ("pass", "fail")]
     team.import_table("".join(json.dumps(row) + "\n" for row in rows), "filename=a.jsonl&as=annotations&author=ann")
     team.call("lead", "POST", f"{team.path}/versions", {})
@@ -179,7 +179,8 @@ def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
 
 
 def test_each_reply_is_in_at_most_one_pair(site, tmp_path):
-    # More rows than a page has, so that partners come from other pages.
+    # More rows than a page has, so that partners come from other pages. One word gives each verdict away, which
+    # must not stop the export, because the verdicts are not written.
     many = [("Many?", f"{verdict} {n}", verdict) for n, verdict in enumerate(["pass"] * 250 + ["fail"] * 220)]
     others = [("Alone?", "Yes", "pass"), ("Same?", "Yes", "pass"), ("Same?", "Yes", "fail")]
     graded = Graded(site, replies(many + others), TWO_TEXTS).freeze()
