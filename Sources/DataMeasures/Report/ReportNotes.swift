@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import QuorumCore
+internal import TableIO
 
 /// The notes at the top of a report: what was compared, what was skipped, and why.
 enum ReportNotes {
@@ -21,7 +22,7 @@ enum ReportNotes {
             (data.settings.declared?.notes(checks) ?? []) + data.outline.notes + questions(data.outline)
             + leftOut(data.outline)
             + (comparesRows ? ComparisonNotes.sentences(data) : [])
-            + label(data) + kindOfSplit(checks) + checks.flatMap(\.notes) + reference(data)
+            + label(data) + modelLabels(data) + kindOfSplit(checks) + checks.flatMap(\.notes) + reference(data)
         return (notes + missing.sentences + missing.rare, missing.rare)
     }
 
@@ -53,6 +54,17 @@ enum ReportNotes {
 
     private static func kindOfSplit(_ checks: [CheckResult]) -> [String] {
         checks.filter { $0.id == SplitKinds.id && $0.values["random"] == false }.map(\.summary)
+    }
+
+    /// Counts the rows of a project's version that have an accepted prediction or a judge's verdict.
+    private static func modelLabels(_ data: PartitionedData) -> [String] {
+        guard let whole = try? data.inMemory, whole.input.testOrigin != nil else { return [] }
+        let count = whole.splits.reduce(0) { count, split in
+            guard let sources = split.table[RoleNames.labelSource] else { return count }
+            return count + (0..<split.rowCount).count { sources.text($0) == "model" }
+        }
+        guard count > 0 else { return [] }
+        return ["a model gave the labels of \(Wording.count(count)) of \(Wording.count(data.rowCount)) rows"]
     }
 
     private static func label(_ data: PartitionedData) -> [String] {
