@@ -194,6 +194,7 @@ def test_a_random_history_moves_and_goes_on(tmp_path, blank_postgres, seed):
     with new_history(tmp_path, "sqlite", kind, seed, has_recordings=bool(weights)) as history:
         draw_steps(history, calls, weights)
         history.call(history.admin, "freeze_version", {})
+        history.call(history.admin, "freeze_version", {"judge": "m"})
         history.deployment.running.close()
         copy = move_and_compare(history.data, blank_postgres)
         assert_same_exports(copy, history.data, blank_postgres)

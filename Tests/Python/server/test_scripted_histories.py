@@ -50,6 +50,25 @@ def vote(history: History, *values: str | dict) -> list[int]:
     return [answer(history, person, value) for person, value in zip(team(history, "annotator"), values, strict=False)]
 
 
+@pytest.mark.parametrize("engine", ["sqlite", "postgres"])
+def test_verdicts_of_a_version_survive_erasure_relabeling_and_a_restore(tmp_path, engine):
+    with new_history(tmp_path, engine, "classification", seed=1) as history:
+        admin = history.admin
+        history.must(admin, "update_project", {"adjudication": {"experts": 1}})
+        add_tasks(history, 16)
+        history.must(admin, "draw_sample", {"share": 0.5, "unit": "task"})
+        samples.ask_for_offer(history, 0.9)
+        versions.freeze_with_judge(history)
+        versions.export_kept_rows(history, "v1")
+        backup = Backup(history)
+        for task in (history.state.tasks[min(history.model.draw.tasks)], history.state.tasks_in("open")[0]):
+            sources.erase(history, {"speaker": task.speaker})
+        history.must(admin, "change_labels", {"action": "rename", "labels": ["cat"], "to": "lion", "confirm": True})
+        versions.export_kept_rows(history, "v1")
+        finish(history)
+        backup.check_restoring(history)
+
+
 def test_no_call_fails_when_a_follow_up_on_a_full_task_is_corrected(history):
     vote(history, "cat", "dog", "cat")
     growth.change_question(history, SIZE)

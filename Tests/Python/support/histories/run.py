@@ -66,6 +66,7 @@ GROWING_WEIGHTS = {
     accounts.show_tasks_to_newcomer: 3,
     versions.crash_while_freezing: 3,
     versions.freeze_and_export: 3,
+    versions.freeze_with_judge: 6,
     lifecycle.copy_project: 0,
 }
 # A history of transcripts draws these more often, because they do nothing in the others.

@@ -83,7 +83,14 @@ def export_inputs(history, version: str) -> tuple:
     remaining = {task for task in model.examples[version] if task in tasks and tasks[task].has_content}
     return (
         remaining, model.erased_speakers, len(model.erased_users), history.state.settings.name,
-        model.stored.acceptances.get(version))
+        model.stored.acceptances.get(version), _judged_sample(history, version))
+
+
+def _judged_sample(history, version: str) -> int:
+    """The card of a version with a judge also changes if a drawn task is erased that is none of its examples."""
+    query = "SELECT v.name FROM version_judge_sample x JOIN version v ON v.id = x.version WHERE v.project = :project"
+    rows = history.deployment.database.read({"rows": query}, history.project)["rows"]
+    return sum(row.name == version for row in rows)
 
 
 def export_folder(history, key: tuple[str, str]) -> Path:

@@ -3,8 +3,9 @@
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
-from support.histories.history import EXPERTS, MANAGERS, History
-from support.histories.laws import exports
+from support.histories import forms
+from support.histories.history import EXPERTS, MANAGERS, History, NothingToDo
+from support.histories.laws import exports, kept_rows
 from support.histories.steps import step
 
 RATIOS = [{"train": 0.5, "validation": 0.25, "test": 0.25}] * 3 + [{"train": 0.8, "validation": 0.1, "test": 0.1}]
@@ -55,6 +56,36 @@ def freeze_with_and_without_predictions(history: History):
         history.call(manager, "freeze_version", body)
         history.call(manager, "undo_acceptance", acceptance=acceptance["id"])
         history.call(manager, "freeze_version", body)
+
+
+@step(2.5, "freeze_version")
+def freeze_with_judge(history: History):
+    """The judge is an imported or a connected model. The preview must have foreseen the version."""
+    manager = history.member(*MANAGERS)
+    models = [model["model"] for model in history.get(history.admin, "get_model_report")["models"]]
+    body = {"ratios": history.pick(RATIOS), "seed": history.pick([1, 1, 2]), "judge": history.pick(models)}
+    known, before = set(history.model.versions), history.state
+    preview = history.get(history.admin, "preview_version", body)
+    version = history.get(manager, "freeze_version", body)
+    assert (preview["name"], preview["examples"]) == (version["name"], version["examples"]), (preview, version)
+    if version["name"] not in known:
+        examples = history.model.examples[version["name"]]
+        kept_rows.check_verdicts(examples, before, history.state, history.model.draw.tasks)
+    if history.chance(0.3):
+        export_kept_rows(history, version["name"])
+
+
+@step(0.5, "freeze_version")
+def export_kept_rows(history: History, version: str | None = None):
+    """An earlier version may have lost rows to erasure, and its labels may have been renamed."""
+    version, tasks = version or history.pick(history.model.versions), history.state.tasks
+    examples = [rows[0] for task, rows in history.model.examples[version].items() if task in tasks]
+    if history.kind in ("transcription", "span") or not all(tasks[row.task].has_content for row in examples):
+        raise NothingToDo
+    question = forms.RELABELED if history.kind == "form" else forms.ONLY_QUESTION
+    answers = {answer for row in examples for answer in kept_rows.answers_in(row.label, question)}
+    condition = kept_rows.Condition(question, history.some(sorted(answers), 2))
+    kept_rows.export_has_the_kept_rows(history, version, condition)
 
 
 @step(1, "create_split_tie", "delete_split_tie")
