@@ -28,6 +28,8 @@ function conditions(project, filter, { sources, annotators }) {
     q: (text) => named(t("tasks.column.text"), text),
     question: (name) => named(t("quality.questions.question"), questionTitle(project, name)),
     label: (label) => named(t("tasks.column.label"), kindOf(project).fixedLabels?.[label] ?? label),
+    model: (model) => named(t("tasks.column.model"), model),
+    verdict: (verdict) => named(t("tasks.column.verdict"), kindOf(project).fixedLabels?.[verdict] ?? verdict),
     state: (state) => named(t("tasks.column.state"), t(`state.${state}`)),
     source: (id) => named(t("tasks.column.source"), nameIn(sources, id)),
     annotator: (id) => named(t("tasks.column.annotator"), nameIn(annotators, id)),
