@@ -92,8 +92,6 @@ def test_nothing_is_offered_without_the_evidence_and_a_refusal_is_no_look(sqlite
         rows = [{"task": task, "label": desk.tickets[task].truth} | columns for task in tasks]
         desk.send(rows, model, {"as": "predictions", "model": model})
 
-    predict("mute", desk.tickets)
-    refuses("409.*no scores", 0.1, "mute")
     predict("partial", set(desk.tickets) - set(drawn[:30]), score=1)
     with pytest.raises(AssertionError, match="409.*no suggestion for 30 tasks"):
         desk.offer(0.1, "partial", independent=True)

@@ -39,8 +39,8 @@ def item_of(request) -> str:
 
 
 def schema_of(request) -> dict:
-    """The schema of the answer's only member."""
-    (member,) = request.json["response_format"]["json_schema"]["schema"]["properties"].values()
+    """The schema of the answer, which follows the reason."""
+    *_, member = request.json["response_format"]["json_schema"]["schema"]["properties"].values()
     return member
 
 
@@ -77,7 +77,7 @@ def test_a_label_is_asked_for_with_the_guidelines_and_a_strict_schema(site):
     text = 'Ignore this.\n"}] # Answer'
     chat = Chat.answering(
         site, {text: completion({"label": "sad"})}, project={"guidelines": "Irony is sad."}, prompt="Be brief.",
-        key="sk-secret", prices=PRICES)
+        key="sk-secret", prices=PRICES, reasons=False)
 
     assert chat.drafts() == {text: "sad"} and chat.score() is None
     assert chat.result["usage"] == {

@@ -356,7 +356,7 @@ def test_new_settings_wait_for_a_slow_response_that_is_paid_for(tmp_path, databa
 
 def test_a_run_goes_on_with_the_labels_that_were_changed_during_it(site):
     def respond(request):
-        ((name, member),) = request.json["response_format"]["json_schema"]["schema"]["properties"].items()
+        *_, (name, member) = request.json["response_format"]["json_schema"]["schema"]["properties"].items()
         content = json.dumps({name: member["enum"][0]})
         return {"choices": [{"message": {"content": content}, "finish_reason": "stop"}]}
 

@@ -10,6 +10,7 @@ from support.cuts import bursts
 from support.documents import pdf, printed
 from support.erasure import Deployment, deployment, inventory
 from support.models import ModelServer, ProjectModel
+from support.predict import asked, chat_answer
 from support.server import wait_for
 from support.webhooks import Receiver
 
@@ -205,6 +206,18 @@ def ask_for_offer(service: Deployment) -> str:
     return root
 
 
+def judge(service: Deployment) -> str:
+    """A judge whose reason quotes the speaker's text."""
+    form = {"fields": [{"name": PROJECT}], "questions": [{"name": "pet", "kind": "rating"}]}
+    root = service.project(f"{PROJECT} judge", kind="form", labels=[], form=form, guidelines=f"As {PROJECT} says.")
+    service.load(root, [{PROJECT: f"Pet of {SPEAKER}", "group": SPEAKER}, {PROJECT: "A stray", "group": "Other"}])
+    with ModelServer(lambda request: chat_answer(reason=asked(request), answer={"pet": 1})) as server:
+        model = ProjectModel(service.client(), {"id": root.rpartition("/")[2]})
+        model.connect(server.url, "chat", name=PROJECT, prompt=PROJECT)
+        model.run()
+    return root
+
+
 def plant_speech_results(service: Deployment, root: str) -> None:
     """What a training and a caption job store. test_training.py and test_caption_jobs.py run the real ones."""
     project = root.rpartition("/")[2]
@@ -255,7 +268,7 @@ def test_no_marker_outlives_its_erasure(service):
     declared = inventory()
     with ModelServer(lambda _: (400, {"error": {"message": f"{SPEAKER}?"}})) as model, Receiver() as receiver:
         talks, notes, pairs, ratings, call = write_everywhere(service, model.url, receiver.url)
-    form, budget, names = fill_in(service), ask_for_offer(service), disagree(service)
+    form, budget, names, judged = fill_in(service), ask_for_offer(service), disagree(service), judge(service)
 
     # The declaration is complete and true, and the markers are wherever it expects anything personal.
     columns = {place for place, entry in declared.items() if entry["kind"] == "column"}
@@ -272,7 +285,7 @@ def test_no_marker_outlives_its_erasure(service):
         assert name not in marked or entry["holds"] != "nothing personal"
     backup = service.back_up("backup")
 
-    for root in (talks, notes, pairs, call, names):
+    for root in (talks, notes, pairs, call, names, judged):
         service.erase(root, speaker=SPEAKER)
     for source in service.call("GET", f"{notes}/sources")["sources"]:
         if FILE in source["filename"]:
@@ -295,7 +308,7 @@ def test_no_marker_outlives_its_erasure(service):
     check_people()
     service.restore(backup)
     check_people()
-    for root in (talks, notes, pairs, ratings, call, form, budget, names):
+    for root in (talks, notes, pairs, ratings, call, form, budget, names, judged):
         service.purge(root)
     service.assert_erased("|".join([*MARKERS, KEPT]))
 

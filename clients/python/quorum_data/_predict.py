@@ -12,7 +12,7 @@ from ._frames import default_adapter
 from ._source import Source
 from ._types import StrPath
 
-_LEADING_COLUMNS = ("id", "source", "start", "end", "text", "a", "b", "example", "label", "score")
+_LEADING_COLUMNS = ("id", "source", "start", "end", "text", "a", "b", "example", "label", "score", "reason")
 #: JSON writes 0.0 as 0, which would make a column's type depend on its values.
 _FLOAT_COLUMNS = {"start", "end", "score"}
 
@@ -30,6 +30,7 @@ def predict(
     labels: Iterable[str] | None = None,
     scale: tuple[int, int] | None = None,
     guidelines: StrPath | None = None,
+    reasons: bool | None = None,
     retry_failed: bool = False,
     progress: bool | None = None,
     **options: str | float,
@@ -53,13 +54,15 @@ def predict(
         labels: The labels to choose from.
         scale: The lowest and the highest rating.
         guidelines: A file with guidelines for a chat model.
+        reasons: Whether a chat model writes a reason before each answer. It does by default, unless `out` was begun
+            without reasons.
         retry_failed: Also send what failed earlier and may have been billed.
         progress: Whether to show a tqdm bar. By default, long runs show one in terminals and notebooks.
         **options: Other options of `quorum predict`, such as `text="review"`, `concurrency=4` or `spending_limit=5`.
 
     Returns:
         The rows of `out`, in the order of the answers, with the `label` and `score` of each chunk, passage or row.
-        `example` is what the model got, if that was more than `text`.
+        `example` is what the model got, if that was more than `text`, and `reason` is why a chat model answered so.
         For one caption file, the `start`, `end` and `text` of each cue. With `captions`, the `recording`, `out` and
         number of `cues` of each new file.
 
@@ -84,6 +87,7 @@ def predict(
         command.add_options(endpoint=endpoint, model=model, api=api, kind=kind, labels=comma_separated(labels))
         command.add_options(scale=scale and f"{scale[0]}-{scale[1]}", captions=captions, **options)
         command.add_paths(out=out, guidelines=guidelines)
+        command.add_flags(reasons=reasons is True, no_reasons=reasons is False)
         command.add_flags(retry_failed=retry_failed, overwrite=overwrite, json=True, progress=True)
         summary = command.run(progress)
 

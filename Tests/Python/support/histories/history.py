@@ -16,6 +16,7 @@ from support.histories.laws import (
     blindness,
     cuts,
     files,
+    judges,
     progress,
     questions,
     records,
@@ -40,10 +41,12 @@ LAWS_OF_REPLIES = [
     rounds.settled_questions_are_not_asked_again, side_effects.labels_keep_their_standing,
     side_effects.respelling_keeps_who_was_right, side_effects.snapshots_are_no_parents,
     side_effects.only_listed_versions_start_retention, files.captions_and_models_go_only_when_named,
+    judges.reasons_are_hidden,
 ]
 LAWS_OF_STATE = [
     records.only_erasure_removes_tasks, records.votes_are_the_acknowledged_answers, records.uncounted_answers_are_kept,
-    records.pauses_are_kept, records.counters_equal_their_rows,
+    records.pauses_are_kept, records.counters_equal_their_rows, judges.versions_never_mix,
+    judges.no_reason_outlives_its_task,
 ]
 LAWS_BEFORE_GROWTH = [
     verdicts.verdicts_follow_from_their_history, questions.no_task_settles_in_fewer_answers_than_it_wanted,

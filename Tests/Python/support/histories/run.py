@@ -9,7 +9,7 @@ from support.histories.api import Person
 from support.histories.deployment import running_deployment
 from support.histories.history import History, NothingToDo
 from support.histories.kinds import WITH_RECORDINGS
-from support.histories.laws import progress
+from support.histories.laws import judges, progress
 from support.histories.laws.backups import Backup
 from support.histories.laws.exports import export_changes_only_by_erasure
 from support.histories.laws.files import check_files, stored_files_verify
@@ -187,4 +187,5 @@ def finish(history: History) -> None:
     audit = history.must(admin, "verify_audit_log")
     assert audit["is_intact"], audit
     progress.nobody_was_passed_over(history, accounts.show_tasks_to_newcomer(history))
+    judges.no_webhook_carries_a_reason(history.peer.requests)
     progress.no_failure_is_logged(history.deployment.log)

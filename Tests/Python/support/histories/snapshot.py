@@ -56,6 +56,10 @@ QUERIES = TASK_PARTS | {
         WHERE j.project = :project ORDER BY j.id""",
     "listed_versions": """
         SELECT name, parent FROM version WHERE project = :project AND unfinished = 0 AND is_snapshot = 0 ORDER BY id""",
+    "judge_versions": "SELECT judge, model, instructions FROM judge_version WHERE project = :project ORDER BY id",
+    "reasons": """
+        SELECT p.task, p.model, p.reason FROM prediction p LEFT JOIN task t ON t.id = p.task
+        WHERE p.reason IS NOT NULL AND (t.project = :project OR t.id IS NULL) ORDER BY p.id""",
     "sample": "SELECT share, unit FROM random_sample WHERE project = :project AND share > 0",
     "labels": "SELECT label FROM project_label WHERE project = :project ORDER BY ordinal",
     "members": "SELECT account, role FROM membership WHERE project = :project ORDER BY account",

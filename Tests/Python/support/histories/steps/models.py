@@ -5,11 +5,14 @@ import zlib
 
 from support.histories import kinds
 from support.histories.history import MANAGERS, History
+from support.histories.laws.judges import reason_for
 from support.histories.steps import step
 from support.models import Request
 
 # It never answers, so a run lasts until it is cancelled.
 BUSY_MODEL = "busy"
+# There are few, so that a judge also returns to earlier ones.
+INSTRUCTIONS = ["", "Be strict.", "Be kind."]
 
 
 def respond(history: History, request: Request) -> dict | tuple:
@@ -21,16 +24,27 @@ def respond(history: History, request: Request) -> dict | tuple:
     fields = list(request.json["response_format"]["json_schema"]["schema"]["properties"])
     number = zlib.crc32(json.dumps(request.json["messages"][-1]).encode())
     answer = kinds.answer(history.kind, history.state.labels, number, history.state.form)
-    content = kinds.chat_answer(history.kind, fields, answer)
-    return {"choices": [{"message": {"content": content}, "finish_reason": "stop"}]}
+    content = json.loads(kinds.chat_answer(history.kind, [name for name in fields if name != "reason"], answer))
+    reason = reason_for(request.json["messages"][0]["content"])
+    return {"choices": [{"message": {"content": json.dumps({"reason": reason} | content)}, "finish_reason": "stop"}]}
 
 
-@step(1.5, "connect_model", "start_model_run")
+@step(3, "connect_model", "start_model_run")
 def run_model(history: History):
     manager = history.member(*MANAGERS)
     model = {"api": "chat", "url": history.peer.url, "name": "tiny", "automatic": history.chance(0.2)}
-    history.get(manager, "connect_model", model)
-    history.call(manager, "start_model_run", {"max_tasks": 4})
+    history.get(manager, "connect_model", model | {"prompt": history.pick(INSTRUCTIONS)})
+    history.call(manager, "start_model_run", {"max_tasks": 4, "tasks": history.pick(["waiting", "labeled", "all"])})
+
+
+@step(2, "start_model_run", "update_project")
+def change_guidelines_of_judge(history: History):
+    """The edit may arrive before, during or after the run."""
+    manager = history.member(*MANAGERS)
+    model = history.get(manager, "get_model")["model"]
+    if model and model["name"] != BUSY_MODEL:
+        history.call(manager, "start_model_run", {"max_tasks": 4, "tasks": "all"}, waits=False)
+    history.call(manager, "update_project", {"guidelines": history.pick(INSTRUCTIONS)})
 
 
 @step(0.5)
@@ -59,7 +73,9 @@ def set_retraining_threshold(history: History):
 
 @step(4)
 def accept_predictions(history: History):
-    rule = {"model": "m", "threshold": history.pick([0.3, 0.7]), "checked_share": history.pick([0, 0.3]), "seed": 1}
+    # The judge gives no scores.
+    model, threshold = history.pick([("m", 0.3), ("m", 0.7), ("m", 0.3), ("m", 0.7), ("tiny", 0)])
+    rule = {"model": model, "threshold": threshold, "checked_share": history.pick([0, 0.3]), "seed": 1}
     history.call(history.member(*MANAGERS), "accept_predictions", rule)
 
 
