@@ -32,7 +32,7 @@ def chat(answer, **probabilities: float) -> ModelServer:
     """A model that gives `answer(message)`, and is sure of all words but these."""
 
     def respond(request):
-        reply = {"answer": answer(request.json["messages"][-1]["content"])}
+        reply = {"reason": "It is so.", "answer": answer(request.json["messages"][-1]["content"])}
         jsonschema.validate(reply, request.json["response_format"]["json_schema"]["schema"])
         text = json.dumps(reply)
         tokens = [

@@ -92,7 +92,8 @@ def failed_generation(output: str) -> tuple:
     None, failed_generation("max completion tokens reached before generating a valid document"), failed_generation(""),
 ], ids=["finish_reason", "groq", "groq while thinking"])
 def test_the_limit_of_tokens_starts_small_and_grows_for_a_model_that_thinks(tmp_path, cut_off):
-    summary, _, requests = predicted(thinker(lambda _: 300, cut_off), tmp_path, "ABC", "--price-output=1")
+    options = ["--price-output=1", "--no-reasons"]
+    summary, _, requests = predicted(thinker(lambda _: 300, cut_off), tmp_path, "ABC", *options)
     first, raised, *later = limits(requests)
     assert counts(summary) == (3, 0, 0) and summary["usage"]["output_tokens"] == first + 900
     assert first < 100 and len(later) == 2 and all(300 < limit < raised for limit in later)
@@ -106,7 +107,7 @@ def test_an_answer_that_never_ends_fails_without_raising_the_limit_for_others(tm
 
 
 def test_the_limit_does_not_grow_past_the_spending_limit(tmp_path):
-    options = ["--price-output=1000000", "--spending-limit=500"]
+    options = ["--price-output=1000000", "--spending-limit=500", "--no-reasons"]
     summary, _, requests = predicted(thinker(lambda _: 900), tmp_path, "A", *options, status=1)
     assert summary["stopped"]["code"] == "spending_limit" and len(requests) == 1
 

@@ -172,8 +172,8 @@ def test_a_recording_is_sent_as_audio(site):
         run = model.run()
     assert [task["suggestion"] for task in model.desk()] == ["happy", "happy"]
     formats = [request.json.get("response_format", {}).get("type") for request in server.requests]
-    assert formats == ["json_schema", "json_object", None, None]
-    parts = [item_of(request)[1]["input_audio"] for request in server.requests[2:]]
+    assert formats == ["json_schema", "json_schema", "json_object", None, None]
+    parts = [item_of(request)[1]["input_audio"] for request in server.requests[3:]]
     seconds = sum(soundfile.info(io.BytesIO(base64.b64decode(part["data"]))).duration for part in parts)
     assert parts[0]["format"] == "wav" and run["usage"]["audio_seconds"] == pytest.approx(seconds, abs=0.01)
 
