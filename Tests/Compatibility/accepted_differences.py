@@ -2,6 +2,7 @@
 
 import contextlib
 import subprocess
+import sys
 from pathlib import Path
 from typing import get_type_hints, is_typeddict
 
@@ -15,6 +16,7 @@ MARKED = [int(number) for number in Path(__file__).with_name("marked.txt").read_
 FOR_TODAYS_CLIENT = {
     "test_the_client_installs_alone_with_the_version_of_the_program", "test_every_call_has_its_own_method",
 }
+WITH_STRICT_CHAT_SERVERS = {"test_chat_servers.py", "test_form_models.py", "test_model_chat.py", "test_model_runs.py"}
 # The differences of the running test by their numbers, each with whether its assertion has failed.
 has_failed: dict[int, bool] = {}
 
@@ -76,3 +78,22 @@ def unknown_fields_are_ignored_by_the_old_client(request, monkeypatch):
         return conforms(value, annotation)
 
     monkeypatch.setattr(request.module, "conforms", known_fields_conform)
+
+
+@pytest.fixture(autouse=True)
+def chat_models_are_asked_for_no_reasons(request, monkeypatch):
+    """The stand-in servers up to 1.2.0 expect a schema without a reason. The upgrade notes name these options."""
+    if kinds := sys.modules.get("support.histories.kinds"):
+        answer = kinds.chat_answer
+        monkeypatch.setattr(kinds, "chat_answer", lambda kind, fields, text: answer(kind, fields[-1:], text))
+    if request.path.name not in WITH_STRICT_CHAT_SERVERS:
+        return
+    model, predict = (sys.modules.get(f"support.{name}") for name in ("models", "predict"))
+    connect = model.ProjectModel.connect
+    monkeypatch.setattr(model.ProjectModel, "connect", lambda *given, **more: connect(*given, reasons=False, **more))
+    if predict:
+        command = predict.Predict.command
+        monkeypatch.setattr(predict.Predict, "command", lambda *given: command(*given, "--no-reasons"))
+    if run := getattr(request.module, "quorum", None):
+        monkeypatch.setattr(
+            request.module, "quorum", lambda *given: run(*given, *(["--no-reasons"] if "predict" in given else [])))

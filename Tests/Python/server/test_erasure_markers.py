@@ -207,14 +207,21 @@ def ask_for_offer(service: Deployment) -> str:
 
 
 def judge(service: Deployment) -> str:
-    """A judge whose reason quotes the speaker's text."""
-    form = {"fields": [{"name": PROJECT}], "questions": [{"name": "pet", "kind": "rating"}]}
+    """A judge whose reason quotes the speaker's text, and a version with its verdicts."""
+    labels = [PROJECT, "dog"]
+    form = {"fields": [{"name": PROJECT}], "questions": [{"name": "pet", "kind": "classification", "labels": labels}]}
     root = service.project(f"{PROJECT} judge", kind="form", labels=[], form=form, guidelines=f"As {PROJECT} says.")
-    service.load(root, [{PROJECT: f"Pet of {SPEAKER}", "group": SPEAKER}, {PROJECT: "A stray", "group": "Other"}])
-    with ModelServer(lambda request: chat_answer(reason=asked(request), answer={"pet": 1})) as server:
+    strays = [{PROJECT: f"Stray {n}", "group": f"Other {n}"} for n in range(20)]
+    service.load(root, [{PROJECT: f"Pet of {SPEAKER}", "group": SPEAKER}, *strays])
+    drawn = service.call("PUT", f"{root}/sample", {"share": 0.5})["sample"]["undecided"]
+    with ModelServer(lambda request: chat_answer(reason=asked(request), answer={"pet": PROJECT})) as server:
         model = ProjectModel(service.client(), {"id": root.rpartition("/")[2]})
         model.connect(server.url, "chat", name=PROJECT, prompt=PROJECT)
         model.run()
+    other = next(task["id"] for task in service.call("GET", f"{root}/tasks")["tasks"] if task["id"] not in drawn)
+    label = {"action": "label", "label": f'{{"pet": "{PROJECT}"}}', "tasks": [*drawn, other]}
+    service.call("POST", f"{root}/task-actions", label)
+    service.freeze(root, judge=PROJECT)
     return root
 
 
