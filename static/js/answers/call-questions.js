@@ -88,10 +88,11 @@ export class CallQuestions {
     for (const slot of slots) {
       const own = this.#callOf(slot);
       const isRemark = isComment(slot.part.question) && !slot.isOpen;
-      slot.element.hidden = own ? own !== call : !showsRun && !isRemark && this.#runSlots.includes(slot);
+      slot.element.toggleAttribute("hidden", own ? own !== call : !showsRun && !isRemark && this.#runSlots.includes(slot));
     }
     this.#pane.classList.toggle("amid-calls", !showsRun && !this.#votes && slots.some((slot) => slot.isMissing));
     this.tools.hidden = this.#slots.size === 0;
+    this.tools.classList.toggle("beside-call", Boolean(call));
     for (const view of before.keys()) if (!this.#slots.has(view)) view.showGrade({});
     for (const [view, own] of this.#slots) this.#showCall(view, own, view === call);
     this.#showRunEntry(!call);
@@ -139,6 +140,10 @@ export class CallQuestions {
     const choices = slots.filter(({ part }) => !isComment(part.question));
     const answers = choices.filter(({ value }) => value !== "").map((slot) => this.#textOf(slot, slot.value));
     view.showGrade({ state: this.#stateOf(slots), answer: answers.join(", "), isCurrent });
+    for (const slot of slots) {
+      slot.element.classList.toggle("first-of-call", slot === slots[0]);
+      slot.element.classList.toggle("last-of-call", slot === slots.at(-1));
+    }
     view.onPick = () => this.#goToFirst(this.#slots.get(view) ?? []);
     const disputed = choices.filter(({ part }) => this.#votes?.standing(part)?.state === "contested");
     renderIfChanged(view.votes, [this.#showsWho, disputed.map(({ part }) => part.question.name)], () =>

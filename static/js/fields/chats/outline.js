@@ -20,6 +20,7 @@ export function outline(entries) {
   const properties = { class: "run-outline", id: uniqueID("outline"), popover: true, "aria-label": t("chat.outline") };
   const nav = element("nav", properties, element("ol", {}, entries), hints);
   nav.addEventListener("click", () => nav.matches(":popover-open") && nav.hidePopover(), { capture: true });
+  nav.addEventListener("toggle", () => nav.querySelector("[aria-current]")?.scrollIntoView({ block: "center" }));
   return nav;
 }
 
