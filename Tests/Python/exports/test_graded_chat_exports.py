@@ -11,7 +11,7 @@ from support.desk import Team
 from support.exports import LabeledProject, files_of, lineage_of, manifest_of
 from support.forms import choice
 from support.gate import sentence
-from support.graded_chats import CHAT, TOOLS, VERDICT, Graded, agent_run, rows_of, turn
+from support.graded_chats import CHAT, ONLY_TRAIN, TOOLS, VERDICT, Graded, agent_run, rows_of, turn
 from support.program import quorum_binary
 from support.server import wait_for
 
@@ -166,7 +166,7 @@ def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     team = Team(site, ["ann"], 0, labels=["pass", "fail"])
     rows = [{"text": json.dumps(agent_run(1, label)), "label": label} for label in ("pass", "fail")]
     team.import_table("".join(json.dumps(row) + "\n" for row in rows), "filename=a.jsonl&as=annotations&author=ann")
-    team.call("lead", "POST", f"{team.path}/versions", {})
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": ONLY_TRAIN})
     formats = team.call("lead", "GET", f"{team.path}/export-options")["formats"]
     assert [each["name"] for each in formats if each["writes_chats"]] == ["chat", "preference"]
     export = LabeledProject(site.data, str(team.id), "").export
@@ -178,12 +178,14 @@ def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     assert [len(row["messages"]) for row in rows_of(tmp_path / "grader")] == [3]
 
 
-def test_each_reply_is_in_at_most_one_pair(site, tmp_path):
+def test_each_reply_is_in_at_most_one_pair(site_on_each_database, tmp_path):
     # More rows than a page has, so that partners come from other pages. One word gives each verdict away, which
     # must not stop the export, because the verdicts are not written.
     many = [("Many?", f"{verdict} {n}", verdict) for n, verdict in enumerate(["pass"] * 250 + ["fail"] * 220)]
     others = [("Alone?", "Yes", "pass"), ("Same?", "Yes", "pass"), ("Same?", "Yes", "fail")]
-    graded = Graded(site, replies(many + others), TWO_TEXTS).freeze()
+    graded = Graded(site_on_each_database, replies(many + others), TWO_TEXTS).freeze()
+    formats = graded.call("lead", "GET", f"{graded.path}/export-options")["formats"]
+    assert any(each["name"] == "preference" for each in formats)
     rows = graded.rows("preference", tmp_path / "pairs", *PASSING)
     assert {(row["prompt"], row["chosen"][:4], row["rejected"][:4]) for row in rows} == {("Many?", "pass", "fail")}
     uses = Counter(row[side] for row in rows for side in ("chosen", "rejected"))

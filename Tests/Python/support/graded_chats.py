@@ -1,6 +1,7 @@
 """Projects that grade chats. A model made up the chats."""
 
 import json
+import subprocess
 from pathlib import Path
 
 from support.exports import LabeledProject
@@ -45,7 +46,9 @@ class Graded(FormTeam):
             self.import_rows(labeled, "&as=annotations&author=ann")
         if judged := [row | {"verdict": row["judge"]} for row in rows if "judge" in row]:
             self.import_rows(judged, "&as=predictions&model=judge")
-        self.export = LabeledProject(site.data, str(self.id), "").export
+
+    def export(self, format: str, out: Path, *options: str) -> subprocess.CompletedProcess:
+        return LabeledProject(self.site.data, str(self.id), "").export(format, out, *options, *self.site.options)
 
     def freeze(self, **options) -> "Graded":
         self.call("lead", "POST", f"{self.path}/versions", {"ratios": ONLY_TRAIN} | options)
