@@ -80,7 +80,8 @@ def test_dropped_traces_start_a_project_that_checks_an_agent(site, new_page):
     file = {"name": "runs.json", "mimeType": "text/plain", "buffer": json.dumps(otlp(run(1) + greeted)).encode()}
     page.locator(".drop:visible input").set_input_files(file)
     expect(page.locator("[name=template]")).to_have_value("check-agent")
-    page.locator("summary", has_text="For each tool call in").click()
+    expect(page.locator("#first-task")).to_contain_text("Is this call right?")
+    expect(page.get_by_role("group", name="What to show").get_by_role("checkbox")).to_have_count(1)
     repetition = page.locator("[name='form.questions.0.each']")
     expect(repetition.locator("option")).to_contain_text(["Once", "tool call", "assistant’s turns", "For each turn"])
     for index, summary in [(2, "assistant’s turns"), (1, "tool call")]:

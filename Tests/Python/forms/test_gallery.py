@@ -53,7 +53,7 @@ def test_a_job_is_labeled_and_its_export_loads(site, new_page, tmp_path, job):
     voted = [question["name"] for question in form["questions"] if question["match"] != "none"]
     assert [row["votes"] for row in rows] == [3, 3, 3]
     for given, answer in zip(labeled.rows, ANSWERS[job], strict=True):
-        texts = {name: value for name, value in given.items() if name not in ("audio", "image")}
+        texts = {name: value for name, value in given.items() if name not in ("audio", "image", "tools")}
         comments = {name: [text] * 3 for name, text in answer.items() if name not in voted}
         found = [row for row in rows if holds(row, texts | dict.fromkeys(voted) | answer | comments)]
         assert len(found) == 1, (answer, rows)

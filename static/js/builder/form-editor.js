@@ -45,6 +45,11 @@ export class FormEditor {
     if (this.locked.size > 0) this.element.prepend(element("p", { class: "notice" }, t("builder.locked")));
   }
 
+  /** @param {object} part a field or a question that is shown */
+  unfold(part) {
+    this.#entries.get(part)?.setAttribute("open", "");
+  }
+
   /** @param {{kind: string}} answers its new kind, with labels or a scale */
   replaceFirstQuestion(answers) {
     Object.assign(this.outline.questions[0], { match: undefined, tolerance: undefined, scale_ends: undefined }, answers);

@@ -24,7 +24,7 @@ import { readFiles } from "./dropped-files.js";
 import { Launch } from "./launch.js";
 import { isPlain, projectRequest } from "./project-request.js";
 import { answersIn, bringsAnswers } from "./proposal.js";
-import { contentOf } from "./proposed-form.js";
+import { contentOf, templateFor } from "./proposed-form.js";
 import { keepChoices } from "./setup-draft.js";
 import { uploadChoices, uploadFields } from "./upload-fields.js";
 
@@ -79,6 +79,8 @@ export class SetupForm {
     for (const question of outline.questions) if (question.overlap === undefined) outline.openEdges.add(question);
     outline.proposeEdges();
     this.#editor.show(outline);
+    // The user has not chosen a template that the files suggest, and so needs to see that its labels can be changed.
+    if (dropped && start.template && start.template === templateFor(dropped)) this.#editor.unfold(outline.questions[0]);
     const form = this.#render(ways);
     this.#inputs = form.elements;
     const { name, template, guidelines } = start;

@@ -71,9 +71,6 @@ struct FormProposal: Encodable, Sendable {
         }
     }
 
-    /// Proposes only this field.
-    mutating func keepOnly(_ name: String) { fields.removeAll { $0.name != name } }
-
     init(records: [[String: JSONTree]], recording: String? = nil) {
         let columns = Set(records.flatMap(\.keys)).sorted().prefix(ImportPreview.maxColumns).map { name in
             Column(name: name, storage: .utf8(UTF8Column(records.map { $0[name]?.cell ?? "" })))

@@ -109,7 +109,9 @@ final class TableItemReader: SynchronousItemReader {
             let start = try TableStart(chats, path: fields.path)
             var preview = ImportPreview(start, fields.settings)
             // The other columns of a span describe the call, and are nothing to show to annotators.
-            if chats.isGrouped { preview.form?.keepOnly(chats.column) }
+            if chats.isGrouped, let column = start.table[chats.column] {
+                preview.form = FormProposal(Table(columns: [column]))
+            }
             return preview
         }
     }
