@@ -154,7 +154,8 @@ export class CallQuestions {
   #voteLine(slot) {
     /** @type {Map<string, any[]>} */
     const groups = new Map();
-    for (const vote of this.#votes?.annotations(slot.part) ?? []) groups.set(vote.answer, [...groups.get(vote.answer) ?? [], vote]);
+    const annotations = this.#votes?.annotations(slot.part) ?? [];
+    for (const vote of annotations) groups.set(vote.answer, [...groups.get(vote.answer) ?? [], vote]);
     return element("p", {}, [...groups].map(([answer, votes]) =>
       element("span", {}, element("bdi", {}, this.#textOf(slot, answer)), tally(votes, this.#showsWho))));
   }

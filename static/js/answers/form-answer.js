@@ -428,7 +428,8 @@ export class FormAnswer {
    * @type {(part: Part, field: string) => Element}
    */
   #placeOf(part, field) {
-    if (part.question.calls) return (!this.#isDocked && this.#fields?.call(field, part.position)?.questions) || this.#questionPane;
+    const call = part.question.calls && this.#fields?.call(field, part.position);
+    if (call) return this.#isDocked ? this.#questionPane : call.questions;
     const beside = this.#fields?.place(field, part.index);
     const marksText = ["span", "relations"].includes(part.question.kind);
     if (!this.#isDocked || !beside || marksText) return beside ?? this.#questionPane;

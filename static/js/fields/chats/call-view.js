@@ -90,6 +90,7 @@ function resultPane(result, id) {
 /** @type {(title: string, text: string, id: string | null) => HTMLElement} */
 function pane(title, text, id) {
   const copy = text !== "" && Object.assign(copyButton(text), { className: "more" });
-  const head = element("p", { class: "caption" }, element("span", {}, title), id && element("bdi", { class: "call-id" }, id), copy);
+  const callID = id && element("bdi", { class: "call-id" }, id);
+  const head = element("p", { class: "caption" }, element("span", {}, title), callID, copy);
   return element("div", { role: "group", "aria-label": title }, head, toolText(text));
 }
