@@ -1,5 +1,6 @@
 // Conditions on labels, as the API's `keep` spells them: "verdict=pass" or "tone>=4".
 
+import { likelyGoodLabel } from "../answers/good-answers.js";
 import { titleOf } from "../fields/values.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -9,8 +10,6 @@ import { t } from "../i18n/messages.js";
  * @typedef {{question: string, answers: string[]}} Filter a question that a condition can be about
  * @typedef {{question: string, test: string}} Condition `test` is the relation with its operand, such as ">=4"
  */
-
-const GOOD_ANSWER = /^(pass(ed)?|good|correct|success(ful)?|solved|helpful|safe|accept(ed)?|ok|yes|true|1)$/i;
 
 /** @type {(text: string) => Condition} */
 export function parseCondition(text) {
@@ -44,7 +43,7 @@ export function testsFor(project, { question, answers }) {
 /** @type {(project: Project, filter: Filter) => Condition} the condition that most likely keeps the good rows */
 export function likelyCondition(project, { question, answers }) {
   if (questionOf(project, question).kind !== "rating") {
-    return { question, test: `=${answers.find((answer) => GOOD_ANSWER.test(answer)) ?? answers[0]}` };
+    return { question, test: `=${likelyGoodLabel(answers)}` };
   }
   return { question, test: answers.length > 3 ? `>=${answers.at(-2)}` : `=${answers.at(-1)}` };
 }
