@@ -1,4 +1,4 @@
-// A project's model: what it is doing, which tasks it may label, what it costs and saves, and how it compares.
+// A project's model: what it is doing, what a judge finds, which tasks it may label, and what it costs and saves.
 
 import { byId } from "./dom.js";
 import { showComparison } from "./evaluation/compare-section.js";

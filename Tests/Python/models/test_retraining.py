@@ -287,6 +287,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     page = new_page(site.base, viewport=NARROW)
     log_in(page, "lead", f"/projects/{project.id}/model")
     section = page.locator("#retraining")
+    page.get_by_text("Savings and retraining").click()
     expect(section).to_contain_text(re.compile(r"4 labels since the model .?two.? made its first suggestion"))
     section.get_by_label("New labels per webhook message").fill("10")
     section.get_by_role("button", name="Save the threshold").click()
@@ -300,6 +301,7 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
         page.get_by_role("button", name="Add webhook").click()
         expect(page.locator("#made")).to_contain_text("whsec_")
     page.goto(f"/projects/{project.id}/model")
+    page.get_by_text("Savings and retraining").click()
     expect(section).to_contain_text("after 6 more labels")
 
     section.get_by_role("link", name="Export the corrections").click()

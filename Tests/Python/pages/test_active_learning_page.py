@@ -19,14 +19,14 @@ def open_model_page(new_page, desk: Desk, **options):
 def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and_undone(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(800), model=None)
     page = open_model_page(new_page, desk, viewport=WIDE)
-    expect(page.locator("h1")).to_contain_text("The built-in model needs no API key.")
-    expect(page.get_by_label("API key", exact=True)).to_be_hidden()
-    page.get_by_role("button", name="Learn from the labels").press("Enter")
+    expect(page.locator("h1")).to_contain_text("A model can help with the 800 open tasks.")
+    expect(page.get_by_role("radio", name="The built-in model")).to_be_checked()
+    page.get_by_role("button", name="Start learning").press("Enter")
     expect(page.locator("h1")).to_contain_text("to test the model")
     expect(page.locator("h1")).to_contain_text(f"Label about {3 * desk.sample['tasks']} more")
     page.get_by_role("button", name="Label these first").press("Enter")
     expect(page.locator("h1")).to_contain_text(f"Label {desk.sample['tasks'] + 100} more")
-    expect(page.locator("#sample")).to_contain_text("They come before all others")
+    expect(page.locator("#people-step")).to_contain_text("The rest come first")
     expect(page.get_by_role("button", name="Let the model label")).to_have_count(0)
     assert faults_of(page) == []
 
@@ -84,13 +84,13 @@ def test_the_stated_number_of_labels_starts_the_training_which_the_page_shows(sq
 
 
 def test_imported_suggestions_do_not_displace_the_built_in_model(sqlite_team, new_page):
-    desk = Desk(sqlite_team, tickets(60), model=None)
+    desk = Desk(sqlite_team, tickets(200), model=None)
     rows = [{"task": task, "label": ticket.guess} for task, ticket in desk.tickets.items()]
     desk.send(rows, "imported", {"as": "predictions", "model": "imported"})
     page = open_model_page(new_page, desk)
     expect(page.get_by_role("button", name="Draw a sample")).to_be_visible()
-    expect(page.locator("h1")).to_contain_text("The built-in model needs no API key.")
-    expect(page.get_by_label("API key", exact=True)).to_be_hidden()
+    expect(page.get_by_role("radio", name="The built-in model")).to_be_checked()
+    expect(page.locator("#judge-fold summary")).to_contain_text("not corrected")
 
 
 def test_a_project_that_is_too_small_for_the_built_in_model_says_so(sqlite_team, new_page):
@@ -109,6 +109,7 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     desk.send(rows, "late", {"as": "predictions", "model": "<b>late</b>"})
     page = open_model_page(new_page, desk, viewport=NARROW, locale="ar", color_scheme="dark")
     page.expected.append("409")
+    page.locator("#learning-fold > summary").click()
     ask = page.locator("#model-test button")
     ask.click()
     expect(page.locator("#model-test [role=alert]")).to_contain_text("<b>late</b>")
@@ -124,7 +125,7 @@ def test_an_empty_project_is_told_to_add_tasks(site, new_page):
     project = site.create_project("Empty", kind="classification", labels=["a", "b"])
     page = new_page(site.base, viewport=NARROW)
     log_in(page, "lead", f"/projects/{project['id']}/model")
-    expect(page.locator("#classifier")).to_contain_text("needs more tasks")
+    expect(page.locator("#connect")).to_contain_text("needs more tasks")
     site.lead.call("PUT", f"/api/v1/projects/{project['id']}/sample", {})
     page.reload()
     expect(page.locator("h1")).to_contain_text("The sample is empty.")

@@ -18,6 +18,7 @@ from support.agent_runs import agent_project
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.evaluations import create_evaluated_project
+from support.judged_chats import create_judged_projects
 from support.program import REPOSITORY
 from support.recordings import recording
 from support.run_size import IS_WHOLE, quick_or_whole
@@ -77,6 +78,12 @@ SCENES = {
     "quality": ("lead", "/projects/{topics}/quality", "table"),
     "model-none": ("lead", "/projects/{empty}/model", "#connect form"),
     "model-stopped": ("lead", "/projects/{drafted}/model", "#failures table"),
+    "model-choice": ("lead", "/projects/{topics}/model", "#connect .options"),
+    "judge-connect": ("lead", "/projects/{ungraded}/model", "#judge-plan"),
+    "judge-waiting": ("lead", "/projects/{waiting}/model", "#people-step progress"),
+    "judge": ("lead", "/projects/{judged}/model", "#agreement"),
+    "judge-of-viewer": ("vic", "/projects/{judged}/model", ".cases"),
+    "judge-uncorrected": ("lead", "/projects/{unsampled}/model", ".matrix"),
     **{f"speech-{state}": ("lead", "/projects/{whisper}/speech", ".step[aria-current]") for state in STATES},
     "empty-speech": ("lead", "/projects/{empty}/speech", ".step[aria-current]"),
     "progress-model-stopped": ("lead", "/projects/{drafted}", "#model-problem a"),
@@ -117,6 +124,8 @@ DIALOGS = {
     "rename-label": ("labels", "labels.rename"),
     "describe-label": ("labels", "labels.describe"),
     "model-settings": ("model-stopped", "model.step.raise-limit"),
+    "judge-instructions": ("judge", "judge.change"),
+    "judge-version": ("judge", "judge.version.read"),
     "send-doubted": ("check", "check.ask"),
     "lineage": ("export-texts", "lineage.title"),
     "delete-export": ("storage-exports", "export.delete"),
@@ -148,7 +157,7 @@ def projects(site):
     check.run(check_cleaned=True)
     samples, agent = create_sample_projects(site), agent_project(site)
     agent.vote(*({"call": ["Right", "Right", third, "Right"], "rules": "Yes"} for third in ("Right", "Not needed")))
-    return samples | {
+    return samples | create_judged_projects(site, viewer="vic") | {
         "agent": agent.id,
         "drafted": create_model_project(site), "check": check.id,
         "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site)}

@@ -223,7 +223,7 @@ def test_long_lists_of_failures_and_runs_show_more(site, new_page, server):
 def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page, server):
     model = ProjectModel(site.lead, site.create_project(next(names), kind="classification", labels=["yes", "no"]))
     page = open_page(site, new_page, model)
-    page.locator("summary", has_text="Connect a model").click()
+    page.get_by_role("radio", name="A model that writes suggestions").check()
     expect(page.get_by_label("Protocol").locator("option")).to_have_text(
         ["OpenAI-compatible chat", "A model server made for Label Studio"])
     page.get_by_text("More options").click()

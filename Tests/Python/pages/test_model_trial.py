@@ -34,7 +34,7 @@ def test_a_wrong_address_key_or_name_shows_at_its_field_before_anything_is_saved
     project.import_rows("items", [{"text": "a private letter"}])
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project.id}/model")
-    page.locator("summary", has_text="Connect a model").click()
+    page.get_by_role("radio", name="A model that writes suggestions").check()
     url, key, name = (page.get_by_label(label, exact=True) for label in ("Address", "API key", "Model name"))
     connect = page.get_by_role("button", name="Connect", exact=True)
     with ModelServer(respond) as server:

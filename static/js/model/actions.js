@@ -5,11 +5,14 @@ import { openFormDialog } from "../ui/form-dialog.js";
 import { buildForm } from "../ui/form.js";
 import { showToast } from "../ui/toast.js";
 import { isLocal } from "./local-models.js";
+import { changeProject } from "./project-change.js";
 import { readSettings, settingsFields } from "./settings-fields.js";
 import { Trial } from "./trial.js";
 
 /** What managers can do with a project's model. */
 export class ModelActions {
+  /** The tasks that a run sends. A judge grades the labeled ones too. */
+  scope = "waiting";
   #page;
   #path;
   #onChange;
@@ -25,17 +28,12 @@ export class ModelActions {
   connectForm() {
     const trial = new Trial(this.#page.api, this.#path);
     const submit = async (form) => {
-      await this.#page.api.put(this.#path, await trial.settingsOf(form));
-      await this.#showConnected();
+      const settings = await trial.settingsOf(form);
+      // The first model turns on prefilling.
+      await changeProject(this.#page, () => this.#page.api.put(this.#path, settings), this.#onChange);
     };
     const options = { action: t("model.connect"), look: "primary", draftName: "connect", submit };
     return buildForm([settingsFields(this.#page, null), trial.element], options).element;
-  }
-
-  async #showConnected() {
-    // The first model turns on prefilling.
-    Object.assign(this.#page.project, await this.#page.api.get(this.#page.path));
-    await this.#refresh();
   }
 
   /**
@@ -72,7 +70,7 @@ export class ModelActions {
   }
 
   start(options) {
-    return this.#change(this.#page.api.post(`${this.#path}/runs`, options));
+    return this.#change(this.#page.api.post(`${this.#path}/runs`, { tasks: this.scope, ...options }));
   }
 
   cancel(run) {

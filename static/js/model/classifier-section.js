@@ -1,24 +1,26 @@
-// The built-in model: the invitation to use it, and then how it learns.
+// The built-in model: how it learns.
 
 import { learningCurve } from "../charts/learning-curve.js";
 import { element, flexRow } from "../dom.js";
 import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { busyButton } from "../ui/row-action.js";
+import { progressStep } from "./test-steps.js";
 
 /** A curve that gains less than this from the latest half of its labels has flattened. */
 const MIN_GAIN = 0.02;
 
 /**
- * @param {any} status the response of `GET …/classifier`
- * @param {any} sampleStatus that of `GET …/sample`
+ * Says why the last training has failed, or how far a later training is.
+ *
+ * @param {any} classifier
  * @param {import("./learning-view.js").Change | null} change null if the user may only look
- * @param {boolean} isFirst whether the page's headline is the invitation's title
+ * @param {boolean} showsSteps whether the steps of the test show the training's progress
  */
-export function classifierSection({ classifier, questions, min_labels: minLabels }, { proposal }, change, isFirst) {
-  if (classifier === null) return change && questions.length > 0 ? invitation(proposal, minLabels, change, isFirst) : [];
+export function classifierSection(classifier, change, showsSteps) {
+  if (classifier === null) return [];
   const { failure } = classifier;
-  if (!failure) return trainingProgress(classifier);
+  if (!failure) return classifier.is_training && !showsSteps ? trainingStep(classifier) : [];
   const useWords = change && busyButton("button", t("learning.use-words"), () => change("put", "classifier", { features: "words" }));
   return [element("p", { class: "notice bad" }, t(`learning.failure.${failure}`)), failure === "embeddings" && flexRow(useWords)];
 }
@@ -28,16 +30,12 @@ export function classifierSection({ classifier, questions, min_labels: minLabels
  *
  * @param {any} classifier
  */
-function trainingProgress({ is_training: isTraining, progress, model, labels, missing_labels: missing }) {
-  /** @type {(text: string, amount: object) => HTMLElement[]} */
-  const bar = (text, amount) => [
-    element("p", { id: "training-state" }, text),
-    element("progress", { ...amount, "aria-labelledby": "training-state" }),
-  ];
-  if (isTraining && progress !== null && progress < 1) return bar(t("learning.reading", { share: formatPercent(progress) }), { value: progress });
-  if (isTraining) return bar(t("learning.running"), {});
+export function trainingStep({ is_training: isTraining, progress, model, labels, missing_labels: missing }) {
+  if (isTraining && progress !== null && progress < 1) return progressStep(t("learning.reading", { share: formatPercent(progress) }), { value: progress });
+  if (isTraining) return progressStep(t("learning.running"), {});
+  if (model !== null) return progressStep(t("learning.labels", { count: labels }), { value: 1 });
   const needed = labels + missing;
-  return model === null && missing > 0 ? bar(t("learning.collecting", { labels, needed }), { value: labels, max: needed }) : [];
+  return progressStep(t("learning.collecting", { labels, needed }), { value: labels, max: needed || 1 }, t("learning.collecting.hint"));
 }
 
 /**
@@ -70,22 +68,6 @@ export function trainingQuestion(classifier, change) {
 /** @param {any} classifier */
 export function nextTraining({ is_training: isTraining, missing_labels: count }) {
   return isTraining ? t("learning.training") : t("learning.next-training", { count });
-}
-
-/**
- * @param {{tasks: number} | null} proposal
- * @param {number} minLabels those outside the sample that the first training needs
- * @param {import("./learning-view.js").Change} change
- * @param {boolean} isFirst
- */
-function invitation(proposal, minLabels, change, isFirst) {
-  const isEmpty = proposal?.tasks === 0;
-  return [
-    !isFirst && element("h2", {}, t("learning.title")),
-    element("p", {}, t("learning.text")),
-    proposal && element("p", { class: "muted" }, t(isEmpty ? "sample.needs-tasks" : "learning.with-sample", { ...proposal, labels: minLabels })),
-    !isEmpty && flexRow(busyButton("button primary", t("learning.start"), () => change("put", "classifier", {}))),
-  ];
 }
 
 /** @param {import("../charts/learning-curve.js").Point[]} curve */

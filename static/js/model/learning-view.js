@@ -5,13 +5,15 @@ import { pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
 import { showToast } from "../ui/toast.js";
 import { distinctAmounts, openOffers } from "./amounts.js";
-import { classifierSection, curveQuestion, nextTraining, trainingQuestion } from "./classifier-section.js";
+import { classifierSection, curveQuestion, nextTraining, trainingQuestion, trainingStep } from "./classifier-section.js";
 import { modelTestForm } from "./model-test.js";
+import { changeProject } from "./project-change.js";
 import { showQuestion } from "./question-fold.js";
 import { taskLink } from "./sample-gaps.js";
 import { sampleQuestion, sampleSection } from "./sample-section.js";
 import { Takeover } from "./takeover.js";
 import { readinessHeadline } from "./test-readiness.js";
+import { sampleStep } from "./test-steps.js";
 
 /**
  * Sends a request to a part of the project, and reloads the page's data.
@@ -19,12 +21,10 @@ import { readinessHeadline } from "./test-readiness.js";
  */
 
 export class LearningView {
-  /** Whether the page opens with the invitation to use the built-in model. */
-  invitesFirst = false;
+  /** @type {Change | null} null if the user may only look */
+  change = null;
   #page;
   #onChange;
-  /** @type {Change | null} */
-  #change = null;
   #redraw;
   /** @type {Takeover | null} */
   #takeover = null;
@@ -41,7 +41,7 @@ export class LearningView {
     this.#redraw = redraw;
     this.#page = page;
     this.#onChange = onChange;
-    if (page.may("curate") && !page.project.archived_at) this.#change = (...request) => this.#send(...request);
+    if (page.may("curate") && !page.project.archived_at) this.change = (...request) => this.#send(...request);
   }
 
   fetch() {
@@ -53,16 +53,16 @@ export class LearningView {
    * @param {import("./model-test.js").Candidate[]} others the other models that have written suggestions
    * @param {boolean} isConnected whether the project has a model of its own
    * @param {import("./takeover.js").TaskCounts} counts
+   * @param {boolean} isOpen false while the view is folded, when it must not spend one of the sample's tests
    * @returns {string[] | null} how things stand and what follows from it, if there is anything to say
    */
-  show([sampleStatus, status, { offers }], others, isConnected, counts) {
+  show([sampleStatus, status, { offers }], others, isConnected, counts, isOpen) {
     const [{ sample }, { classifier }, { project }] = [sampleStatus, status, this.#page];
     const models = [...(classifier?.model ? [{ model: classifier.model, may_know_sample: false }] : []), ...others];
-    const change = this.#change;
+    const { change } = this;
     const usesModel = sample !== null || isConnected || models.length > 0;
-    this.invitesFirst = sample === null && !isConnected && classifier === null && change !== null && status.questions.length > 0;
-    renderIfChanged(byId("classifier"), [status, sampleStatus.proposal, this.invitesFirst], () =>
-      classifierSection(status, sampleStatus, change, this.invitesFirst));
+    const showsSteps = isTesting(sample, classifier);
+    renderIfChanged(byId("classifier"), [classifier, showsSteps], () => classifierSection(classifier, change, showsSteps));
     renderIfChanged(byId("sample"), [sampleStatus, usesModel, project.dispatch, classifier === null], () =>
       usesModel ? sampleSection(project, sampleStatus, classifier !== null, change) : [],
     );
@@ -76,7 +76,7 @@ export class LearningView {
     const lost = offers.find((/** @type {any} */ each) => each.is_bound_lost);
     renderIfChanged(byId("taken-over"), [accepted?.id, lost], () => accepted && acceptedNotice(project, lost));
     const mayTest = sample?.is_complete && sample.is_draw_known && sample.tasks > 0 && counts.open > 0;
-    if (mayTest && change && !accepted) this.#testOnce(models, open);
+    if (mayTest && change && isOpen && !accepted) this.#testOnce(models, open);
     const untested = mayTest ? models.filter(({ model }) => model !== open[0]?.model || open[0].choices === 1) : [];
     const refusal = mayTest && open.length === 0 && this.#refusal;
     renderIfChanged(byId("model-test"), [untested, refusal], () => [
@@ -87,13 +87,21 @@ export class LearningView {
     if (lost) return [t("budget.standing.lost"), t("budget.standing.lost-next")];
     if (open.length > 0) return outlook ?? [t("budget.standing.nothing"), t("budget.standing.nothing-next")];
     if (accepted) return [t("budget.standing.accepted"), t("budget.standing.rest", { count: counts.open + counts.contested })];
-    if (this.invitesFirst) return [t("learning.invitation"), t("learning.invitation-next")];
     return headline(sampleStatus, classifier, models, counts);
   }
 
-  /** Whether there are tasks to hand to the model. */
-  get hasAmounts() {
-    return this.#takeover !== null;
+  /**
+   * Returns the steps that lead to the model's first test, or null if they are done.
+   *
+   * @param {any[]} responses the result of `fetch`
+   */
+  steps([sampleStatus, { classifier }]) {
+    if (!isTesting(sampleStatus.sample, classifier)) return null;
+    return {
+      model: classifier && !classifier.failure ? { value: classifier, render: () => trainingStep(classifier) } : null,
+      people: sampleStep(this.#page.project, sampleStatus, this.change),
+      outcome: t("learning.step.decide"),
+    };
   }
 
   /**
@@ -102,7 +110,7 @@ export class LearningView {
    */
   #showAmounts(amounts, counts) {
     renderIfChanged(byId("offer"), amounts, () => {
-      const accept = this.#change && this.#accept.bind(this);
+      const accept = this.change && this.#accept.bind(this);
       this.#takeover = amounts.length > 0 ? new Takeover(amounts, accept, this.#redraw) : null;
       return this.#takeover?.element;
     });
@@ -143,19 +151,16 @@ export class LearningView {
 
   /** @type {Change} */
   async #send(method, part, body) {
-    const { api, path, project } = this.#page;
+    const { api, path } = this.#page;
     this.#refusal = "";
-    try {
-      await (method === "patch" ? api.patch(path, body, "*") : api[method](`${path}/${part}`, body));
-    } catch (error) {
-      throw inPageWords(error);
-    } finally {
-      // The order and the share without suggestions may have changed too.
-      Object.assign(project, await api.get(path));
-      await this.#onChange();
-    }
-    if (document.activeElement === document.body) byId("headline").focus();
+    const send = () => (method === "patch" ? api.patch(path, body, "*") : api[method](`${path}/${part}`, body));
+    await changeProject(this.#page, send, this.#onChange).catch((error) => Promise.reject(inPageWords(error)));
   }
+}
+
+/** @type {(sample: any, classifier: any) => boolean} whether the first test still waits for labels or for a training */
+function isTesting(sample, classifier) {
+  return sample?.tasks > 0 && (!sample.is_complete || classifier?.model === null);
 }
 
 /** @param {any} error the server's, which may advise another budget although the page has none to choose */

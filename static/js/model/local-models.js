@@ -1,4 +1,4 @@
-// The speech recognisers that Quorum runs itself.
+// The models that Quorum runs itself.
 
 import { formatUnit } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
@@ -9,6 +9,11 @@ import { field } from "../settings/controls.js";
 /** @param {{url: string} | null} model */
 export function isLocal(model) {
   return model?.url === "";
+}
+
+/** @param {string} name that of a model's suggestions */
+export function isBuiltIn(name) {
+  return name.startsWith("built-in@");
 }
 
 /** @param {LocalModel[]} models */

@@ -4,6 +4,7 @@ import { element, renderIfChanged, stack } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
+import { isBuiltIn } from "./local-models.js";
 import { groupTables, holdoutPart } from "./savings-comparisons.js";
 import { figures, summary } from "./savings-summary.js";
 
@@ -47,7 +48,7 @@ export class SavingsView {
 
   #show(report) {
     // Nobody sees the built-in model's suggestions, so they save no time.
-    report.models = report.models.filter(({ model }) => !model.startsWith("built-in@"));
+    report.models = report.models.filter(({ model }) => !isBuiltIn(model));
     this.#report = report;
     this.#onModels(report.models);
     const model = report.models.find(({ model: name }) => name === this.#chosenModel) ?? report.models[0];

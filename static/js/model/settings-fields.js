@@ -15,11 +15,17 @@ const EXAMPLE_URLS = {
 };
 const DEFAULTS = {
   automatic: true,
+  reasons: true,
   quorum_url: location.origin,
   limits: { concurrency: 1, timeout: 300, window: 30, batch_size: 16 },
   prices: { currency: "USD" },
 };
+export const MAX_PROMPT_LENGTH = 20_000;
 const MACHINE_TEXT = { dir: "ltr", spellcheck: "false", autocapitalize: "off" };
+const URL_INPUT = { ...MACHINE_TEXT, required: true, inputmode: "url" };
+const NAME_INPUT = { ...MACHINE_TEXT, required: true, maxlength: 120 };
+// "new-password" keeps the browser from filling in the user's own password.
+const KEY_INPUT = { ...MACHINE_TEXT, type: "password", autocomplete: "new-password" };
 
 /**
  * @param {import("../frame/project-page.js").ProjectPage} page
@@ -27,14 +33,34 @@ const MACHINE_TEXT = { dir: "ltr", spellcheck: "false", autocapitalize: "off" };
  * @param {import("./local-models.js").LocalModel[] | null} [localModels] the choices, if Quorum runs the model itself
  */
 export function settingsFields({ project, session }, model, localModels = null) {
-  const fields = element(
-    "div",
-    { class: "stack model-fields" },
-    localModels ? localFields(localModels) : serverFields(project, model),
-    folded(t("model.form.more"), moreFields(project, !localModels && (session.isAdmin || Boolean(model?.key_variable)))),
+  const more = moreFields(project, !localModels && (session.isAdmin || Boolean(model?.key_variable)), protocolsOf(project));
+  return filled(model, localModels ? localFields(localModels) : serverFields(project, model), foldedFields(project, more));
+}
+
+/** The settings of a new judge, which is a chat model whose instructions stand in the open. */
+export function judgeFields({ project, session }) {
+  const instructions = { tag: "textarea", rows: 4, maxlength: MAX_PROMPT_LENGTH, dir: "auto", hint: t("judge.instructions.hint") };
+  return filled(
+    null,
+    element("input", { type: "hidden", name: "api", value: "chat" }),
+    field("url", t("model.form.url"), { ...URL_INPUT, hint: t("judge.url-hint") }),
+    columns(field("name", t("model.form.name"), NAME_INPUT), field("key", t("judge.key"), KEY_INPUT)),
+    field("prompt", t("judge.instructions"), instructions),
+    folded(t("judge.more"), foldedFields(project, moreFields(project, session.isAdmin, []))),
+  );
+}
+
+function foldedFields(project, more) {
+  return [
+    folded(t("model.form.more"), more),
     folded(t("model.form.costs"), costFields(project)),
     folded(t("model.form.limits"), limitFields()),
-  );
+  ];
+}
+
+/** Returns the fields with the model's settings, or else with the defaults. */
+function filled(model, ...parts) {
+  const fields = element("div", { class: "stack model-fields" }, parts);
   for (const input of fields.querySelectorAll("[name]")) {
     const value = valueAt(model, input.name) ?? valueAt(DEFAULTS, input.name);
     if (value !== undefined) input[input.type === "checkbox" ? "checked" : "value"] = value;
@@ -54,6 +80,7 @@ export function readSettings(form) {
     (group ? settings[group] : settings)[name] = input.type === "number" ? Number(text) : text;
   }
   if (form.elements.remove_key?.checked) settings.key ??= "";
+  if (settings.api === "chat") settings.reasons = form.elements.reasons.checked;
   return { ...settings, automatic: form.elements.automatic.checked };
 }
 
@@ -63,26 +90,26 @@ function localFields(models) {
 
 function serverFields(project, model) {
   const options = protocolsOf(project).map((api) => [api, t(`model.api.${api}`)]);
-  const text = (name, key, hint, more) => field(name, t(key), { hint: t(hint), ...MACHINE_TEXT, ...more });
   const keyHint = model?.has_key ? "model.form.key-stored" : "model.form.key-hint";
   return [
     field("api", t("model.form.api"), { options }),
-    text("url", "model.form.url", "model.form.url-hint", { required: true, inputmode: "url" }),
-    text("name", "model.form.name", "model.form.name-hint", { required: true, maxlength: 120 }),
-    // "new-password" keeps the browser from filling in the user's own password.
-    text("key", "model.form.key", keyHint, { type: "password", autocomplete: "new-password" }),
+    field("url", t("model.form.url"), { ...URL_INPUT, hint: t("model.form.url-hint") }),
+    field("name", t("model.form.name"), { ...NAME_INPUT, hint: t("model.form.name-hint") }),
+    field("key", t("model.form.key"), { ...KEY_INPUT, hint: t(keyHint) }),
     model?.has_key && checkbox("remove_key", t("model.form.remove-key")),
   ];
 }
 
-function moreFields(project, mayNameVariable) {
+/** @param {string[]} protocols those whose prompt belongs here */
+function moreFields(project, mayNameVariable, protocols) {
   const area = (name, key, hint, more) =>
-    field(name, t(key), { tag: "textarea", rows: 3, maxlength: 20_000, dir: "auto", hint: t(hint), ...more });
+    field(name, t(key), { tag: "textarea", rows: 3, maxlength: MAX_PROMPT_LENGTH, dir: "auto", hint: t(hint), ...more });
   const text = (name, key, hint, more) => field(name, t(key), { hint: t(hint), ...MACHINE_TEXT, ...more });
   const hints = { transcriptions: "model.form.prompt-speech", chat: "model.form.prompt-chat" };
-  const prompts = protocolsOf(project).filter((api) => api in hints);
+  const prompts = protocols.filter((api) => api in hints);
   return [
     checkbox("automatic", t("model.form.automatic")),
+    only("chat", checkbox("reasons", t("model.form.reasons"))),
     text("version", "model.form.version", "model.form.version-hint", { maxlength: 60 }),
     mayNameVariable && text("key_variable", "model.form.key-variable", "model.form.key-variable-hint"),
     ...prompts.map((api) => only(api, area("prompt", "model.form.prompt", hints[api]))),

@@ -7,7 +7,7 @@ import { busyButton } from "../ui/row-action.js";
 import { isActive } from "../versions/verdict.js";
 import { problemNotice } from "./problem.js";
 import { prefillNotice, runHeadline, runProgress } from "./run-status.js";
-import { continuation, finishedTasks } from "./standing.js";
+import { continuation, finishedTasks, isUnfinished } from "./standing.js";
 
 const TRIAL_TASKS = 10;
 /** For each problem that a setting can solve: that setting, and the name of the step. */
@@ -35,6 +35,9 @@ export class StandingView {
   }
 
   /**
+   * Opens the page with a model that learns or writes suggestions.
+   *
+   * @param {any} status the response of `GET …/model`
    * @param {import("./standing.js").Standing} standing
    * @param {number} openTasks the number of tasks that wait for answers
    * @param {string[] | null} outlook where the sample and the error budget stand. It leads unless a model is connected.
@@ -46,15 +49,37 @@ export class StandingView {
     showHeadline(byId("headline"), ...sentences);
     byId("budget-standing").hidden = leads || outlook === null;
     byId("budget-standing").textContent = outlook?.filter(Boolean).join(" ") ?? "";
-    byId("next-step").hidden = leads;
-    renderIfChanged(byId("run-progress"), run && isActive(run) ? run : null, (active) => active && runProgress(active));
+    this.#showRun(model, { name, run }, openTasks, { hasStep: !leads, hasProgress: true });
+    this.#showPrefill(model !== null && !this.#project.dispatch.prefill);
+  }
+
+  /**
+   * Opens the page with a judge, whose run is mentioned only while it is unfinished.
+   *
+   * @param {any} model
+   * @param {import("./standing.js").Standing} standing
+   * @param {{sentences: string[], tip?: HTMLElement | null}} headline
+   * @param {boolean} showsSteps whether the steps of the test show the run's progress
+   */
+  showJudge(model, standing, { sentences: [answer, sequel], tip }, showsSteps) {
+    showHeadline(byId("headline"), answer, sequel, tip);
+    byId("budget-standing").hidden = true;
+    this.#showRun(model, standing, 0, { hasStep: isUnfinished(standing), hasProgress: !showsSteps });
+    this.#showPrefill(false);
+  }
+
+  #showRun(model, { name, run }, openTasks, { hasStep, hasProgress }) {
+    const active = run && isActive(run) ? run : null;
+    renderIfChanged(byId("run-progress"), hasProgress && active, (shown) => shown && runProgress(shown));
     const trouble = run?.problem ? { state: run.state, problem: run.problem, retry_at: run.retry_at } : null;
     renderIfChanged(byId("problem"), trouble, () => (trouble ? problemNotice(trouble) : []));
     // The buttons of an active run must not be replaced while somebody presses them.
-    const step = run && isActive(run) ? [run.id, REMEDIES[run.problem?.code]] : [name, run, model, openTasks];
-    renderIfChanged(byId("next-step"), step, () => this.#nextStep(name, model, run, openTasks).filter(Boolean));
-    const isHidden = model !== null && !this.#project.dispatch.prefill;
-    renderIfChanged(byId("prefill-off"), isHidden, () => (isHidden ? prefillNotice(this.#project) : []));
+    const step = active ? [run.id, REMEDIES[run.problem?.code]] : [name, run, model, openTasks];
+    renderIfChanged(byId("next-step"), hasStep && step, () => (hasStep ? this.#nextStep(name, model, run, openTasks) : []));
+  }
+
+  #showPrefill(isOff) {
+    renderIfChanged(byId("prefill-off"), isOff, () => (isOff ? prefillNotice(this.#project) : []));
   }
 
   #nextStep(name, model, run, openTasks) {
@@ -72,7 +97,7 @@ export class StandingView {
     if (name === "failed" || name === "cancelled") {
       const remedy = this.#remedy(run, { thenStart: continuation(run) }, "primary");
       const resume = start("model.step.continue", continuation(run), remedy ? "" : "primary");
-      return [flexRow(remedy, resume), hint(t(run.max_tasks === null ? "model.hint.all" : "model.hint.rest"))];
+      return [flexRow(remedy, resume), hint(t("model.hint.rest"))];
     }
     if (openTasks === 0) {
       const upload = element("a", { class: "button primary", href: pageURL(this.#project, "sources") });

@@ -24,6 +24,11 @@ export function standingOf(model, runs) {
   return { name: own.every((each) => each.automatic && each.state === "done") ? "automatic" : "partial", run };
 }
 
+/** @param {Standing} standing whose run is unfinished if it is active, or waits to be continued */
+export function isUnfinished({ run }) {
+  return run !== undefined && run.state !== "done";
+}
+
 /** The number of a run's tasks that have an outcome. */
 export function finishedTasks({ predicted, empty, failed }) {
   return predicted + empty + failed;
@@ -38,7 +43,8 @@ function reachedItsMax(run) {
   return run.max_tasks !== null && run.tasks >= run.max_tasks;
 }
 
-/** Without a version in the settings, the model's server may have named one. */
-function isBy({ name, version }, { model }) {
+/** Without a version in the settings, the model's server may have named one. New instructions add a number. */
+function isBy({ name, version }, run) {
+  const model = run.model.replace(/#\d+$/, "");
   return version === null ? model === name || model.startsWith(`${name}@`) : model === `${name}@${version}`;
 }

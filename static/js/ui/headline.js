@@ -1,8 +1,8 @@
 import { element, renderIfChanged } from "../dom.js";
 
-/** Fills a `.headline` with the page's answer and, in a lighter voice, what follows from it. */
-export function showHeadline(heading, answer, sequel = null) {
-  renderIfChanged(heading, [answer, sequel], () => (sequel ? [answer, " ", element("span", {}, sequel)] : answer));
+/** Fills a `.headline` with the page's answer and, in a lighter voice, what follows from it. A help tip may end that. */
+export function showHeadline(heading, answer, sequel = null, tip = null) {
+  renderIfChanged(heading, [answer, sequel], () => (sequel ? [answer, " ", element("span", {}, sequel, tip && [" ", tip])] : answer));
 }
 
 /** A new `.headline`. */

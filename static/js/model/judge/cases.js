@@ -1,0 +1,74 @@
+// The first tasks of a cell of the table, with the judge's reason and people's comments.
+
+import { isComment, readValues, valueAt } from "../../answers/forms.js";
+import { element, tightStack } from "../../dom.js";
+import { gistOf } from "../../fields/values.js";
+import { pageURL } from "../../frame/project-nav.js";
+import { t } from "../../i18n/messages.js";
+import { taskName } from "../../tasks/task-numbers.js";
+import { excerpt, said } from "../../ui/said.js";
+import { table } from "../../ui/table.js";
+
+/** @typedef {import("./subject.js").Subject} Subject */
+
+const MAX_CASES = 5;
+const MAX_COMMENT_LENGTH = 200;
+
+/**
+ * @param {import("../../frame/project-page.js").ProjectPage} page
+ * @param {Subject} subject
+ * @param {any} figures
+ * @param {import("./headings.js").Cell} cell
+ */
+export async function caseList({ api, path, project }, subject, figures, { label, verdict, tasks: count }) {
+  const filter = {
+    ...(figures.table_basis === "sample" && { sample: "true" }),
+    ...(figures.uses_newer_labels && { newer_than_model: figures.model }),
+    ...(project.kind === "form" && { question: figures.question }),
+    label, model: figures.model, verdict,
+  };
+  /** @type {{tasks: any[]}} */
+  const { tasks } = await api.get(`${path}/task-search?${new URLSearchParams({ ...filter, reveal: "true", limit: `${MAX_CASES}` })}`);
+  const details = await Promise.all(tasks.map(({ id }) => api.get(`/tasks/${id}`)));
+  const rows = tasks.map(({ id, number, chunk, prediction }, index) => {
+    const link = element("a", { href: pageURL(project, "tasks", { ...filter, task: id }), "aria-label": taskName({ number }) }, `#${number}`);
+    const { support, votes, comments } = peoplesAnswers(project, subject, details[index], label);
+    const tally = votes > 1 && ` (${t("judge.cases.votes", { support, votes })})`;
+    return [
+      [link, " ", said(excerpt(gistOf(project.form, chunk) ?? "", 120))],
+      statement([speaker(t("judge.judge")), answerName(subject, verdict)], prediction?.reason ?? ""),
+      statement([speaker(t("judge.people")), answerName(subject, label), tally], ...comments.map((text) => excerpt(text, MAX_COMMENT_LENGTH))),
+    ];
+  });
+  const hasReasons = tasks.some(({ prediction }) => prediction?.reason);
+  const headers = [t("model.failures.task"), t(hasReasons ? "judge.cases.reason" : "judge.judge"), t("judge.people")];
+  const list = table(t("judge.cases"), headers, /** @type {any} */ (rows));
+  list.classList.add("cases");
+  return tightStack(list, element("a", { class: "note", href: pageURL(project, "tasks", filter) }, t("judge.cases.all", { count })));
+}
+
+/** @param {string} name shown where the table is too narrow for its headers */
+function speaker(name) {
+  return element("span", { class: "speaker muted" }, `${name}: `);
+}
+
+/** @type {(subject: Subject, answer: string) => HTMLElement} */
+function answerName(subject, answer) {
+  return element("b", {}, element("bdi", {}, subject.nameOf(answer)));
+}
+
+/** @type {(answer: unknown, ...explanations: string[]) => unknown[]} */
+function statement(answer, ...explanations) {
+  const texts = explanations.filter(Boolean);
+  return [answer, texts.length > 0 && ".", texts.map((text) => [" ", said(text)])];
+}
+
+/** @type {(project: any, subject: Subject, task: {annotations: any[]}, label: string) => {support: number, votes: number, comments: string[]}} */
+function peoplesAnswers({ kind, form }, { question }, { annotations }, label) {
+  const counted = annotations.filter((annotation) => !annotation.set_aside);
+  const forms = kind === "form" ? counted.map(({ answer }) => readValues(form, answer)) : [];
+  const votes = kind === "form" ? forms.map((values) => valueAt(values, question)).filter(Boolean) : counted.map(({ answer }) => answer);
+  const commentQuestions = form.questions.filter((/** @type {any} */ each) => isComment(each) && !each.each);
+  const comments = forms.flatMap((values) => commentQuestions.map((/** @type {any} */ each) => valueAt(values, each)));
+  return { support: votes.filter((vote) => vote === label).length, votes: votes.length, comments: [...new Set(comments)] };
+}

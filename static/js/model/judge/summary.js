@@ -1,0 +1,150 @@
+// What stands below a judge's headline: its range, what the figure rests on, and what to do next.
+
+import { largeRangeChart } from "../../charts/range-chart.js";
+import { element, tightStack } from "../../dom.js";
+import { pageURL } from "../../frame/project-nav.js";
+import { t } from "../../i18n/messages.js";
+import { noticeBox } from "../../ui/notice.js";
+import { busyButton } from "../../ui/row-action.js";
+import { line } from "../../ui/section.js";
+import { gapList } from "../sample-gaps.js";
+import { labelingLinks } from "../test-steps.js";
+import { hasGroups } from "./headings.js";
+import { MAX_SHARE, plannedSample } from "./sample-plan.js";
+
+/**
+ * @typedef {object} Summary
+ * @property {any} project
+ * @property {import("./subject.js").Subject} subject
+ * @property {any} figures
+ * @property {any} sample that of `GET …/sample`, or null
+ * @property {import("../takeover.js").TaskCounts} counts
+ * @property {import("./judge-actions.js").JudgeActions | null} actions null if the user may only look
+ * @property {boolean} mayGrade whether the figures are the connected judge's, and no run is unfinished
+ * @property {boolean} isOutdated whether the judge's instructions have changed since its last run
+ */
+
+/** Up to this share of a project's tasks can be missing from a sample that stands for it. */
+const MAX_EXCLUDED = 0.02;
+
+/** @param {Summary} summary */
+export function summaryParts(summary) {
+  const { project, subject, figures, sample } = summary;
+  const figure = subject.figureOf(figures);
+  const hasChart = figure.corrected.value !== null || figure.judge !== null;
+  const lines = [keepLine, gradingLine, labelingLine].map((build) => build(summary)).filter(Boolean);
+  const basis = tightStack(
+    hasChart && largeRangeChart(figure, subject.limits, (value) => subject.format(value)),
+    element("p", { class: "caption" }, basisSentences(summary).filter(Boolean).join(" ")),
+  );
+  return [
+    flatteryNotice(summary),
+    prefillNotice(summary),
+    element("h2", { class: "visually-hidden" }, t("judge.summary")),
+    element("div", { class: "halves" }, basis, lines.length > 0 && element("ul", { class: "lines next-steps" }, lines)),
+    figures.basis === null && sample?.lost.length > 0 && gapList(project, sample.lost),
+  ];
+}
+
+/** @param {Summary} summary */
+function basisSentences({ subject, figures }) {
+  const { tasks, judged, sample, basis } = figures;
+  const graded = t(judged < tasks ? "judge.basis.graded-some" : "judge.basis.graded-all", { judged, tasks: subject.counted(tasks) });
+  if (basis === null) return [graded];
+  return [
+    graded,
+    basis === "sample" && t("judge.basis.sample", { labeled: sample.labeled }),
+    basis === "sample" && !figures.uses_judge && t("judge.basis.people-only"),
+    hasGroups(figures) && t("judge.basis.groups", { groups: sample.groups }),
+    basis === "sample" && sample.lost > 0 && t("judge.basis.unlabeled", { tasks: subject.counted(sample.lost) }),
+    subject.kind === "comparison" && t("judge.basis.ties"),
+    figures.uses_newer_labels && t("judge.basis.fair"),
+    figures.may_know_labels && t("judge.basis.may-know"),
+  ];
+}
+
+/** @param {Summary} summary */
+function flatteryNotice({ figures: { flatters, fair_test: test }, sample, actions }) {
+  if (!flatters) return null;
+  const isDrawn = sample?.is_complete === false;
+  const remedy = isDrawn ? "drawn" : test ? "draw" : "add";
+  const draw = remedy === "draw" && actions &&
+    busyButton("button small", t("judge.fair.label", { count: test.labels }), () => actions.enlargeSample(sample, test.share));
+  const text = element("p", {}, element("b", {}, t("judge.flatters")), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
+  return noticeBox("warn", null, text, draw);
+}
+
+/** @param {Summary} summary */
+function prefillNotice({ project, actions }) {
+  const hide = actions && busyButton("button small", t("judge.prefill.hide"), () => actions.hideVerdicts());
+  return project.dispatch.prefill && noticeBox("", null, element("p", {}, t("judge.prefill")), hide);
+}
+
+/** @param {Summary} summary */
+function keepLine({ project, subject, figures }) {
+  const kept = figures.kept.find((/** @type {any} */ { answer }) => answer === subject.answer);
+  if (figures.basis === null || subject.kind === "comparison" || !(kept?.rows > 0)) return null;
+  const href = pageURL(project, "export", { keep: `${figures.question}=${kept.answer}`, judge: figures.model });
+  const values = { bad: kept.bad, max: kept.max_bad, missed: kept.good_left_out };
+  const risk = t(kept.answer === subject.goodAnswer ? "judge.keep.bad" : "judge.keep.wrong", values);
+  return line(
+    t("judge.keep", { tasks: subject.counted(kept.rows), name: subject.name }),
+    kept.max_bad === null ? t("judge.keep.unbounded") : figures.basis === "all_labeled" ? t("judge.keep.by-people") : risk,
+    element("a", { class: "button small primary", href }, t("judge.keep.export")),
+  );
+}
+
+/** @param {Summary} summary */
+function gradingLine({ subject, figures: { tasks, judged }, actions, mayGrade, isOutdated }) {
+  if (!mayGrade || (judged >= tasks && !isOutdated)) return null;
+  const missing = subject.counted(isOutdated ? tasks : tasks - judged);
+  const button = actions && busyButton("button small", t("judge.grade"), () => actions.gradeAll());
+  return line(t(isOutdated ? "judge.grade.outdated" : "judge.grade.missing"), t("judge.grade.sends", { tasks: missing }), button);
+}
+
+/** @type {(summary: Summary) => HTMLElement | null} the next thing that people can do for the figure */
+function labelingLine(summary) {
+  const { project, subject, figures, sample, actions } = summary;
+  if (sample?.is_complete === false && figures.problem !== "not_random") {
+    const rest = subject.counted(sample.open + sample.contested);
+    return line(t("judge.finish-sample"), t("judge.finish-sample.rest", { tasks: rest }), labelingLinks(project, sample, "button small"));
+  }
+  if (figures.basis === null) return sampleRemedy(summary);
+  const { narrowing } = figures;
+  const { interval } = subject.figureOf(figures).corrected;
+  if (!narrowing || !interval || !sample || figures.flatters) return null;
+  const now = (interval.high - interval.low) / 2;
+  const text = t("judge.narrow.effect", {
+    labels: narrowing.labels, later: subject.formatDistance(narrowedHalfWidth(subject, figures, now)), now: subject.formatDistance(now),
+  });
+  const enlarge = () => actions?.enlargeSample(sample, narrowing.share);
+  return line(t("judge.narrow"), text, actions && busyButton("button small", t("judge.narrow.label", { labels: narrowing.labels }), enlarge));
+}
+
+/**
+ * The server's forecast is for the widest of the labels' intervals. The others shrink in proportion.
+ *
+ * @type {(subject: Summary["subject"], figures: any, halfWidth: number) => number}
+ */
+function narrowedHalfWidth(subject, { narrowing, shares }, halfWidth) {
+  if (subject.kind !== "label") return narrowing.half_width;
+  const widths = shares.map((/** @type {any} */ { corrected: { interval } }) => (interval.high - interval.low) / 2);
+  return (narrowing.half_width * halfWidth) / Math.max(...widths);
+}
+
+/** @type {(summary: Summary) => HTMLElement} what gives a corrected figure where there is none */
+function sampleRemedy({ project, subject, figures, sample, counts, actions }) {
+  /** @type {(text: string, action: () => Promise<void> | undefined) => HTMLElement | null} */
+  const button = (text, action) => actions && busyButton("button small primary", text, action);
+  const plan = plannedSample(counts);
+  const hasExcluded = sample?.excluded > MAX_EXCLUDED * sample?.project_tasks;
+  if (plan && !hasExcluded) {
+    const text = t("judge.draw.effect", { tasks: subject.counted(plan.tasks) });
+    if (sample === null) return line(t("judge.draw"), text, button(t("sample.draw"), () => actions?.startTest()));
+    if (figures.problem === "not_random") return line(t("judge.draw"), text, button(t("judge.draw-new"), () => actions?.replaceSample()));
+    const share = Math.min(MAX_SHARE, Math.max(plan.share, 2 * sample.share));
+    if (share > sample.share) return line(t("judge.enlarge"), t("judge.enlarge.effect"), button(t("judge.enlarge.draw"), () => actions?.enlargeSample(sample, share)));
+  }
+  const reason = hasExcluded ? t("sample.excluded", { count: sample.excluded }) : t("judge.label-all.small");
+  return line(t("judge.label-all"), reason, labelingLinks(project, counts, "button small primary"));
+}
