@@ -11,6 +11,8 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import go_to
+from support.judged_chats import by_order, judge_of, make_chats, order_in
+from support.models import ModelServer
 from support.program import REPOSITORY
 from support.server import PASSWORD
 from support.training import TRAINING_PATIENCE, tiny_whisper
@@ -288,3 +290,77 @@ def test_team(tmp_path, new_page):
         page.close()
     tutorial.run("cat tickets.csv")
     tutorial.finish()
+
+
+def start_judge(tutorial, page, url):
+    """Connects the judge at `url`, or else uploads its recorded verdicts. The reader looks at both ways."""
+    def choose(way):
+        page.get_by_role("radio", name=way).check()
+        tutorial.read(page)
+
+    ways = ["A language model as judge", "Answers that you already have"]
+    for way in reversed(ways) if url else ways:
+        choose(way)
+    if url:
+        page.get_by_label("Address", exact=True).fill(url)
+        page.get_by_label("Model name").fill("grader")
+        return tutorial.press(page, "Start grading")
+    page.get_by_label("Table of answers").set_input_files(tutorial.folder / "verdicts.csv")
+    page.locator("[name=model]").fill("recorded")
+    return tutorial.press(page, "Upload the answers")
+
+
+def label_sample(page, chats):
+    """Labels a few chats with the keys, and the rest of the sample at once."""
+    known = by_order(chats)
+    for _ in range(3):
+        task = shown_task(page)
+        chat = known[order_in(page.locator("#answer").inner_text())]
+        with page.expect_response("**/annotation"):
+            page.keyboard.press("1" if chat.truth == "pass" else "2")
+        wait_until_gone(page, task)
+    page.get_by_role("link", name="chats", exact=True).click()
+    root = "/api/v1/projects/1"
+    found = page.request.get(f"{root}/task-search?sample=true&state=open&limit=500").json()
+    rest = {row["item"] for row in found["tasks"]}
+    rows = "".join(f"{chat.row['id']},Ann,{chat.truth}\n" for chat in chats if chat.row["id"] in rest)
+    imported = page.request.post(
+        f"{root}/imports?filename=answers.csv&as=annotations", data="id,annotator,label\n" + rows,
+        headers={"X-Quorum-Request": "1", "Content-Type": "application/octet-stream"})
+    assert imported.ok, imported.text()
+
+
+@pytest.mark.parametrize("has_server", [
+    pytest.param(True, id="server", marks=pytest.mark.slow), pytest.param(False, id="file")])
+def test_judge(tmp_path, new_page, has_server):
+    tutorial, chats = Tutorial("judge", tmp_path), make_chats(1000)
+    tutorial.run("python examples/support_chats.py")
+    with ModelServer(judge_of(chats)) as judge, tutorial.serve() as (visitor, link):
+        page = create_account(tutorial, new_page, visitor.base, link)
+        drop(page, tmp_path / "chats.jsonl")
+        page.get_by_label("Labels, one per line").fill("pass\nfail")
+        page.get_by_text("More options", exact=True).last.click()
+        page.get_by_label("Guidelines").fill("Pass a chat only if a tool result confirms what the agent reports.")
+        tutorial.press(page, "Start labeling")
+        shown_task(page)
+        page.get_by_role("link", name="chats", exact=True).click()
+        tutorial.press(page, "Model")
+        start_judge(tutorial, page, judge.url if has_server else None)
+        expect(page.locator("#model-step")).to_contain_text("The judge has graded every task.")
+        tutorial.picture(page, "judge-waiting", height=530)
+        tutorial.press(page, "Label them")
+        label_sample(page, chats)
+        tutorial.press(page, "Model")
+        expect(page.locator("h1")).to_contain_text("of the 1,000 chats pass. Very likely between")
+        page.get_by_role("button").filter(has_text="too lenient").click()
+        expect(page.locator(".cases")).to_be_visible()
+        tutorial.picture(page, "judge-figure", height=660)
+        tutorial.press(page, "Export them")
+        expect(page.get_by_text("of the judge’s rows are bad")).to_be_visible()
+        download(tutorial, page, "Check and export")
+        page.close()
+    tutorial.run_all()
+    tutorial.finish()
+    [train] = (tmp_path / "sft").rglob("train.jsonl")
+    rows, known = [json.loads(line) for line in train.read_text().splitlines()], by_order(chats)
+    assert len(rows) > 500 and {known[order_in(row["messages"][0]["content"])].verdict for row in rows} == {"pass"}

@@ -59,8 +59,8 @@ class Tutorial:
     @contextlib.contextmanager
     def serve(self, environment: dict[str, str] | None = None):
         """Runs `quorum serve` on a free port, and yields the link that it prints."""
-        _, shown = self._next("quorum serve\n")
-        server = Server(self.folder / "quorum-data", environment=environment)
+        command, shown = self._next("quorum serve")
+        server = Server(self.folder / "quorum-data", command.split()[2:], environment)
         with server as visitor:
             log = Path(server.log.name)
             link = wait_for(lambda: re.search(r"http://\S+/setup\S+", log.read_text()), "the setup link")[0]
