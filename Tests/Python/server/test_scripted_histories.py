@@ -69,6 +69,20 @@ def test_verdicts_of_a_version_survive_erasure_relabeling_and_a_restore(tmp_path
         backup.check_restoring(history)
 
 
+def test_verdict_in_a_version_does_not_start_retention(tmp_path):
+    with new_history(tmp_path, "sqlite", "classification", seed=1, has_recordings=True) as history:
+        admin = history.admin
+        history.must(admin, "update_project", {"adjudication": {"experts": 1}})
+        sources.set_retention(history, {"media_days": 1, "media_after": "frozen"})
+        history.must(admin, "upload_source", sources.recording(1), filename="1.wav")
+        tasks = list(history.state.tasks)
+        sources.import_rows(history, "predictions", [{"task": task, "label": "cat", "model": "m"} for task in tasks])
+        history.must(admin, "freeze_version", {"judge": "m"})
+        history.must(admin, "act_on_tasks", {"action": "label", "label": "dog", "tasks": tasks})
+        history.pass_time(timedelta(hours=25))
+        assert {(task.label, task.has_content) for task in history.state.tasks.values()} == {("dog", True)}
+
+
 def test_no_call_fails_when_a_follow_up_on_a_full_task_is_corrected(history):
     vote(history, "cat", "dog", "cat")
     growth.change_question(history, SIZE)

@@ -56,4 +56,5 @@ def export_has_the_kept_rows(history, version: str, condition: Condition) -> Non
     assert (judge or {}).get("model") == history.model.versions[version]["judge"], judge
     if judge:
         assert judge.get("bad", 0) <= judge.get("max_bad", judge["rows"]) <= judge["rows"] <= len(by_model), judge
-        assert ("max_bad" in judge) != ("Nothing bounds the bad rows" in (first / "README.md").read_text()), judge
+        is_unbounded = "Nothing bounds the bad rows" in (first / "README.md").read_text()
+        assert ("max_bad" in judge) != is_unbounded or not judge["rows"], judge

@@ -45,7 +45,7 @@ def only_listed_versions_start_retention(event: Event, model: Model) -> None:
     rules = event.before.rows["retention"] + event.after.rows["retention"]
     if not rules or any(rule.media_after != "frozen" for rule in rules) or event.operation == "erase_data":
         return
-    frozen = {task for examples in model.examples.values() for task in examples}
+    frozen = {task for examples in model.examples.values() for task, rows in examples.items() if not rows[0].is_verdict}
     tasks = event.after.tasks.values()
     for source in {task.source for task in tasks if not task.has_content and _had_content(task.id, event.before)}:
         labeled = {task.id for task in tasks if task.source == source and task.label}

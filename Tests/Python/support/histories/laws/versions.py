@@ -12,7 +12,7 @@ OF_VERSIONS = "JOIN version v ON v.id = x.version WHERE v.project = :project"
 EXAMPLE_PARTS = {
     "examples": f"""
         SELECT v.name AS version, x.task, x.ordinal, x.group_name, g.split, x.label, x.support, x.votes, x.method,
-            x.decided_at, c.text, c.first_unit, c.end_unit, c.media_key
+            x.decided_at, x.is_verdict, c.text, c.first_unit, c.end_unit, c.media_key
         FROM version_example x JOIN version_group g ON g.version = x.version AND g.group_name = x.group_name
         JOIN task t ON t.id = x.task JOIN chunk c ON c.id = t.chunk {OF_VERSIONS}""",
     "votes": f"""

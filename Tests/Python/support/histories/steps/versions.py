@@ -62,7 +62,7 @@ def freeze_with_and_without_predictions(history: History):
 def freeze_with_judge(history: History):
     """The judge is an imported or a connected model. The preview must have foreseen the version."""
     manager = history.member(*MANAGERS)
-    models = [model["model"] for model in history.get(history.admin, "get_model_report")["models"]]
+    models = ["m"] + [model["model"] for model in history.get(history.admin, "get_model_report")["models"]]
     body = {"ratios": history.pick(RATIOS), "seed": history.pick([1, 1, 2]), "judge": history.pick(models)}
     known, before = set(history.model.versions), history.state
     preview = history.get(history.admin, "preview_version", body)
