@@ -202,7 +202,7 @@ TYPES = {
     ),
     "short text": QuestionType(ask("text", match="answer"), words, TEXT_ERRORS, "chat", "--method rover"),
     "edited text": QuestionType(
-        ask("text", match="word", prefill="text"), words, TEXT_ERRORS, "chat", "--method rover"
+        ask("text", match="word", prefill="text"), words, TEXT_ERRORS, "chat preference", "--method rover"
     ),
     "transcription": QuestionType(ask("transcription"), words, TEXT_ERRORS, SPEECH_FORMATS, "--method rover", AUDIO),
     "speakers": QuestionType(
