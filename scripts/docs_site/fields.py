@@ -90,7 +90,7 @@ class Meanings:
                 return found, self.source.resolve(found.type, owner.path, owner.name), f"{owner.path}:{found.line}"
         # A type can encode the fields of another as its own.
         for found in owner.properties.values():
-            if found.type.endswith("JSON"):
+            if found.type.endswith(("JSON", "Draft")):
                 result = self.find(name, self.source.resolve(found.type, owner.path, owner.name))
                 if result[0]:
                     return result

@@ -4,12 +4,17 @@ import QuorumCore
 /// The options for freezing a dataset version (an immutable snapshot of the labeled tasks), before validation.
 package struct VersionDraft: Decodable, Sendable, Equatable {
     struct Ratios: Decodable, Sendable, Equatable {
+        /// The share of the training split. It can be 0, for a benchmark.
         let train: Double
+        /// The share of the validation split.
         let validation: Double
+        /// The share of the test split.
         let test: Double
     }
 
+    /// The shares of the splits, which add up to 1. The default is 0.8, 0.1 and 0.1.
     let ratios: Ratios?
+    /// The seed that assigns groups to splits. The default is 0.
     package let seed: Seed?
     /// Whether gold tasks become examples too. The default is false.
     package let includeGold: Bool?
