@@ -43,7 +43,7 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
     let keyVariable: String?
     let prompt: String?
     /// Whether a chat model writes a reason before its answer. The default is true, unless `limits.max_tokens` is
-    /// below 256.
+    /// below 256 or the connected chat model writes none.
     let reasons: Bool?
     let labelConfig: String?
     let quorumUrl: String?

@@ -34,8 +34,12 @@ struct ModelService: Sendable {
         _ draft: ModelDraft, replacing current: ConnectedModel?, requestOrigin: String?, by manager: MemberContext
     ) async throws {
         let project = try await store.projects.project(manager.project)
-        let settings = try await draft.settings(
+        var settings = try await draft.settings(
             for: ModelQuestion(of: project), localModels: local.names(in: project.id))
+        // Saving other settings, such as a new key, must not raise the cost or make a new version.
+        if draft.reasons == nil, let earlier = current?.settings, earlier.api == .chat, !earlier.asksForReasons {
+            settings.asksForReasons = false
+        }
         let url = try await server(of: settings)
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),

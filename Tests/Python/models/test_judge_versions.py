@@ -204,6 +204,8 @@ def test_a_missing_or_odd_reason_does_not_cost_the_verdict(service, server):
 def test_a_judge_without_reasons_is_asked_only_for_its_verdict(service, server, settings):
     judge = Judge(service, server, 1)
     judge.instruct(None, **settings)
+    # A later change that does not mention reasons leaves them off.
+    judge.instruct(None)
     judge.run()
     assert members(server.requests[0]) == ["label"] and judge.stored() == [("tiny", "t0", "-")]
 
