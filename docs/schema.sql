@@ -250,6 +250,7 @@ CREATE TABLE audit_event (
     hash TEXT NOT NULL
 );
 CREATE INDEX audit_event_redactable ON audit_event (subject) WHERE action = 'project.created' OR action = 'project.changed' OR action = 'labels.added' OR action = 'labels.renamed' OR action = 'labels.merged' OR action = 'labels.retired' OR action = 'labels.restored' OR action = 'model.connected' OR action = 'model.changed' OR action = 'storage.rules' OR action = 'version.tagged' OR action = 'version.untagged' OR action = 'export.accepted' OR action = 'source.failed' OR action = 'user.created';
+CREATE INDEX audit_event_sample ON audit_event (subject) WHERE action = 'sample.drawn' OR action = 'sample.removed';
 
 -- The last event of the audit log. Appending locks this row.
 CREATE TABLE audit_head (
@@ -978,6 +979,7 @@ CREATE TABLE project (
     similarity REAL NOT NULL DEFAULT 0 CHECK (similarity >= 0 AND similarity <= 1),
     spares_field_files INTEGER NOT NULL DEFAULT 0,
     was_ordered_by_model INTEGER NOT NULL DEFAULT 0,
+    prefill_is_implied INTEGER NOT NULL DEFAULT 0,
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 
@@ -1586,6 +1588,7 @@ CREATE TABLE version_judge_sample (
     verdict TEXT,
     label TEXT,
     is_correct INTEGER,
+    is_revised INTEGER NOT NULL,
     PRIMARY KEY (version, ordinal)
 );
 CREATE INDEX version_judge_sample_task ON version_judge_sample (task);

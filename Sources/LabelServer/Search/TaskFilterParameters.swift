@@ -26,7 +26,7 @@ struct TaskFilterParameters: Sendable {
     private let sample = QueryParameter.choice("sample", of: Switch.self).ignoringEmptyValue
     private let model = QueryParameter.string("model")
     private let verdict = QueryParameter.string("verdict")
-    private let newerThanModel = QueryParameter.string("newer_than_model")
+    private let countedForModel = QueryParameter.string("counted_for_model")
     private let reveal = QueryParameter.choice("reveal", of: Switch.self)
     /// A JSON list of `TaskFilterJSON.Column`.
     private let columns = QueryParameter.string("columns")
@@ -35,8 +35,7 @@ struct TaskFilterParameters: Sendable {
         [
             q, label, state, source, group, annotator, minAgreement, maxAgreement, since, before, flagged, columns,
             skipped, differsFromModel, differsFromAnnotator, tasks, question, byNumber, omitsMarks, sample, model,
-            verdict,
-            newerThanModel, reveal,
+            verdict, countedForModel, reveal,
         ]
     }
 
@@ -64,7 +63,7 @@ struct TaskFilterParameters: Sendable {
         filter.sample = try request[sample].map { $0 == .true }
         filter.model = try request[model]
         filter.verdict = try request[verdict]
-        filter.newerThanModel = try request[newerThanModel]
+        filter.countedForModel = try request[countedForModel]
         filter.reveal = try request[reveal].map { $0 == .true }
         return filter
     }

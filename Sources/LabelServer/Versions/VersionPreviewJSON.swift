@@ -79,7 +79,7 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
         @Nullable var goodLeftOut: Int?
         /// Why the sample says nothing about the judge. null if it does, or without a judge.
         @Nullable var problem: JudgeEvidence.Problem?
-        /// Whether the judge's instructions were changed after the labels of the sample existed.
+        /// Whether the judge was changed after the labels of the sample existed.
         let flatters: Bool
 
         init(_ rows: KeptRows) {

@@ -295,7 +295,7 @@ def test_changed_instructions_promise_no_bound_before_thirty_newer_labels(team_w
     assert "newer instructions" in json.dumps(project.freeze(judge="tiny")["notes"])
     assert project.kept(draft=changed).items() >= {"flatters": True, "max_bad": None}.items()
     out = project.export(PASS, project.freeze(**changed)["name"])
-    assert "instructions were changed" in card_of(out) and "confidence, at most" not in card_of(out)
+    assert "it was changed" in card_of(out) and "confidence, at most" not in card_of(out)
     assert not any(b"Private thoughts" in content for content in files_of(out).values())
 
     older = len(project.drawn)

@@ -37,6 +37,12 @@ def cells(figures: dict) -> dict:
     return {(cell["label"], cell["verdict"]): cell["tasks"] for cell in figures["table"]}
 
 
+def searched_cells(project: Graded, figures: dict) -> dict:
+    query = {"model": figures["model"], "counted_for_model": figures["model"]}
+    query |= {"sample": True} if figures["table_basis"] == "sample" else {}
+    return {cell: len(project.items(label=cell[0], verdict=cell[1], **query)) for cell in cells(figures)}
+
+
 @pytest.mark.both_databases
 def test_pass_rate_is_corrected_by_the_sample_and_sliced_by_a_column(service):
     project = Graded(service, "Corrected", replies(1200))
@@ -89,8 +95,9 @@ def test_report_counts_the_latest_verdicts_of_each_model(service):
     assert reported == {model: project.figures(model=model) for model in ("judge", "partial", "changed", "newest")}
     assert project.figures()["model"] == "newest"
     assert reported["changed"]["shares"][0]["judge"] == pytest.approx(project.share("verdict"))
-    assert (reported["judge"]["may_know_labels"], reported["changed"]["may_know_labels"]) == (False, True)
-    assert not reported["partial"]["uses_judge"] and not reported["changed"]["flatters"]
+    assert (reported["judge"]["may_know_labels"], reported["partial"]["may_know_labels"]) == (False, True)
+    assert [model for model, figures in reported.items() if figures["flatters"]] == ["changed"]
+    assert not reported["partial"]["uses_judge"] and reported["changed"]["kept"][0]["max_bad"] is None
     assert pass_rate(reported["partial"])["value"] == pytest.approx(project.share("truth", items=drawn))
 
 
@@ -101,6 +108,7 @@ def test_chosen_labels_give_no_figure_until_every_task_has_one(service):
     figures = project.figures()
     assert (figures["problem"], figures["basis"], pass_rate(figures)) == ("no_sample", None, UNKNOWN)
     assert (figures["table_basis"], cells(figures)) == ("labeled", table_of(project, items[:100]))
+    assert searched_cells(project, figures) == cells(figures)
     assert figures["kept"][0]["max_bad"] is figures["narrowing"] is figures["sample"] is None
 
     project.label(items[100:])
@@ -120,6 +128,7 @@ def test_prefilled_and_accepted_labels_are_not_peoples(service):
     figures = project.figures()
     assert project.call("GET", "counts")["tasks"]["settled"] == sum(kept["rows"] for kept in figures["kept"]) == 150
     assert (figures["problem"], figures["table"]) == ("no_sample", [])
+    assert project.items(counted_for_model="judge") == []
 
 
 def test_unfinished_sample_counts_in_its_random_order(service):
@@ -135,6 +144,7 @@ def test_unfinished_sample_counts_in_its_random_order(service):
     after = project.figures()
     assert before["sample"]["labeled"] == 60 and after["sample"]["labeled"] < 65 and after["sample"]["lost"] == 0
     assert pass_rate(after)["value"] == pytest.approx(pass_rate(before)["value"], abs=0.04)
+    assert searched_cells(project, after) == cells(after)
 
 
 @pytest.mark.both_databases
@@ -224,8 +234,7 @@ def test_changed_instructions_flatter_until_a_fair_test(service):
     with ModelServer(project.answer_as_judge) as server:
         project.run_judge(server, "Be exact.")
         older = project.draw(0.15)
-        # Connecting turned on prefilling, so the task after the sample's last is prefilled.
-        assert "suggestion" in project.serve(len(older) + 1)[-1]
+        project.serve(len(older))
         first = project.figures()
         assert (first["flatters"], first["may_know_labels"], first["fair_test"]) == (False, False, None)
 
@@ -249,8 +258,76 @@ def test_changed_instructions_flatter_until_a_fair_test(service):
     assert (fair["flatters"], fair["uses_newer_labels"], fair["fair_test"]) == (False, True, None)
     assert pass_rate(fair)["value"] == pytest.approx(expected / 300) and cells(fair) == table_of(project, newer)
     assert fair["kept"][0]["max_bad"] > 0 and not project.figures(model="tiny")["uses_newer_labels"]
-    query = {"sample": True, "label": "pass", "model": "tiny#2", "verdict": "pass", "newer_than_model": "tiny#2"}
-    assert len(project.items(**query)) == cells(fair)["pass", "pass"]
+    assert searched_cells(project, fair) == cells(fair)
+
+
+def test_tuned_instructions_flatter_under_any_name_and_the_first_under_none(service):
+    project = Graded(service, "Renamed", replies(90), model=None)
+    with ModelServer(project.answer_as_judge) as server:
+        project.run_judge(server, "Be exact.")
+        project.label(project.draw(0.5))
+        project.run_judge(server, "Be exact about refunds.", name="tuned")
+        project.run_judge(server, "Be exact.", name="larger")
+    figures = [project.figures(model=model) for model in ("tuned", "larger")]
+    assert [(each["flatters"], each["may_know_labels"]) for each in figures] == [(True, False), (False, True)]
+
+
+def tune(project: Graded, items) -> None:
+    """Imports the verdicts again, now correct on these items."""
+    for item in items:
+        project.rows[item]["verdict"] = project.rows[item]["truth"]
+    project.judge("judge")
+
+
+@pytest.mark.both_databases
+def test_later_upload_alone_is_no_fair_test(service):
+    project = Graded(service, "Later upload", replies(600))
+    project.label(older := project.draw(0.15))
+    tune(project, older)
+    easy = {"topic": "easy", "truth": {"label": "pass"}, "verdict": {"label": "pass"}}
+    project.add([easy | {"id": f"r{number}"} for number in range(600, 1000)])
+    project.judge("judge")
+    project.label(later := project.items(sample=True, state="open"))
+    figures = project.figures()
+    assert len(later) > 30 and figures["flatters"] and figures["kept"][0]["max_bad"] is None
+
+    project.label(newer := project.draw(figures["fair_test"]["share"]))
+    fair = project.figures()
+    assert fair["uses_newer_labels"] and len(newer) <= fair["compared"] < len(newer) + 5
+    assert covers(pass_rate(fair), project.share("truth"))
+
+
+def test_labels_from_before_the_draw_leave_the_rest_of_the_sample_fair(service):
+    project = Graded(service, "Labeled before", replies(400))
+    project.label(known := list(project.rows)[:100])
+    rest = project.draw(0.3)
+    tune(project, known)
+    project.label(rest)
+    figures = project.figures()
+    assert (figures["flatters"], figures["uses_newer_labels"], figures["compared"]) == (False, True, len(rest))
+
+
+@pytest.mark.both_databases
+def test_correcting_labels_to_the_verdicts_improves_no_promise(service):
+    project = Graded(service, "Revised", replies(600))
+    project.label(project.draw(0.3))
+    before = project.figures()
+    lenient = project.tasks(sample=True, label="fail", model="judge", verdict="pass")
+    for task in lenient:
+        service.call("POST", f"/tasks/{task['id']}/corrections", {"label": "pass", "replaces": "fail"})
+    after = project.figures()
+    assert after["sample"]["revised"] == len(lenient) and covers(pass_rate(after), pass_rate(before)["value"])
+    preview = project.call("POST", "version-preview", {"judge": "judge", "keep": ["label=pass"]})["kept"]
+    assert preview["max_bad"] == after["kept"][0]["max_bad"] == before["kept"][0]["max_bad"]
+
+
+@pytest.mark.parametrize("tasks, was_on, is_on", [("all", False, False), ("all", True, True), ("waiting", False, True)])
+def test_grading_run_takes_back_the_prefilling_that_connecting_turned_on(service, tasks, was_on, is_on):
+    project = Graded(service, f"Prefill {tasks} {was_on}", replies(2), model=None, dispatch={"prefill": was_on})
+    with ModelServer(project.answer_as_judge) as server:
+        project.run_judge(server, "Be exact.", tasks=tasks)
+        project.run_judge(server, "Be exact.")
+    assert service.call("GET", project.root)["dispatch"]["prefill"] == is_on
 
 
 def test_narrowing_predicts_the_new_tasks_and_the_width(service):

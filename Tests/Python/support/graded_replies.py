@@ -26,7 +26,7 @@ class Graded:
     """A project of rows that each have a `truth` and a `verdict` by question. Their other members are imported."""
 
     def __init__(self, service: Deployment, name: str, rows: list[dict], model: str | None = "judge", **settings):
-        self.service, self.rows = service, {row["id"]: row for row in rows}
+        self.service, self.rows = service, {}
         if "form" in settings:
             settings = {"kind": "form", "labels": None} | settings
         people = {"ann": "annotator", "ben": "annotator"}
@@ -34,11 +34,15 @@ class Graded:
         self.id = int(self.root.rpartition("/")[2])
         # The secret decides which tasks are drawn.
         service.sql(f"UPDATE project SET gold_secret = 1 WHERE id = {self.id}")
-        columns = [{name: value for name, value in row.items() if name not in ("truth", "verdict")} for row in rows]
-        service.load(self.root, [row | {"text": f"Reply {row['id']}"} for row in columns])
+        self.add(rows)
         self.search = Tasks(service.client(), self.id)
         if model:
             self.judge(model)
+
+    def add(self, rows: list[dict]) -> None:
+        self.rows |= {row["id"]: row for row in rows}
+        columns = [{name: value for name, value in row.items() if name not in ("truth", "verdict")} for row in rows]
+        self.service.load(self.root, [row | {"text": f"Reply {row['id']}"} for row in columns])
 
     def call(self, method: str, path: str, body=None, **query):
         return self.service.call(method, f"{self.root}/{path}", body, **query)
@@ -87,10 +91,10 @@ class Graded:
         row = self.rows[re.search(r"Reply (r\d+)", asked(request))[1]]
         return chat_answer(reason=f"Reason {row['id']}", **row["verdict"])
 
-    def run_judge(self, server: ModelServer, prompt: str) -> None:
+    def run_judge(self, server: ModelServer, prompt: str, tasks: str = "all", **settings) -> None:
         model = ProjectModel(self.service.client(), {"id": self.id})
-        model.connect(server.url, "chat", prompt=prompt, automatic=False, limits={"concurrency": 8})
-        assert model.run(tasks="all")["state"] == "done"
+        model.connect(server.url, "chat", prompt=prompt, automatic=False, limits={"concurrency": 8}, **settings)
+        assert model.run(tasks=tasks)["state"] == "done"
 
 
 def covers(estimate: dict, truth: float) -> bool:

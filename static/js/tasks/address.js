@@ -2,7 +2,7 @@
 const FILTERS = [
   "q", "state", "label", "source", "annotator", "group", "min_agreement", "max_agreement", "since", "until", "flagged",
   "skipped", "differs_from_model", "differs_from_annotator", "omits_marks", "tasks", "columns", "question",
-  "sample", "model", "verdict", "newer_than_model",
+  "sample", "model", "verdict", "counted_for_model",
 ];
 const ORDER = ["sort", "sort_column", "sort_question", "order"];
 const SWITCHES = new Set(["flagged", "skipped", "omits_marks", "sample"]);

@@ -30,7 +30,7 @@ export function furtherConditions({ columns = [], ...filter }, people) {
     differs_from_model: (value) => t("tasks.chip.differs-from-model", { value }),
     differs_from_annotator: (id) => t("tasks.chip.differs-from-annotator", { value: personName(people, id) }),
     sample: (isSampled) => t(isSampled ? "tasks.in-sample" : "tasks.not-in-sample"),
-    newer_than_model: (value) => t("tasks.chip.newer-than-model", { value }),
+    counted_for_model: (value) => t("tasks.chip.counted-for-model", { value }),
     tasks: (ids) => t("tasks.chip.tasks", { count: ids.length }),
   };
   const own = Object.keys(texts).filter((key) => key in filter)

@@ -18,6 +18,10 @@ struct GradedTasks: Sendable {
     private var drawn: [JudgedTasks.Drawn] = []
     private var undrawn: [Int?: Int] = [:]
     private let erased: Int
+    /// The tasks of the sample by their label and verdict.
+    private(set) var drawnCells: [Cell: Int] = [:]
+    /// How many of those labels a reviewer corrected to the verdict. The estimates treat them as missing.
+    private(set) var revised = 0
 
     init(_ evidence: JudgeEvidence, of question: GradedQuestion) {
         self = Self.divide(evidence, of: question) { _ in nil }[nil] ?? Self(question, erased: evidence.erased)
@@ -39,10 +43,7 @@ struct GradedTasks: Sendable {
         let empty = Self(question, erased: evidence.erased)
         var parts: [String?: GradedTasks] = [:]
         for task in evidence.drawn {
-            let cell = Cell(label: question.index(in: task.label), verdict: question.index(in: task.verdict))
-            parts[part(task.slice), default: empty].drawn.append(
-                .init(verdict: cell.verdict, label: cell.label, unit: task.unit))
-            if !task.isDiscarded { parts[part(task.slice), default: empty].cells[cell, default: 0] += 1 }
+            parts[part(task.slice), default: empty].add(task)
         }
         for (tally, tasks) in evidence.others {
             let cell = Cell(label: question.index(in: tally.label), verdict: question.index(in: tally.verdict))
@@ -56,6 +57,15 @@ struct GradedTasks: Sendable {
         return parts
     }
 
+    private mutating func add(_ task: JudgeEvidence.Drawn) {
+        let cell = Cell(label: question.index(in: task.label), verdict: question.index(in: task.verdict))
+        let followsVerdict = task.isRevised && cell.label != nil && cell.label == cell.verdict
+        drawn.append(.init(verdict: cell.verdict, label: followsVerdict ? nil : cell.label, unit: task.unit))
+        drawnCells[cell, default: 0] += 1
+        if followsVerdict { revised += 1 }
+        if !task.isDiscarded { cells[cell, default: 0] += 1 }
+    }
+
     /// The number of tasks that are asked the question, by their label or else by their verdict.
     var count: Int { count { isAsked($0) } }
 
@@ -66,11 +76,6 @@ struct GradedTasks: Sendable {
 
     /// The number of labels that the figures rest on.
     var labelCount: Int { isAllLabeled ? count : drawn.count { isAnswer($0.label) } }
-
-    /// The tasks of the sample by their label and verdict.
-    var drawnCells: [Cell: Int] {
-        Dictionary(drawn.map { (Cell(label: $0.label, verdict: $0.verdict), 1) }, uniquingKeysWith: +)
-    }
 
     var usesJudge: Bool { !isAllLabeled && judged > 0 && judgedTasks.usesJudge }
 

@@ -39,7 +39,8 @@ extension QuestionFiguresJSON {
 
         self.init(
             model: model, question: question.settings.name, kind: question.kind, answers: question.answers,
-            tasks: graded.count, judged: graded.judged, sample: context.sample.map { Sample($0, evidence) },
+            tasks: graded.count, judged: graded.judged,
+            sample: context.sample.map { Sample($0, evidence, revised: graded.revised) },
             basis: problem != nil ? nil : graded.isAllLabeled ? .allLabeled : .sample, problem: problem,
             usesJudge: graded.usesJudge, shares: figures.shares, mean: figures.mean, winRate: figures.winRate,
             table: table, tableBasis: usesSample ? .sample : .labeled, compared: table.reduce(0) { $0 + $1.tasks },
@@ -77,8 +78,9 @@ private struct Figures {
 }
 
 extension QuestionFiguresJSON.Sample {
-    fileprivate init(_ sample: LabeledSample, _ evidence: JudgeEvidence) {
-        drawn = sample.size - (evidence.usesNewerLabels ? evidence.olderLabels : 0)
+    fileprivate init(_ sample: LabeledSample, _ evidence: JudgeEvidence, revised: Int) {
+        self.revised = revised
+        drawn = evidence.usesNewerLabels ? evidence.newer.drawn + evidence.erased : sample.size
         labeled = evidence.labelCount
         unlabeled = drawn - labeled
         lost = evidence.drawn.count - labeled + evidence.erased
@@ -107,14 +109,14 @@ extension QuestionFiguresJSON.FairTest {
     /// Fails if the sample cannot get enough newer labels.
     fileprivate init?(_ evidence: JudgeEvidence, in context: FigureContext) {
         guard let sample = context.sample else { return nil }
-        let newer = sample.members.count { $0.label != nil } - evidence.olderLabels
+        let newer = evidence.newer.labeled + evidence.newer.waiting
         let waiting = sample.members.count { $0.gap == .undecided && !$0.isReached }
-        if waiting > 0, newer + waiting >= RandomSample.minLabels {
+        if waiting > 0, newer >= RandomSample.minLabels {
             self.init(labels: waiting, share: sample.settings.share)
             return
         }
-        guard context.sampleCanGrow, let growth = SampleGrowth(of: sample, by: Self.size - newer - waiting),
-            newer + waiting + growth.tasks >= RandomSample.minLabels
+        guard context.sampleCanGrow, let growth = SampleGrowth(of: sample, by: Self.size - newer),
+            newer + growth.tasks >= RandomSample.minLabels
         else { return nil }
         self.init(labels: waiting + growth.tasks, share: growth.share)
     }

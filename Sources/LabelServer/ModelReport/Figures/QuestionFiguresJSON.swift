@@ -23,6 +23,8 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
         let unlabeled: Int
         /// How many of the unlabeled ones widen the interval, because they were begun, discarded, withheld or erased.
         let lost: Int
+        /// How many of the labeled ones widen the interval, because a reviewer corrected their label to the judge's verdict.
+        let revised: Int
         /// Whether whole groups or single tasks are drawn.
         let unit: RandomSample.Unit
         /// The number of independent draws among the labeled tasks. If it is below `labeled`, groups widen the interval.
@@ -151,7 +153,7 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
     @Nullable var agreement: AlikeAgreementJSON?
     /// The number of the sample's labels that are older than the model or its instructions.
     let olderLabels: Int
-    /// Whether the instructions were changed after some of the labels in `table` existed.
+    /// Whether the judge's instructions or verdicts were changed after some of the labels in `table` existed.
     let flatters: Bool
     /// Whether the figures and `table` rest only on labels that are newer than the instructions, after a fair test.
     let usesNewerLabels: Bool

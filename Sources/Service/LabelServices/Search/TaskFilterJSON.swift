@@ -71,8 +71,8 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
     package var model: String?
     /// What that model's latest prediction says to `question`. Only settled tasks match, unless `reveal` is set.
     package var verdict: String?
-    /// Only the tasks that nobody had begun when this version of a judge first ran, such as `grader#2`.
-    package var newerThanModel: String?
+    /// Only the tasks whose labels count in this model's figures. Set `sample` too if the figures' table covers the sample.
+    package var countedForModel: String?
     /// Whether to show the answers, verdicts and reasons of unsettled tasks, which you are then no longer asked. `verdict`
     /// then matches unsettled tasks too, except for those of the random sample.
     package var reveal: Bool?
@@ -87,7 +87,7 @@ package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, Constr
         filter.label = try Self.text(label, field: "label")
         filter.question = try Self.text(question, field: "question")
         filter.isSampled = sample
-        filter.newerThanJudge = try Self.text(newerThanModel, field: "newer_than_model")
+        filter.countingModel = try Self.text(countedForModel, field: "counted_for_model")
         if let verdict = try Self.text(verdict, field: "verdict") {
             guard let model = try validatedModel() else {
                 throw DomainError.invalid("model", "\"verdict\" needs \"model\"; name the model whose verdict it is.")

@@ -24,6 +24,7 @@ extension Schema {
                 verdict TEXT,
                 label TEXT,
                 is_correct \(integer),
+                is_revised \(integer) NOT NULL,
                 PRIMARY KEY (version, ordinal)
             )
             """,

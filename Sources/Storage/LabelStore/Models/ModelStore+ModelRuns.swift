@@ -16,6 +16,9 @@ package struct ModelFailure: Sendable, Hashable {
 extension ModelStore {
     /// Queues a run over the tasks of a scope that the model has not been sent yet.
     ///
+    /// The first run that a person starts shows what the model is for. If that run includes labeled tasks, the model is a
+    /// judge, and the prefilling that connecting it turned on is turned off: a prefilled task can never join the sample.
+    ///
     /// - Parameter retriesFailed: Whether to send the tasks that failed again, even if they were billed.
     /// - Throws: `.notFound` if there is no model, or `.conflict` if a person's run is unfinished.
     package func startModelRun(
@@ -30,6 +33,10 @@ extension ModelStore {
                     project)
             else { throw StoreError(.conflict, "The model is already running; wait for it or cancel the run.") }
             if retriesFailed { try db.run("DELETE FROM model_task WHERE project = $1 AND outcome = 'failed'", project) }
+            try db.run(
+                """
+                UPDATE project SET prefill = prefill * $2, prefill_is_implied = 0 WHERE id = $1 AND prefill_is_implied = 1
+                """, project, scope == .waiting)
             let id: ModelRunID = try db.fetchOne(
                 """
                 INSERT INTO model_run (project, state, automatic, first_task, max_tasks, created_at, scope)

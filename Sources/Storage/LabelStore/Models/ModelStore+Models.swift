@@ -28,7 +28,8 @@ extension ModelStore {
                 "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
                 project)
             if previous == nil, try !db.exists("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) {
-                try db.run("UPDATE project SET prefill = 1 WHERE id = $1", project)
+                try db.run(
+                    "UPDATE project SET prefill = 1, prefill_is_implied = 1 WHERE id = $1 AND prefill = 0", project)
                 try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
             }
             let settings = model.settings

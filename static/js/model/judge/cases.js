@@ -23,9 +23,8 @@ const MAX_COMMENT_LENGTH = 200;
 export async function caseList({ api, path, project }, subject, figures, { label, verdict, tasks: count }) {
   const filter = {
     ...(figures.table_basis === "sample" && { sample: "true" }),
-    ...(figures.uses_newer_labels && { newer_than_model: figures.model }),
     ...(project.kind === "form" && { question: figures.question }),
-    label, model: figures.model, verdict,
+    label, model: figures.model, verdict, counted_for_model: figures.model,
   };
   /** @type {{tasks: any[]}} */
   const { tasks } = await api.get(`${path}/task-search?${new URLSearchParams({ ...filter, reveal: "true", limit: `${MAX_CASES}` })}`);

@@ -57,6 +57,7 @@ function basisSentences({ subject, figures }) {
     basis === "sample" && !figures.uses_judge && t("judge.basis.people-only"),
     hasGroups(figures) && t("judge.basis.groups", { groups: sample.groups }),
     basis === "sample" && sample.lost > 0 && t("judge.basis.unlabeled", { tasks: subject.counted(sample.lost) }),
+    basis === "sample" && sample.revised > 0 && t("judge.basis.revised", { tasks: subject.counted(sample.revised) }),
     subject.kind === "comparison" && t("judge.basis.ties"),
     figures.uses_newer_labels && t("judge.basis.fair"),
     figures.may_know_labels && t("judge.basis.may-know"),
@@ -71,7 +72,8 @@ function flatteryNotice({ figures: { flatters, fair_test: test }, sample, action
   const draw = remedy === "draw" && actions &&
     busyButton("button small", t("judge.fair.label", { count: test.labels }), () => actions.enlargeSample(sample, test.share));
   const text = element("p", {}, element("b", {}, t("judge.flatters")), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
-  return noticeBox("warn", null, text, draw);
+  const replace = remedy === "add" && sample && actions && busyButton("button small", t("judge.draw-new"), () => actions.replaceSample());
+  return noticeBox("warn", null, text, draw || replace);
 }
 
 /** @param {Summary} summary */

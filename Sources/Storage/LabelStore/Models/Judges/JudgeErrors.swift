@@ -41,7 +41,7 @@ extension JudgeEvidence {
         case .notRandom:
             "Nothing bounds the bad rows among the judge's, because the sample did not represent all tasks."
         case nil where flatters:
-            "Nothing bounds the bad rows among the judge's, because its instructions were changed after people had "
+            "Nothing bounds the bad rows among the judge's, because it was changed after people had "
                 + "labeled the sample. A bound needs \(RandomSample.minLabels) newer labels."
         case nil: nil
         }
@@ -74,10 +74,11 @@ extension JudgeEvidence {
         let rows = rows ?? unanswered
         guard problem == nil else { return JudgeErrors(rows: rows, expected: nil, bound: nil, goodLeftOut: nil) }
 
+        func index(_ isGood: Bool?) -> Int? { isGood.map { $0 ? Self.good : Self.bad } }
         let sample = drawn.map { task in
-            JudgedTasks.Drawn(
-                verdict: task.verdict.map { isKept($0) ? Self.good : Self.bad },
-                label: isGood(task.label, task.isCorrect).map { $0 ? Self.good : Self.bad }, unit: task.unit)
+            let (verdict, label) = (index(task.verdict.map(isKept)), index(isGood(task.label, task.isCorrect)))
+            return JudgedTasks.Drawn(
+                verdict: verdict, label: task.isRevised && label == verdict ? nil : label, unit: task.unit)
         }
         func badRows(among verdicts: [Int], unjudged: Int) -> BadRows {
             JudgedTasks(answers: 2, verdicts: verdicts, unjudged: unjudged, drawn: sample, erased: erased)

@@ -62,10 +62,10 @@ extension ProjectReading {
     fileprivate func judgeEvidence(
         of models: [String], to questions: [String]?, slicedBy column: String?, in project: Project
     ) throws(StoreError) -> (sample: LabeledSample?, evidence: [JudgeEvidence]) {
-        let versions = try judgeVersions(of: project.id).filter { models.contains($0.model) }
-        let changes = versions.filter { $0.number > 1 }
+        var changes: [String: Timestamp] = [:]
+        for model in models { changes[model] = try lastChange(of: model, in: project.id) }
         let undrawn = try UndrawnTasks(
-            project: project, times: changes.map(\.createdAt), questions: questions, column: column
+            project: project, times: Array(changes.values), questions: questions, column: column
         )
         .counts(by: models, in: self)
         let sample = try labeledSample(of: project.id)
@@ -73,11 +73,10 @@ extension ProjectReading {
         var all: [JudgeEvidence] = []
         for model in models {
             var evidence = JudgeEvidence()
-            let changedAt = changes.first { $0.model == model }?.createdAt
+            let changedAt = changes[model]
             evidence.add(undrawn[model] ?? [:], changedAt: changedAt, question: project.question)
             if let sample {
-                let version = versions.first { $0.model == model }
-                try add(sample, slices: slices, judgedBy: model, version: version, in: project, to: &evidence)
+                try add(sample, slices: slices, judgedBy: model, changedAt: changedAt, in: project, to: &evidence)
             } else {
                 evidence.problem = .noSample
             }
@@ -87,26 +86,25 @@ extension ProjectReading {
     }
 
     private func add(
-        _ sample: LabeledSample, slices: [TaskID: String], judgedBy model: String, version: JudgeVersion?,
+        _ sample: LabeledSample, slices: [TaskID: String], judgedBy model: String, changedAt: Timestamp?,
         in project: Project, to evidence: inout JudgeEvidence
     ) throws(StoreError) {
         let question = project.question
         let predictions = try samplePredictions(by: model, in: project, findsFirstCurrent: false)
-        let older = try sampleTasks(begunBy: version?.createdAt ?? predictions.knownSince, in: project.id)
-        let isChanged = (version?.number ?? 1) > 1
-        var members = sample.members.inRandomOrder
+        let part = try JudgeSample(of: sample.members, changedAt: changedAt, in: project.id, db: self)
+        let older = try changedAt == nil ? sampleTasks(begunBy: predictions.knownSince, in: project.id) : part.older
         evidence.olderLabels = sample.members.count { $0.label != nil && older.contains($0.task) }
-        if isChanged, case let newer = sample.members.filter({ !older.contains($0.task) }).inRandomOrder,
-            newer.count(where: { $0.label != nil }) >= RandomSample.minLabels
-        {
-            members = newer
-            evidence.usesNewerLabels = evidence.olderLabels > 0
-        }
-        evidence.flatters = isChanged && members.contains { $0.label != nil && older.contains($0.task) }
-        evidence.mayKnowLabels = !isChanged && predictions.mayKnowLabels
+        evidence.usesNewerLabels = part.usesNewer
+        evidence.flatters = part.counted.contains { $0.label != nil && part.older.contains($0.task) }
+        evidence.mayKnowLabels = changedAt == nil && predictions.mayKnowLabels
+        evidence.newer = JudgeEvidence.Newer(
+            drawn: part.newer.count, labeled: part.newer.count { $0.label != nil },
+            waiting: part.newer.count { $0.gap == .undecided && !$0.isReached })
 
+        let revised = try revisedTasks(after: model, in: project.id)
+        let newer = Set(part.newer.map(\.task))
         var units: [String: Int] = [:]
-        let counted = Set(members.map(\.task))
+        let counted = Set(part.counted.map(\.task))
         for member in sample.members {
             let (verdict, label) = (predictions.latest[member.task]?.key, member.label)
             if counted.contains(member.task) {
@@ -115,12 +113,13 @@ extension ProjectReading {
                 evidence.drawn.append(
                     .init(
                         task: member.task, unit: unit, verdict: verdict, label: label,
-                        isCorrect: question.isCorrect(verdict, label), isDiscarded: member.state == .discarded,
+                        isCorrect: question.isCorrect(verdict, label), isRevised: revised.contains(member.task),
+                        isDiscarded: member.state == .discarded,
                         slice: slices[member.task]))
             } else if member.state != .discarded {
                 let tally = JudgeEvidence.Tally(
                     kind: .other, verdict: verdict, label: label, isCorrect: question.isCorrect(verdict, label),
-                    isOlder: isChanged && label != nil && older.contains(member.task), slice: slices[member.task])
+                    isOlder: label != nil && !newer.contains(member.task), slice: slices[member.task])
                 evidence.others[tally, default: 0] += 1
             }
         }
@@ -144,13 +143,15 @@ extension ProjectReading {
         return values.compactMapValues { $0 }
     }
 
-    /// The tasks of the sample that had an answer or a decision at a time.
-    private func sampleTasks(begunBy time: Timestamp?, in project: ProjectID) throws(StoreError) -> Set<TaskID> {
-        guard let time else { return [] }
-        return try Set(
+    /// The tasks of the sample whose label a reviewer corrected when the model already had a verdict on them.
+    private func revisedTasks(after model: String, in project: ProjectID) throws(StoreError) -> Set<TaskID> {
+        try Set(
             all(
-                "SELECT t.id FROM task t WHERE t.project = $1 AND \(RandomSample.hasTask) AND \(SamplePredictions.wasBegun(at: "$2"))",
-                project, time
+                """
+                SELECT t.id FROM task t CROSS JOIN adjudication o
+                WHERE t.project = $1 AND \(RandomSample.hasTask) AND o.task = t.id AND o.is_correction = 1
+                    AND o.undone_at IS NULL AND o.created_at >= \(JudgeEvidence.latest("created_at", by: "$2"))
+                """, project, model
             ).decodeAll(TaskID.self))
     }
 }
@@ -159,14 +160,5 @@ extension Question {
     /// Returns whether a verdict is correct, or nil unless there are a verdict and a label.
     fileprivate func isCorrect(_ verdict: String?, _ label: String?) -> Bool? {
         verdict.flatMap { verdict in label.map { isCorrect(verdict, truth: $0) } }
-    }
-}
-
-extension [LabeledSample.Member] {
-    /// The members up to the point that people have reached in the sample's random order, which are a random sample
-    /// themselves. If most labels lie beyond that point, people did not follow the order, and all members count.
-    fileprivate var inRandomOrder: Self {
-        let reached = filter(\.isReached)
-        return 2 * reached.count { $0.label != nil } >= count { $0.label != nil } ? reached : self
     }
 }

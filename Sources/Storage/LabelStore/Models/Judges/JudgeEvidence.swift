@@ -36,6 +36,9 @@ package struct JudgeEvidence: Sendable {
         package let label: String?
         /// Whether the verdict is correct. nil unless the task has a verdict and a label.
         package let isCorrect: Bool?
+        /// Whether a reviewer corrected the label after the verdict. Reviewers mostly look where the judge disagrees, so a
+        /// correction that agrees with the verdict counts like a missing label.
+        package let isRevised: Bool
         package internal(set) var isDiscarded = false
         /// The value of the column by which the evidence is sliced.
         package internal(set) var slice: String?
@@ -57,9 +60,17 @@ package struct JudgeEvidence: Sendable {
         package let label: String?
         package let isCorrect: Bool?
         package internal(set) var assisted: AssistedLabel?
-        /// Whether `label` is older than a change of the judge's instructions.
+        /// Whether `label` is older than a change of the judge, or comes before such labels in the sample's order.
         package internal(set) var isOlder = false
         package internal(set) var slice: String?
+    }
+
+    /// How many tasks of the sample can test a changed judge fairly.
+    package struct Newer: Sendable {
+        package internal(set) var drawn = 0
+        package internal(set) var labeled = 0
+        /// Those that people have yet to reach.
+        package internal(set) var waiting = 0
     }
 
     /// The tasks of the sample that count. Those that wait at the end of its random order do not, and neither do the
@@ -72,12 +83,13 @@ package struct JudgeEvidence: Sendable {
     package internal(set) var problem: Problem?
     /// The labels of the sample that people began before this version of the instructions, or before this model.
     package internal(set) var olderLabels = 0
-    /// Whether the instructions were changed after some of the labels in `drawn` existed.
+    /// Whether the judge's instructions or verdicts were changed after some of the labels in `drawn` existed.
     package internal(set) var flatters = false
     /// Whether `drawn` leaves out the labels that are older than the instructions.
     package internal(set) var usesNewerLabels = false
     /// Whether a first version or an imported model is newer than labels of the sample.
     package internal(set) var mayKnowLabels = false
+    package internal(set) var newer = Newer()
 
     /// The number of tasks in `drawn` that have a label.
     package var labelCount: Int { drawn.count { $0.label != nil } }

@@ -66,9 +66,13 @@ extension ModelStore.Transaction {
 extension [JudgeVersion] {
     /// Returns the version of a judge that was told exactly this.
     package func version(of judge: String, given instructions: JudgeInstructions) -> JudgeVersion? {
-        first {
-            $0.judge == judge && $0.instructions.systemMessage == instructions.systemMessage
-                && $0.instructions.fields == instructions.fields
-        }
+        first { $0.judge == judge && $0.instructions.asksSame(as: instructions) }
+    }
+}
+
+extension JudgeInstructions {
+    /// Whether a model gets the same request under both instructions.
+    func asksSame(as other: JudgeInstructions) -> Bool {
+        systemMessage == other.systemMessage && fields == other.fields
     }
 }

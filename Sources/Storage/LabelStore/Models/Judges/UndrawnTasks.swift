@@ -17,7 +17,7 @@ struct UndrawnTasks {
     typealias Counts = [Group: [String?: Int]]
 
     let project: Project
-    /// The times at which judges' instructions were changed.
+    /// The times at which judges were changed.
     let times: [Timestamp]
     /// The only questions to keep in keys, or nil for all. Written answers would make a group of each task.
     let questions: [String]?
@@ -64,7 +64,8 @@ struct UndrawnTasks {
             ELSE '\(JudgeEvidence.Tally.Kind.unanswered)' END
         """
 
-    private static let source = """
+    /// SQL for the `LabelSource` of `consensus d`, which is the label of `task t`.
+    static let source = """
         CASE WHEN d.task IS NULL THEN NULL
             WHEN d.method = '\(ConsensusLabel.predicted)' THEN '\(JudgeEvidence.LabelSource.model)'
             WHEN \(RandomSample.isTouched) THEN '\(JudgeEvidence.LabelSource.prefilled)'

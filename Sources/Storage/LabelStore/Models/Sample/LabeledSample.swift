@@ -13,6 +13,8 @@ package struct LabeledSample: Sendable {
         package let label: String?
         /// Whether people have begun all tasks that come before it in the random order.
         package let isReached: Bool
+        /// Its place in that order.
+        let position: Int64
 
         fileprivate var isLost: Bool { gap != nil && gap != .undecided }
     }
@@ -115,7 +117,7 @@ extension ProjectReading {
     /// Every drawn task, whatever has become of it, because a model would label others of its kind.
     ///
     /// A label stays usable if the task's files expire or it becomes gold.
-    private func members(of sample: RandomSample, in project: ProjectID) throws(StoreError) -> [LabeledSample.Member] {
+    func members(of sample: RandomSample, in project: ProjectID) throws(StoreError) -> [LabeledSample.Member] {
         let reached = try reachedPosition(in: project)
         return try all(
             """
@@ -133,9 +135,12 @@ extension ProjectReading {
         ).decodeAll { (row) throws(StoreError) -> LabeledSample.Member in
             let gap: SampleGap.Reason? = try row.next()
             let label: String? = try row.next()
-            return try LabeledSample.Member(
-                task: row.next(), unit: row.next(), state: row.next(), gap: gap, label: gap == nil ? label : nil,
-                isReached: row.next(Int64.self) < reached)
+            let (task, unit, state, position) = try (
+                row.next(TaskID.self), row.next(String.self), row.next(TaskState.self), row.next(Int64.self)
+            )
+            return LabeledSample.Member(
+                task: task, unit: unit, state: state, gap: gap, label: gap == nil ? label : nil,
+                isReached: position < reached, position: position)
         }
     }
 }

@@ -60,6 +60,9 @@ package struct RandomSample: Sendable, Hashable {
             }
         return Double(hash) * 0x1p-64 < share ? Int64.min / 2 + Int64(hash >> 2) : nil
     }
+
+    /// The place in the random order at which a sample of this share ends.
+    static func position(at share: Double) -> Int64 { Int64.min / 2 + Int64(share * 0x1p62) }
 }
 
 extension RandomSample.Unit: ColumnValue {}

@@ -51,8 +51,8 @@ package struct TaskFilter: Sendable, Hashable {
     package var verdict: Verdict?
     /// Whether the task is in the random sample.
     package var isSampled: Bool?
-    /// The task had no answer or decision yet when this version of a judge first ran.
-    package var newerThanJudge: String?
+    /// The task's label counts in this model's figures: as a label of the sample if `isSampled`, and else as people's.
+    package var countingModel: String?
     package var state: TaskState?
     package var source: SourceID?
     /// The speaker or other group of the item or its source.

@@ -6,7 +6,7 @@ extension TaskQuery {
     /// - Complexity: In ID order, O(*m*) in the tasks up to the last one returned. In any other order, O(*n*) in the
     ///   project's tasks, however deep the page is.
     consuming func page(
-        in order: TaskOrder, after cursor: TaskCursor?, limit: Int, db: any Connection
+        in order: TaskOrder, after cursor: TaskCursor?, limit: Int, db: any ProjectReading
     ) throws(StoreError) -> [TaskCursor] {
         let (direction, follows) = order.isDescending ? ("DESC", "<") : ("ASC", ">")
         guard let (value, isText) = try sortValue(order) else {
@@ -69,7 +69,7 @@ extension TaskQuery {
     /// The sort value of the cursor's task. That of an imported column can be long and never changes, so it is read
     /// from the task instead of the cursor.
     private func lastValue(
-        at cursor: TaskCursor, in order: TaskOrder, isText: Bool, db: any Connection
+        at cursor: TaskCursor, in order: TaskOrder, isText: Bool, db: any ProjectReading
     ) throws(StoreError) -> SQLValue {
         let invalid = StoreError(.invalid, "This page no longer follows from the search; search again.", field: "after")
         guard order.key == .column else {

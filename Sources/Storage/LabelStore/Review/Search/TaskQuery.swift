@@ -22,7 +22,7 @@ struct TaskQuery {
     private(set) var namedTasks: [TaskID] = []
 
     /// - Parameter window: The page that will be read, if it is known. It saves work for `TaskFilter.omitsMarks`.
-    init(_ filter: TaskFilter, in project: Project, window: Window? = nil, db: any Connection) throws(StoreError) {
+    init(_ filter: TaskFilter, in project: Project, window: Window? = nil, db: any ProjectReading) throws(StoreError) {
         self.project = project
         dialect = db.dialect
         require("t.project = \(bind(project.id))")
@@ -51,10 +51,11 @@ struct TaskQuery {
         if let isSampled = filter.isSampled {
             require(isSampled ? RandomSample.hasTask : "NOT \(RandomSample.hasTask)")
         }
-        if let judge = filter.newerThanJudge,
-            let time = try db.fetchFirst(Self.judgeTime, project.id, judge) as Timestamp?
-        {
-            require("NOT \(SamplePredictions.wasBegun(at: bind(time)))")
+        if let model = filter.countingModel {
+            if filter.isSampled == true { try require(among: db.countedTasks(for: model, in: project.id).map(\.value)) }
+            require(
+                "t.discarded = 0 AND \(UndrawnTasks.source) = '\(JudgeEvidence.LabelSource.people)'",
+                joining: .consensus)
         }
         requireAnswers(of: filter)
         let subject = try filter.subject(in: project)
@@ -76,7 +77,8 @@ struct TaskQuery {
     }
 
     /// The tasks that people see in lists and counts. One that a moved cut has replaced is only found by its number.
-    init(listing filter: TaskFilter, in project: Project, window: Window? = nil, db: any Connection) throws(StoreError)
+    init(listing filter: TaskFilter, in project: Project, window: Window? = nil, db: any ProjectReading)
+        throws(StoreError)
     {
         try self.init(filter, in: project, window: window, db: db)
         guard filter.state == nil || filter.state == .discarded, filter.text?.hasPrefix("#") != true,
@@ -84,8 +86,6 @@ struct TaskQuery {
         else { return }
         require("t.id NOT IN (\(LabelingTask.replaced))")
     }
-
-    private static let judgeTime = "SELECT created_at FROM judge_version WHERE project = $1 AND model = $2"
 
     static let group = "COALESCE(c.group_name, s.group_name)"
     /// In hundredths of a percent. Null for a label that nobody voted on.

@@ -23,7 +23,9 @@ package struct VersionJudge: Sendable {
             "judge", model, evidence.problem?.rawValue ?? "", String(drawnCount), String(evidence.olderLabels),
             String(evidence.flatters), String(evidence.mayKnowLabels))
         for task in evidence.drawn {
-            digest.add("drawn", String(task.unit), field(task.verdict), field(task.label), field(task.isCorrect))
+            digest.add(
+                "drawn", String(task.unit), field(task.verdict), field(task.label), field(task.isCorrect),
+                String(task.isRevised))
         }
         for (tally, tasks) in tallies {
             for value in tally.fields + [String(tasks)] { digest.add(value) }
@@ -42,9 +44,10 @@ package struct VersionJudge: Sendable {
             evidence.drawn.enumerated().map { ordinal, task -> [SQLValue] in
                 [
                     version.sql, ordinal.sql, task.task.sql, task.unit.sql, task.verdict.sql, task.label.sql,
-                    task.isCorrect.sql,
+                    task.isCorrect.sql, task.isRevised.sql,
                 ]
-            }, into: "version_judge_sample", ["version", "ordinal", "task", "unit", "verdict", "label", "is_correct"])
+            }, into: "version_judge_sample",
+            ["version", "ordinal", "task", "unit", "verdict", "label", "is_correct", "is_revised"])
         try db.insert(
             tallies.enumerated().map { ordinal, entry -> [SQLValue] in
                 let tally = entry.key
@@ -66,7 +69,7 @@ extension VersionJudge {
         evidence.drawn = whole.drawn.map {
             JudgeEvidence.Drawn(
                 task: $0.label == nil ? nil : $0.task, unit: $0.unit, verdict: $0.verdict.map(choices),
-                label: $0.label.map(choices), isCorrect: $0.isCorrect)
+                label: $0.label.map(choices), isCorrect: $0.isCorrect, isRevised: $0.isRevised)
         }
         evidence.others = [:]
         for (tally, tasks) in whole.others {
@@ -93,11 +96,13 @@ extension VersionJudge {
             problem: row.next(), olderLabels: row.next(), flatters: row.next(), mayKnowLabels: row.next())
         evidence.drawn = try db.all(
             """
-            SELECT task, unit, verdict, label, is_correct FROM version_judge_sample WHERE version = $1 ORDER BY ordinal
+            SELECT task, unit, verdict, label, is_correct, is_revised FROM version_judge_sample
+            WHERE version = $1 ORDER BY ordinal
             """, version
         ).decodeAll { (row) throws(StoreError) in
             try JudgeEvidence.Drawn(
-                task: row.next(), unit: row.next(), verdict: row.next(), label: row.next(), isCorrect: row.next())
+                task: row.next(), unit: row.next(), verdict: row.next(), label: row.next(), isCorrect: row.next(),
+                isRevised: row.next())
         }
         evidence.erased = drawnCount - evidence.drawn.count
         for var row in try db.all(

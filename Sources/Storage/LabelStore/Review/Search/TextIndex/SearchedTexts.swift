@@ -8,7 +8,7 @@ struct SearchedTexts {
     private let query: TaskQuery
     private let columns: String
 
-    init(of project: Project, db: any Connection) throws(StoreError) {
+    init(of project: Project, db: any ProjectReading) throws(StoreError) {
         var query = try TaskQuery(TaskFilter(), in: project, db: db)
         // A task may stop being gold and keep its label.
         query.usesGoldLabels = true
