@@ -91,6 +91,14 @@ def chat_models_are_asked_for_no_reasons(request, monkeypatch):
     model, predict = (sys.modules.get(f"support.{name}") for name in ("models", "predict"))
     connect = model.ProjectModel.connect
     monkeypatch.setattr(model.ProjectModel, "connect", lambda *given, **more: connect(*given, reasons=False, **more))
+    if request.node.name == "test_pictures_are_sent_in_a_trial_and_in_a_run":
+        call = request.module.FormTeam.call
+
+        def call_without_reasons(team, name, method, path, *rest, **more):
+            rest = [rest[0] | {"reasons": False}] if path.endswith("/model/trials") else rest
+            return call(team, name, method, path, *rest, **more)
+
+        monkeypatch.setattr(request.module.FormTeam, "call", call_without_reasons)
     if predict:
         command = predict.Predict.command
         monkeypatch.setattr(predict.Predict, "command", lambda *given: command(*given, "--no-reasons"))
