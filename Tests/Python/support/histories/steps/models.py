@@ -21,10 +21,13 @@ def respond(history: History, request: Request) -> dict | tuple:
         return {}
     if request.json["model"] == BUSY_MODEL:
         return 503, {}
-    fields = list(request.json["response_format"]["json_schema"]["schema"]["properties"])
+    *_, (member, schema) = request.json["response_format"]["json_schema"]["schema"]["properties"].items()
     number = zlib.crc32(json.dumps(request.json["messages"][-1]).encode())
     answer = kinds.answer(history.kind, history.state.labels, number, history.state.form)
-    content = json.loads(kinds.chat_answer(history.kind, [name for name in fields if name != "reason"], answer))
+    if history.kind == "form":
+        content = {member: json.loads(kinds.chat_answer("form", list(schema["properties"]), answer))}
+    else:
+        content = json.loads(kinds.chat_answer(history.kind, [member], answer))
     reason = reason_for(request.json["messages"][0]["content"])
     return {"choices": [{"message": {"content": json.dumps({"reason": reason} | content)}, "finish_reason": "stop"}]}
 
