@@ -311,5 +311,5 @@ def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     download_export(page)
     entry = page.locator("#export-table tbody tr").first
     expect(entry).to_contain_text("Only labels that correct a suggestion")
-    expect(entry.get_by_role("cell").nth(3)).to_have_text("2")
+    expect(entry.locator("td").nth(3)).to_have_text("2")
     assert faults_of(page) == []

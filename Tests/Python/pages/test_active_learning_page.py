@@ -117,6 +117,7 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     page.locator("[name=independent]").check()
     ask.click()
     expect(page.locator("#offer table")).to_be_visible()
+    expect(page.locator("#budget-standing")).to_be_visible()
     assert desk.call("GET", "offers")["offers"][0]["is_declared"] and faults_of(page) == []
 
 

@@ -106,15 +106,17 @@ def test_slice_is_named_only_if_it_clearly_differs():
 
 
 def test_person_is_better_only_if_the_interval_excludes_no_difference():
+    def compared(person: float, low: float, high: float, basis="sample") -> dict:
+        difference = {"interval": {"low": low, "high": high}}
+        agreement = {"person": {"value": person}, "judge": {"value": 0.82}, "difference": difference}
+        return {"basis": basis, "agreement": agreement}
+
     cases = [
-        {"person": {"value": person}, "judge": {"value": 0.82}, "difference": {"interval": interval}}
-        for person, interval in [
-            (0.89, {"low": 0.02, "high": 0.12}), (0.89, {"low": -0.01, "high": 0.15}), (0.89, None),
-            (0.7, {"low": -0.2, "high": -0.04})]
-    ]
+        compared(0.89, -0.12, -0.02), compared(0.89, -0.15, 0.01), compared(0.7, 0.04, 0.2),
+        compared(0.89, -0.12, -0.02, basis=None)]
     assert call_script("model/judge/headings.js", "(module, each) => module.agreementHeading(each)", cases) == [
-        "A person still does better than the judge.", *["A person and the judge do not clearly differ."] * 2,
-        "The judge does better than a single person."]
+        "A person still does better than the judge.", "A person and the judge do not clearly differ.",
+        "The judge does better than a single person.", "A person and the judge, on the labeled tasks only"]
 
 
 def test_version_lists_added_and_removed_sentences():

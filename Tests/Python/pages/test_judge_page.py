@@ -177,7 +177,7 @@ def test_many_labels_ratings_and_comparisons_have_their_own_figures(site, new_pa
     assert faults_of(page) == []
     page.get_by_role("combobox", name="Question").select_option("tone")
     mean = project.call("GET", "model/figures?question=tone")["mean"]["corrected"]["value"]
-    expect(page.locator("h1")).to_contain_text(f"The mean rating of the 200 tasks is about {mean:.1f}"[:-1])
+    expect(page.locator("h1")).to_contain_text(f"The mean rating of the 200 tasks is about {mean:.2f}.")
     expect(page.locator("#verdict-table h2")).to_contain_text("The judge rates higher than people")
     assert faults_of(page) == []
     page.get_by_role("combobox", name="Question").select_option("better")

@@ -71,17 +71,6 @@ class ChatProject(Project):
         ]
         self.send(rows, "answers", {"as": "annotations"})
 
-    def answer_sample(self) -> None:
-        """Lets two people answer blindly, which imported answers do not count as."""
-        known, count = by_order(self.chats), len(self.unlabeled_sample())
-
-        def answer(text: str) -> str:
-            truth = known[order_in(text)].truth
-            return json.dumps({"verdict": truth} | ({"note": COMMENT} if truth == "fail" else {}))
-
-        for name in self.site.annotators[:2]:
-            self.work(name, answer, count)
-
     def import_verdicts(self) -> None:
         rows = [{"id": chat.row["id"], "verdict": chat.verdict} for chat in self.chats]
         self.send(rows, "verdicts", {"as": "predictions", "model": "recorded"})
@@ -92,7 +81,7 @@ class ChatProject(Project):
 
 
 def create_judged_projects(site, viewer: str) -> dict[str, int]:
-    """A project for each state of a judge's test. Needs `--private-models`, and two annotators."""
+    """A project for each state of a judge's test. Needs `--private-models`."""
     projects = {name: ChatProject(site, 160) for name in ("ungraded", "waiting", "unsampled", "judged")}
     for name in ("waiting", "unsampled"):
         projects[name].import_verdicts()
@@ -105,7 +94,7 @@ def create_judged_projects(site, viewer: str) -> dict[str, int]:
     with ModelServer(judge_of(judged.chats)) as server:
         judged.model.connect(server.url, "chat", prompt="Be fair.")
         judged.model.run(tasks="all")
-        judged.answer_sample()
+        judged.label(judged.unlabeled_sample())
         judged.model.connect(server.url, "chat", prompt="Be fair. A friendly tone does not make up for a mistake.")
         judged.model.run(tasks="all")
     judged.hide_verdicts()

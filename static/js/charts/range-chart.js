@@ -46,7 +46,8 @@ export function rangeChart({ corrected: { value, interval }, judge }, axis) {
 /** @type {(figure: Figure, limits: Span, format: (value: number) => string) => HTMLElement} with names and numbers */
 export function largeRangeChart(figure, limits, format) {
   const { corrected: { value, interval }, judge } = figure;
-  const axis = axisFor([figure], limits);
+  // A short axis around an uncorrected figure would look like its range.
+  const axis = value === null ? limits : axisFor([figure], limits);
   const marks = [{ at: value, name: "corrected" }, { at: judge, name: "judge" }]
     .flatMap(({ at, name }) => (at === null ? [] : { at, name }))
     .sort((a, b) => a.at - b.at);

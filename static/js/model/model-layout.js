@@ -20,8 +20,6 @@ import { sampleStep, showTestSteps } from "./test-steps.js";
  * @property {import("./judge/judge-data.js").Judged | null} judged
  * @property {import("./model-test.js").Candidate[]} candidates the models with suggestions, but not the built-in one
  * @property {import("./takeover.js").TaskCounts} counts
- *
- * @typedef {{sentences: string[], tip?: HTMLElement | null}} Headline
  */
 
 /** Opens the page with what the project does now: choosing a model, testing a judge, or saving answers. It folds the rest. */
@@ -81,15 +79,18 @@ export class ModelLayout {
     const context = { judge: model?.api === "chat" ? model : null, sample, counts, isIdle: !isUnfinished(standing), isWaiting: awaited !== null };
     const headline = this.judge.show(judged, context);
     const isChoosing = !isJudging && model === null && outlook === null;
-    if (isJudging) this.#openWithJudge(state, test, awaited, headline);
-    else {
+    if (isJudging) {
+      const top = awaited === null && headline ? headline : { sentences: waitingHeadline(test, awaited, standing) };
+      this.#standing.showJudge(model, standing, top, awaited !== null, outlook);
+      showTestSteps(awaited && this.#judgeSteps(state, test));
+    } else {
       const invitation = isChoosing && ways.length > 1 ? choiceHeadline(counts) : null;
       this.#standing.show(state.status, standing, counts.open, outlook ?? invitation);
       showTestSteps(this.learning.steps(learning));
     }
     this.#chooser?.show(situation);
     this.#parts.judge.show(!isJudging && headline !== null, headline?.sentences.join(" "));
-    this.#parts.operation.show(isJudging && model !== null, model ? t("fold.operation.hint", { model: model.name, host: model.url }) : "");
+    this.#parts.operation.show(isJudging && (model !== null || state.status.usage.requests > 0), model ? t("fold.operation.hint", { model: model.name, host: model.url }) : "");
     this.#parts.benefit.show(isJudging && judged !== null, t("fold.benefit.hint"));
     this.#parts.choice.show(!isChoosing && ways.length > 0, choiceHint(ways));
     // This part loads its own data, and must not appear before its place is known.
@@ -97,17 +98,18 @@ export class ModelLayout {
     placePickers(isJudging);
   }
 
-  /** @type {(state: ModelState, test: import("./judge/judge-standing.js").JudgeStanding, awaited: any, result: Headline | null) => void} */
-  #openWithJudge({ status, standing, learning: [sampleStatus] }, test, awaited, result) {
-    const headline = awaited === null && result ? result : { sentences: waitingHeadline(test, awaited, standing) };
-    this.#standing.showJudge(status.model, standing, headline, awaited !== null);
-    const actions = status.model !== null && !isUnfinished(standing) ? this.#judgeActions : null;
-    const renderGrading = () => gradingStep(test, standing.run, actions && (() => actions.gradeAll()));
-    showTestSteps(awaited && {
-      model: { value: [standing.run, test.figures?.judged, test.counts], render: renderGrading },
+  /**
+   * @param {ModelState} state
+   * @param {import("./judge/judge-standing.js").JudgeStanding} test
+   */
+  #judgeSteps({ standing, learning: [sampleStatus] }, test) {
+    const actions = test.model !== null && !isUnfinished(standing) ? this.#judgeActions : null;
+    const render = () => gradingStep(test, standing.run, actions && (() => actions.gradeAll()));
+    return {
+      model: { value: [standing.run, test.figures?.judged, test.counts, actions === null], render },
       people: test.sample && sampleStep(this.#project, sampleStatus, this.learning.change),
       outcome: t("judge.step.outcome"),
-    });
+    };
   }
 }
 

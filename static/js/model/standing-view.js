@@ -47,8 +47,7 @@ export class StandingView {
     const leads = name === "none" && outlook !== null;
     const sentences = leads ? outlook : runHeadline(isPaused ? "paused" : name, model, run, predictions);
     showHeadline(byId("headline"), ...sentences);
-    byId("budget-standing").hidden = leads || outlook === null;
-    byId("budget-standing").textContent = outlook?.filter(Boolean).join(" ") ?? "";
+    this.#showOutlook(leads ? null : outlook);
     this.#showRun(model, { name, run }, openTasks, { hasStep: !leads, hasProgress: true });
     this.#showPrefill(model !== null && !this.#project.dispatch.prefill);
   }
@@ -60,12 +59,18 @@ export class StandingView {
    * @param {import("./standing.js").Standing} standing
    * @param {{sentences: string[], tip?: HTMLElement | null}} headline
    * @param {boolean} showsSteps whether the steps of the test show the run's progress
+   * @param {string[] | null} outlook where the error budget stands
    */
-  showJudge(model, standing, { sentences: [answer, sequel], tip }, showsSteps) {
+  showJudge(model, standing, { sentences: [answer, sequel], tip }, showsSteps, outlook) {
     showHeadline(byId("headline"), answer, sequel, tip);
-    byId("budget-standing").hidden = true;
+    this.#showOutlook(outlook);
     this.#showRun(model, standing, 0, { hasStep: isUnfinished(standing), hasProgress: !showsSteps });
     this.#showPrefill(false);
+  }
+
+  #showOutlook(outlook) {
+    byId("budget-standing").hidden = outlook === null;
+    byId("budget-standing").textContent = outlook?.filter(Boolean).join(" ") ?? "";
   }
 
   #showRun(model, { name, run }, openTasks, { hasStep, hasProgress }) {

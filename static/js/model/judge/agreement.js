@@ -5,8 +5,9 @@ import { formatPercent } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
 import { agreementHeading } from "./headings.js";
 
-/** @type {(subject: import("./subject.js").Subject, agreement: any) => HTMLElement} */
-export function agreementSection(subject, agreement) {
+/** @type {(subject: import("./subject.js").Subject, figures: any) => HTMLElement} */
+export function agreementSection(subject, figures) {
+  const { agreement } = figures;
   /** @type {(name: string, share: number) => HTMLElement} */
   const row = (name, share) => element(
     "tr",
@@ -20,7 +21,7 @@ export function agreementSection(subject, agreement) {
   return element(
     "section",
     { class: "stack tight", id: "agreement" },
-    element("div", { class: "row heading" }, element("h2", {}, agreementHeading(agreement))),
+    element("div", { class: "row heading" }, element("h2", {}, agreementHeading(figures))),
     element("table", { class: "table" }, head, body),
     element("p", { class: "caption" }, t("judge.agreement.method", { tasks: subject.counted(agreement.tasks) })),
   );

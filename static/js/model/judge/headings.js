@@ -115,8 +115,9 @@ export function sliceHeading(subject, figures, column) {
   return t(measured.length > 1 ? "judge.slice.unclear" : "judge.slice.too-few", { column });
 }
 
-/** @param {{person: any, judge: any, difference: import("./subject.js").Estimate}} agreement */
-export function agreementHeading({ person, judge, difference: { interval } }) {
+/** @param {{basis: string | null, agreement: {person: any, judge: any, difference: import("./subject.js").Estimate}}} figures */
+export function agreementHeading({ basis, agreement: { person, judge, difference: { interval } } }) {
+  if (basis === null) return t("judge.agreement.labeled");
   if (interval === null || (interval.low <= 0 && interval.high >= 0)) return t("judge.agreement.unclear");
   return t(person.value > judge.value ? "judge.agreement.person-better" : "judge.agreement.judge-better");
 }

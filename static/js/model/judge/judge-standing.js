@@ -58,7 +58,7 @@ export function waitingHeadline({ project, counts }, awaited, { name, run }) {
   if (name === "failed" || name === "cancelled") return [t(`model.standing.${name}`)];
   const missing = awaited ? awaited.open + awaited.contested : 0;
   if (missing > 0) return [t("judge.waiting", { count: missing }), next];
-  return [t(run && isActive(run) ? "judge.grading" : "judge.no-verdicts"), next];
+  return [t(run && isActive(run) ? "judge.grading" : "judge.no-verdicts")];
 }
 
 /**

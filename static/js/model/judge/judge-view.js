@@ -73,7 +73,7 @@ export class JudgeView {
     else this.#table.show(subject, figures);
     renderIfChanged(byId("judge-comparisons"), [state, column, isWaiting], () => isWaiting ? [] : [
       column !== "" && sliceSection(project, subject, figures, column, this.#picker("column", figures.slice_columns.map(named), column)),
-      figures.agreement?.tasks > 0 && agreementSection(subject, figures.agreement),
+      figures.agreement?.tasks > 0 && agreementSection(subject, figures),
     ]);
     renderIfChanged(byId("judge-versions"), [versions, subject.answer, judge, figures.tasks], () =>
       versions.length > 0 && versionSection({ subject, figures, versions, judge, actions }));

@@ -23,7 +23,7 @@ export function sliceSection(project, subject, figures, column, picker) {
       value ? element("a", { href }, element("bdi", {}, value)) : t("judge.slice.empty"),
       formatCount(tasks),
       rangeChart(figure, axis),
-      correctedText(subject, figure.corrected, labeled, outstanding !== null && value === outstanding.value),
+      figures.basis === null ? "–" : correctedText(subject, figure.corrected, labeled, outstanding !== null && value === outstanding.value),
       figure.judge === null ? "–" : subject.format(figure.judge),
     ];
   });
