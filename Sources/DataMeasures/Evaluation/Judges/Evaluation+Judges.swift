@@ -8,6 +8,7 @@ extension Evaluation {
     ///
     /// - Parameter split: All rows of the split, with or without a label.
     func correctedFigures(files: [PredictionTable], split: EvaluatedRows) throws -> [CorrectedFigures] {
+        try checkLabelsArePeoples(in: split)
         let answered = Set(votes?.tasks.filter { !$0.answers.isEmpty }.map(\.row) ?? [])
         return try zip(models, files).map { model, file in
             try CorrectedFigures(
@@ -15,6 +16,17 @@ extension Evaluation {
                 truth: truth, slices: options.slices,
                 groupColumns: options.ignoresGroups ? [] : roles.groups.map(\.column))
         }
+    }
+
+    /// A judge that is corrected with its own verdicts would look right, with a narrow interval.
+    private func checkLabelsArePeoples(in split: EvaluatedRows) throws(DatasetError) {
+        guard let sources = split.cells(RoleNames.labelSource) else { return }
+        let count = truth.rows.count { sources[$0] == "model" }
+        guard count > 0 else { return }
+        throw DatasetError(
+            "invalid", split.split.path ?? split.split.name,
+            "\(option: .randomSample) needs people's labels, but '\(RoleNames.labelSource)' is 'model' in "
+                + "\(Wording.count(count)) of the labeled rows; empty the labels of those rows")
     }
 
     /// Measures each model against the people who answered the same tasks.
