@@ -83,7 +83,13 @@ final class ChatTables {
             if index.markReported(trace) { omissions.add(.emptyTrace, at: place) }
             return nil
         }
-        guard let chat = RecordedChat(span) else {
+        let recorded = RecordedChat(span)
+        if let trace = span.trace, let chosen, chosen.position != position, !chosen.isCutOff {
+            let losesTools = !chosen.hasTools && (recorded == nil ? span.tools : recorded?.tools) != nil
+            let losesInstructions = !chosen.hasInstructions && (recorded?.hasInstructions ?? (span.system != nil))
+            if losesTools || losesInstructions, index.markReported(trace) { omissions.add(.otherSetup, at: place) }
+        }
+        guard let chat = recorded else {
             omissions.add(isGrouped ? .spanWithoutMessages : .emptyRow, at: place)
             return nil
         }

@@ -41,6 +41,8 @@ struct RecordedChat {
 
     var hasRequest: Bool { turns.contains { $0.speaker == .user } }
 
+    var hasInstructions: Bool { turns.contains { $0.speaker == .system } }
+
     var hasReply: Bool { !output.turns.isEmpty }
 
     /// Whether the input is JSON or a printed chat, in which no messages were found.

@@ -10,7 +10,7 @@ struct TraceIndex {
         /// The span's position among all spans of the file.
         let position: Int
         let fingerprints: Set<Int>
-        let isCutOff: Bool
+        let isCutOff, hasTools, hasInstructions: Bool
         fileprivate let isWhole: Bool
         fileprivate let rank: Rank
     }
@@ -31,7 +31,7 @@ struct TraceIndex {
     }
 
     private var traces: [String: Trace] = [:]
-    /// The traces whose lack of a chat has been reported.
+    /// The traces that have been reported, for lack of a chat or for what their chat lacks.
     private var reported: Set<String> = []
 
     mutating func add(_ span: TraceSpan, at position: Int) {
@@ -41,8 +41,8 @@ struct TraceIndex {
             let rank: Rank = (span.input == nil ? 0 : 1, time, span.input?.utf8.count ?? 0)
             if let best, best.rank > rank { return }
             best = Candidate(
-                position: position, fingerprints: fingerprints, isCutOff: chat.isCutOff,
-                isWhole: chat.hasRequest && chat.hasReply, rank: rank)
+                position: position, fingerprints: fingerprints, isCutOff: chat.isCutOff, hasTools: chat.tools != nil,
+                hasInstructions: chat.hasInstructions, isWhole: chat.hasRequest && chat.hasReply, rank: rank)
         }
         var trace = traces[id] ?? Trace()
         if span.kind == .modelCall { offer(to: &trace.lastCall, time: span.start) }

@@ -4,7 +4,7 @@ internal import QuorumCore
 struct TraceOmissions {
     enum Reason: CaseIterable {
         case emptyTrace, emptyRow, cutOff, spanWithoutMessages, earlierCall, otherChoice, attachment
-        case unknownInput, missingInput, missingReply
+        case otherSetup, unknownInput, missingInput, missingReply
     }
 
     private var counts: [Reason: (count: Int, first: Message)] = [:]
@@ -39,6 +39,9 @@ struct TraceOmissions {
         case .otherChoice: "\(count) alternative choice\(plural: count) left out: only the first reply is taken"
         case .attachment:
             "\(count) part\(plural: count) without text left out: a marker such as [image] stands in the chat"
+        case .otherSetup:
+            "\(count) chat\(plural: count) without the system instructions or the definitions of tools that another span "
+                + "of the trace has"
         case .unknownInput: "\(count) input\(plural: count) kept as one text: no messages were found there"
         case .missingInput: "\(count) chat\(plural: count) with only a reply: the call has no input"
         case .missingReply: "\(count) chat\(plural: count) without a last reply: the call has no output"
