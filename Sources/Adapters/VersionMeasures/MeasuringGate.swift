@@ -52,16 +52,17 @@ package struct MeasuringGate: ExportGate {
         var result = GateResult.notChecked
         if !rules.coveredChecks.isEmpty {
             let needsVotes = !rules.coveredChecks.isDisjoint(with: Measures.checkIDs(matching: "labels"))
-            // A label that is not written cannot leak. Bad replies are expected to differ from good ones.
-            let needless = rows.holdsLabels ? [] : Self.labelLeakageChecks
+            // A label that is not written cannot leak, and bad replies are expected to differ from good ones.
+            let needless = (rows.holdsLabels ? [] : Self.labelLeakageChecks).intersection(rules.coveredChecks)
+                .subtracting(rules.requiredChecks)
             result = try await measure(rows.table(withVotes: needsVotes), without: needless, accepting: accepted)
+            if !needless.isEmpty { result.omitted = needless.sorted() }
         }
         if !accepted.isEmpty { result.accepted = accepted.map { GateResult.Accepted($0) } }
         status.show(result, seconds: (ContinuousClock.now - start) / .seconds(1))
         return result
     }
 
-    /// - Parameter needless: The checks to run only if a rule names them.
     private func measure(_ table: VersionTable, without needless: Set<String>, accepting accepted: [AcceptedProblem])
         async throws(ExportError) -> GateResult
     {
@@ -104,10 +105,9 @@ package struct MeasuringGate: ExportGate {
         -> GateResult
     {
         // Different recordings of the same words are not a leak, so transcripts are compared only on request.
-        let omitted = needless.union(input.roles.textIsAnswer ? Self.textOverlapChecks : [])
-            .subtracting(rules.requiredChecks)
+        let omitted = input.roles.textIsAnswer ? Self.textOverlapChecks.subtracting(rules.requiredChecks) : []
         var settings = MeasureSettings(
-            checks: rules.coveredChecks.subtracting(omitted), threads: threads, audio: profiles)
+            checks: rules.coveredChecks.subtracting(omitted.union(needless)), threads: threads, audio: profiles)
         settings.pictures = FFmpegPictureReader()
         settings.takesSnapshot = false
         settings.promotesChecks = false

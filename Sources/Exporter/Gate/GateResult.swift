@@ -78,6 +78,8 @@ package struct GateResult: Sendable, Hashable, Codable {
     package let reason: String?
     /// The version's accepted problems, if it has any. They do not count for the verdict.
     package var accepted: [Accepted]?
+    /// The checks for label leakage that did not run, because the rows are chats without their labels. Absent otherwise.
+    package var omitted: [String]?
 
     package var stopsExport: Bool { !failures.isEmpty && reason == nil }
 

@@ -81,6 +81,9 @@ private struct GateStatusLine: GateStatus {
             let shown = result.checks.filter { $0.verdict != .pass || $0.id == "leakage.audio" }
             lines += shown.map { "  \($0.id): \($0.summary)" }
         }
+        if let omitted = result.omitted {
+            lines.append("  not run, because the rows hold no labels: \(omitted.joined(separator: ", "))")
+        }
         FileHandle.standardError.write(Data(lines.map { TerminalText.plain($0) + "\n" }.joined().utf8))
     }
 }

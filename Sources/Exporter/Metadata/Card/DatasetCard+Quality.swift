@@ -16,6 +16,10 @@ extension DatasetCard {
             }
             paragraphs += ["**A manager accepted these problems of the version:**", Markdown.bullets(lines)]
         }
+        if let omitted = gate.omitted {
+            paragraphs.append(
+                "The rows hold no labels, so the quality gate did not run \(listed(omitted.map(Markdown.code))).")
+        }
         guard !gate.checks.isEmpty else { return paragraphs }
         let rows = gate.checks.map { [Markdown.code($0.id), $0.verdict.rawValue, Markdown.escaped($0.summary)] }
         return paragraphs + [
