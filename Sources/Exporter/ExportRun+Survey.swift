@@ -31,7 +31,9 @@ extension ExportRun {
                 for tag in example.tagRemoval?.tags ?? [] { survey.removedTags[tag.lowercased(), default: 0] += 1 }
                 let isOmitted = options.tags == .omit && example.answer.isEmpty
                 if let reason = isOmitted
-                    ? Message("only tags") : implementation.skipReason(for: example, styles: options.styles ?? [])
+                    ? Message("only tags")
+                    : pairs?.skipReason(of: example.ordinal)
+                        ?? implementation.skipReason(for: example, styles: options.styles ?? [])
                 {
                     survey.skipped[reason, default: 0] += 1
                     continue

@@ -5,9 +5,13 @@ internal import QuorumCore
 struct ReplyPairs: Sendable {
     /// The rejected partner of each chosen task.
     fileprivate(set) var rejected: [Int: Int] = [:]
+    /// The tasks that would be paired too, if their partners were in the same split.
+    fileprivate(set) var divided: Set<Int> = []
     fileprivate var paired: Set<Int> = []
 
     func contains(_ ordinal: Int) -> Bool { paired.contains(ordinal) }
+
+    func skipReason(of ordinal: Int) -> Message? { divided.contains(ordinal) ? "partner in another split" : nil }
 }
 
 /// Pairs chats that are kept with chats that are not.
@@ -19,43 +23,56 @@ struct ReplyPairs: Sendable {
 /// - Complexity: O(*n* log *n*) time and 32 bytes of memory for each of *n* replies, whatever their length.
 struct ReplyMatcher {
     private struct Reply {
-        /// The hash of the split, the tools and all earlier turns.
+        /// The hash of the tools and all earlier turns.
         let prompt: UInt64
         let content: UInt64
         let ordinal: Int
         let position: Int32
+        var split: Split
         let isKept: Bool
     }
 
     private var replies: [Reply] = []
 
+    var isEmpty: Bool { replies.isEmpty }
+
     mutating func add(_ example: Example, isKept: Bool) {
         let turns = example.task.gradedChat
         let positions = Set(turns.replyPositions)
-        var prompt = Self.hash(example.tools ?? "", after: Self.hash(example.split.rawValue, after: 0))
+        var prompt = Self.hash(example.tools ?? "", after: 0)
         for (position, turn) in turns.enumerated() {
             let content = turn.comparedTexts.reduce(0) { Self.hash($1, after: $0) }
             if positions.contains(position) {
                 replies.append(
                     Reply(
                         prompt: prompt, content: content, ordinal: example.ordinal, position: Int32(position),
-                        isKept: isKept))
+                        split: example.split, isKept: isKept))
             }
             prompt = ByteHash.hash(word: content, seed: prompt)
         }
     }
 
     consuming func finish() -> ReplyPairs {
-        var replies = self.replies
+        var pairs = Self.match(&replies)
+        // What pairs up once the splits are ignored has been kept apart only by them.
+        replies.removeAll { pairs.contains($0.ordinal) }
+        for index in replies.indices { replies[index].split = .train }
+        pairs.divided = Self.match(&replies).paired
+        return pairs
+    }
+
+    private static func match(_ replies: inout [Reply]) -> ReplyPairs {
+        // Later positions come first.
         replies.sort {
-            ($1.position, $0.prompt, $0.content, $0.ordinal) < ($0.position, $1.prompt, $1.content, $1.ordinal)
+            (-$0.position, $0.prompt, $0.split, $0.content, $0.ordinal)
+                < (-$1.position, $1.prompt, $1.split, $1.content, $1.ordinal)
         }
         var pairs = ReplyPairs()
         // The unpaired replies to the current prompt: those with an earlier content, and those with the current one.
         var waiting: [Bool: [Int]] = [:]
         var alike: [Reply] = []
         for (index, reply) in replies.enumerated() {
-            if index > 0, replies[index - 1].prompt != reply.prompt {
+            if index > 0, (replies[index - 1].prompt, replies[index - 1].split) != (reply.prompt, reply.split) {
                 waiting = [:]
                 alike = []
             } else if alike.last?.content != reply.content {

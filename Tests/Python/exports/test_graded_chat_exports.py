@@ -221,7 +221,7 @@ def test_pairs_need_one_split_and_two_answers(site, tmp_path):
     graded = Graded(site, rows, TWO_TEXTS, [choice("safe"), VERDICT | {"optional": True}]).freeze(keep_splits=True)
     pairs = graded.rows("preference", tmp_path / "p", *PASSING)
     assert [(row["chosen"], row["rejected"]) for row in pairs] == [("1", "2")]
-    assert (skipped(tmp_path / "p"), manifest_of(tmp_path / "p")["filtered"]) == ({"no partner": 2}, 1)
+    assert (skipped(tmp_path / "p"), manifest_of(tmp_path / "p")["filtered"]) == ({"partner in another split": 2}, 1)
 
 
 def test_gate_checks_only_the_written_rows_and_fields(site, tmp_path):

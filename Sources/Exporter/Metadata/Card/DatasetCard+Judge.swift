@@ -6,9 +6,6 @@ extension DatasetCard {
             "The judge \(Markdown.code(judge.model)) labeled \(counted(judge.rows, "example")) of this export, which "
                 + "no person had answered. None of them is in validation or test."
         ]
-        if export.view.subject.pairsTasks {
-            origin.append("That counts the chosen replies. A rejected reply can have the judge's verdict too.")
-        }
         if !judge.unanswered.isEmpty {
             origin.append(
                 "The judge did not answer \(listed(judge.unanswered.map(Markdown.code))), so its examples have no "

@@ -173,7 +173,6 @@ extension VersionStore.Transaction {
         return try Form.stored(form)?.hasGrown ?? false
     }
 
-    /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
     /// Adds the sources and splits to the rows of examples.
     fileprivate func completed(
         _ examples: [ExampleRow], of version: VersionID, splits: GroupSplits?, supporters: [TaskID: [Annotation]]
@@ -190,6 +189,7 @@ extension VersionStore.Transaction {
         }
     }
 
+    /// - Parameter source: The query after `FROM`, with `annotation a` and `version_vote o`.
     fileprivate func votes(_ source: String, _ arguments: [any SQLConvertible]) throws(StoreError) -> [VersionVote] {
         try fetchAll("SELECT \(VersionVote.columns) FROM \(source)", arguments: arguments)
     }
