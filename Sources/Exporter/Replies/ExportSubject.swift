@@ -61,21 +61,6 @@ package struct ExportSubject: Sendable {
         chats = layout
         pairsTasks = format.pairsReplies
     }
-
-    /// Warns that a chat export teaches a model to grade, in a project whose chats it could write instead.
-    ///
-    /// The warning is no part of the export's files, whose bytes must not change.
-    ///
-    /// - Parameter options: As the user gave them.
-    package func warning(on format: ExportFormat, options: ExportOptions, of form: Form) -> String? {
-        guard ExportStyle.chats.formats.contains(format), options.question == nil, format.suitsChats(of: form),
-            let question, let label = KeepCondition.choices(of: question)?.first
-        else { return nil }
-        let condition = "\(question.name)=" + (question.kind == .rating ? "RATING" : label)
-        return "The rows teach a model to answer the question \"\(question.name)\". To train on the chats themselves, "
-            + "choose them with an option such as \(option: .keep, condition). To train a grader without this "
-            + "warning, add \(option: .question, question.name)."
-    }
 }
 
 extension ExportFormat {
@@ -84,16 +69,18 @@ extension ExportFormat {
 
     fileprivate var pairsReplies: Bool { implementation == PreferenceFormat.self }
 
-    /// Returns whether conditions on the form's labels make this format write the chats themselves.
-    ///
-    /// For a project of one kind, it also depends on whether its texts are chats.
+    /// Returns whether the format can write the chats of such a form, chosen by conditions on its labels.
     package func suitsChats(of form: Form) -> Bool {
         chatsVariant != nil && holdsFiles(of: form) && !form.comparesReplies && ChatLayout(form) != nil
             && form.questions.contains { KeepCondition.choices(of: $0) != nil }
     }
 
-    /// Returns whether a text of a project of one kind is a chat.
-    package static func isChat(_ text: String) -> Bool { ChatMessage.wholeTurns(in: text) != nil }
+    /// Returns whether the project has chats, and the format can write them.
+    ///
+    /// - Parameter firstText: Shows whether the texts of a project of one kind are chats.
+    package func writesChats(of project: Project, firstText: String?) -> Bool {
+        suitsChats(of: project.form) && (project.kind == .form || firstText.flatMap(ChatMessage.wholeTurns) != nil)
+    }
 
     fileprivate func holdsFiles(of form: Form) -> Bool { form.fileFields.allSatisfy { info.forms.holds($0.type) } }
 }

@@ -39,9 +39,11 @@ struct ExportController: Controller {
             if let name = request.align, try await !aligners.names(in: context.project).contains(name) {
                 throw DomainError.invalid("align", LocalWhisper.absence(of: name))
             }
-            let (job, version) = try await versions.export(
+            let (job, version, notes) = try await versions.export(
                 context.pathParameter("version"), of: context.project, request, by: context.user)
-            return try await store.jobs.json(of: job, version: version)
+            var json = try await store.jobs.json(of: job, version: version)
+            json.notes = notes.isEmpty ? nil : notes
+            return json
         }
     }
 }

@@ -69,14 +69,13 @@ struct ExportOptionsJSON: Codable, Sendable, NamedSchema {
         let media: Set<MediaKind> = project.medium.map { [$0] } ?? media
         let hasTags = project.questions.contains { $0.kind == .transcription } && !media.contains(.text)
         self.aligners = hasTags ? aligners : []
-        let mayHaveChats = isForm || firstText.map(ExportFormat.isChat) == true
         filters = form.questions.compactMap { question in
             KeepCondition.choices(of: question).map {
                 Filter(question: isForm ? question.name : KeepCondition.bareName, answers: $0)
             }
         }
         formats = ExportFormat.allCases.compactMap { format -> Format? in
-            let writesChats = mayHaveChats && format.suitsChats(of: form)
+            let writesChats = format.writesChats(of: project, firstText: firstText)
             guard writesChats || format.suits(form, media: media) else { return nil }
             let info = format.info
             return Format(

@@ -46,6 +46,8 @@ struct JobJSON: Codable, Sendable, NamedSchema {
     @Nullable var checks: [String: String]?
     /// What else decides whether to train on a report's version. Omitted for other jobs, and for those of earlier releases.
     let summary: ReportRecord.Summary?
+    /// What may be unintended about an export. Only in the response that starts it, and omitted if there is nothing.
+    var notes: [Message]?
 
     fileprivate init(_ job: Job, version: DatasetVersion?, standing: JobStanding) {
         id = job.id

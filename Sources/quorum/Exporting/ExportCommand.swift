@@ -1,6 +1,7 @@
 import ArgumentParser
 import BatchPrediction
 import CSystemCalls
+import DataMeasures
 import Exporter
 import Foundation
 import LabelStore
@@ -129,8 +130,12 @@ struct ExportCommand: AsyncParsableCommand {
         try await requested.filter.resolveModel(for: frozen, in: store)
         let settings = try await store.versions.project(of: frozen.id)
         let subject = try ExportSubject(format, options: requested, of: settings)
-        if let warning = subject.warning(on: format, options: requested, of: settings.form) {
-            FileHandle.standardError.write(Data("warning: \(warning)\n".utf8))
+        if let warning = try await GraderWarning(on: format, options: requested, of: settings, in: store) {
+            let text =
+                "warning: The rows teach a model to answer the question \"\(warning.question)\". To train on the chats "
+                + "themselves, choose them with an option such as --keep \(warning.condition). To train a grader "
+                + "without this warning, add --question \(warning.question)."
+            FileHandle.standardError.write(Data((TerminalText.plain(text) + "\n").utf8))
         }
         requested.question = subject.questionName
         let resolved = requested

@@ -82,10 +82,28 @@ extension ExportRequest {
         self.sinceModel = model.name
     }
 
-    private func validatedSubject(of project: Project, in format: ExportFormat) throws -> ExportSubject {
+    /// Returns what the user should know about a valid request.
+    func notes(for project: Project, in store: LabelStore) async throws -> [Message] {
+        guard let format = ExportFormat(rawValue: format),
+            let warning = try await GraderWarning(on: format, options: subjectOptions(), of: project, in: store)
+        else { return [] }
+        let note: Message =
+            "The rows teach a model to answer the question \"\(warning.question)\". To train on the chats themselves, "
+            + "send \"keep\" with a condition such as \(warning.condition). To train a grader without this note, send "
+            + "\"question\"."
+        return [note]
+    }
+
+    /// The options that decide what the rows are.
+    private func subjectOptions() throws -> ExportOptions {
         var options = ExportOptions(filter: try ExportFilter(keep: keep ?? []))
         options.question = question
         options.choose((styles ?? []).compactMap(ExportStyle.init))
+        return options
+    }
+
+    private func validatedSubject(of project: Project, in format: ExportFormat) throws -> ExportSubject {
+        let options = try subjectOptions()
         do {
             return try ExportSubject(format, options: options, of: project)
         } catch {
