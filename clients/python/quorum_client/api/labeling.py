@@ -402,7 +402,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a recording or a part of it, with their versions and splits.
@@ -437,7 +437,7 @@ class LabelingAPI(Resource):
                 "sample": sample,
                 "model": model,
                 "verdict": verdict,
-                "newer_than_model": newer_than_model,
+                "counted_for_model": counted_for_model,
                 "reveal": reveal,
             },
             headers={"Content-Type": "application/octet-stream"},
@@ -471,7 +471,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> Lookup:
         """Find the tasks that contain a text or a near copy, with their versions and splits.
@@ -506,7 +506,7 @@ class LabelingAPI(Resource):
                 "sample": sample,
                 "model": model,
                 "verdict": verdict,
-                "newer_than_model": newer_than_model,
+                "counted_for_model": counted_for_model,
                 "reveal": reveal,
             },
         )
@@ -556,7 +556,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
@@ -599,7 +599,7 @@ class LabelingAPI(Resource):
                 "sample": sample,
                 "model": model,
                 "verdict": verdict,
-                "newer_than_model": newer_than_model,
+                "counted_for_model": counted_for_model,
                 "reveal": reveal,
                 "sort": sort,
                 "sort_column": sort_column,
@@ -648,7 +648,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
     ) -> CountTasksResponse:
         """Count the tasks that match a filter, by state.
@@ -682,7 +682,7 @@ class LabelingAPI(Resource):
                 "sample": sample,
                 "model": model,
                 "verdict": verdict,
-                "newer_than_model": newer_than_model,
+                "counted_for_model": counted_for_model,
                 "reveal": reveal,
             },
         )
@@ -714,7 +714,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
         format: Literal["csv", "jsonl", "table", "xlsx"] | None = None,
         separator: Literal["comma", "semicolon"] | None = None,
@@ -750,7 +750,7 @@ class LabelingAPI(Resource):
                 "sample": sample,
                 "model": model,
                 "verdict": verdict,
-                "newer_than_model": newer_than_model,
+                "counted_for_model": counted_for_model,
                 "reveal": reveal,
                 "format": format,
                 "separator": separator,
@@ -940,7 +940,7 @@ class LabelingAPI(Resource):
         sample: Literal["true", "false"] | None = None,
         model: str | None = None,
         verdict: str | None = None,
-        newer_than_model: str | None = None,
+        counted_for_model: str | None = None,
         reveal: Literal["true", "false"] | None = None,
         sort: Literal["id", "text", "label", "state", "source", "group", "agreement", "annotator", "answered", "column"]
         | None = None,
@@ -977,7 +977,7 @@ class LabelingAPI(Resource):
                 sample=sample,
                 model=model,
                 verdict=verdict,
-                newer_than_model=newer_than_model,
+                counted_for_model=counted_for_model,
                 reveal=reveal,
                 sort=sort,
                 sort_column=sort_column,

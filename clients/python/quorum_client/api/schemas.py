@@ -846,6 +846,7 @@ class FigureSample(TypedDict):
     groups: int
     labeled: int
     lost: int
+    revised: int
     unit: FigureSampleUnit
     unlabeled: int
 
@@ -2191,6 +2192,7 @@ class TaskFilter(TypedDict, total=False):
     before: str | None
     by_number: bool | None
     columns: list[TaskFilterColumnsItem] | None
+    counted_for_model: str | None
     differs_from_annotator: int | None
     differs_from_model: str | None
     flagged: bool | None
@@ -2199,7 +2201,6 @@ class TaskFilter(TypedDict, total=False):
     max_agreement: int | None
     min_agreement: int | None
     model: str | None
-    newer_than_model: str | None
     omits_marks: bool | None
     q: str | None
     question: str | None
