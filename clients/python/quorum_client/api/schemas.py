@@ -328,6 +328,7 @@ class _GateRequired(TypedDict):
 
 class Gate(_GateRequired, total=False):
     accepted: list[GateAcceptedItem] | None
+    omitted: list[str] | None
     reason: str | None
 
 
@@ -396,6 +397,7 @@ class _JobRequired(TypedDict):
 
 
 class Job(_JobRequired, total=False):
+    notes: list[str] | None
     summary: JobSummary | None
 
 
