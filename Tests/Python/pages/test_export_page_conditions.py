@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in
 from support.export_page import download_export, export_row, start_export
-from support.graded_chats import Graded, agent_run
+from support.gate import sentence
+from support.graded_chats import Graded, agent_run, telltale_replies
 
 
 @pytest.fixture
@@ -67,3 +68,25 @@ def test_pairs_need_a_condition_and_a_grader_sees_every_answer(site, graded, new
     page.get_by_label("Export format").select_option(label="A spreadsheet")
     expect(page.get_by_role("radio", name="A spreadsheet")).to_be_checked()
     expect(page.locator("#rows-step")).to_be_hidden()
+
+
+def rare_passes(count: int) -> list[dict]:
+    return [
+        {"prompt": sentence(n), "response": sentence((n, "reply")), "verdict": "fail" if n % 3 else "pass"}
+        for n in range(count)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("rows, of_kept, of_version", [
+    (telltale_replies(80), "v1 has warnings", "Do not train on v1"),
+    (rare_passes(120), "This export of v1 is too small", "v1 is fit to train on"),
+])
+def test_verdict_is_about_the_kept_rows(site, new_page, rows, of_kept, of_version):
+    graded = Graded(site, rows, [{"name": "prompt"}, {"name": "response"}])
+    page = new_page(site.base)
+    log_in(page, "lead", f"{graded.path}/export?keep=verdict%3Dpass")
+    download_export(page)
+    expect(page.locator("#headline")).to_contain_text(of_kept)
+    page.get_by_role("radio", name="A grader").check()
+    start_export(page)
+    expect(page.locator("#headline")).to_contain_text(of_version)

@@ -31,6 +31,13 @@ def agent_run(order: int, reply: str, call_id: str = "call1") -> list[dict]:
     ]
 
 
+def telltale_replies(count: int) -> list[dict]:
+    """That many passing and failing rows each. One word of the response gives the verdict away."""
+    return [
+        {"prompt": "Can you help?", "response": f"{word} {n}", "verdict": verdict}
+        for n in range(count) for word, verdict in (("Gladly", "pass"), ("Sorry", "fail"))]
+
+
 def rows_of(folder: Path, split: str = "*") -> list[dict]:
     files = sorted(folder.glob(f"data/{split}.jsonl"))
     return [json.loads(line) for file in files for line in file.read_bytes().splitlines()]

@@ -33,7 +33,8 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   const kept = rows?.kept?.by_judge ? rows.kept : null;
   renderIfChanged(byId("card-remarks"), [kept, choice.isPairs], () =>
     kept && [badRows(page.project, kept), choice.isPairs && caption(t("export.bad.pairs"))]);
-  const version = state.versions.find((each) => each.name === name);
+  // Rows that conditions choose have no verdict before the gate has seen them.
+  const version = choice.request?.keep ? undefined : state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
   const job = outcome?.phase === "done" ? outcome.job : null;
   renderIfChanged(byId("card-status"), [name, fitness, isSpreadsheet, outcome?.phase, outcome?.remark], () =>

@@ -7,9 +7,9 @@ import { archiveURL } from "../versions/addresses.js";
 import { reasonForm } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
 import { describeSplits } from "../versions/split-sizes.js";
-import { gateFindings, isActive, isStopped, verdictOfVersion } from "../versions/verdict.js";
+import { gateFindings, isActive, isStopped, verdictOfExport } from "../versions/verdict.js";
 import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
-import { hasFiles, jobsOf } from "./state.js";
+import { hasFiles, jobsOf, rowsWritten } from "./state.js";
 
 /**
  * @typedef {import("./state.js").Job} Job
@@ -20,7 +20,7 @@ import { hasFiles, jobsOf } from "./state.js";
  * @property {string | null} version null until it is frozen
  * @property {Request | null} request as the user chose it, or null for the spreadsheet
  * @property {Job | null} job the export's
- * @property {string} fitness the verdict of the version, or `measuring`
+ * @property {string} fitness the verdict of the version as it holds for the export, or `measuring`
  * @property {string} remark what is going on, or what went wrong
  */
 
@@ -98,15 +98,17 @@ export class Delivery {
     if (!outcome?.version || state.requestedAt < this.#queuedAt) return;
     const jobs = jobsOf(state, outcome.version);
     const version = state.versions.find(({ name }) => name === outcome.version);
-    outcome.fitness = fitnessOf(jobs, version);
-    await this.#follow(outcome, state, jobs);
+    const started = outcome.job;
+    const job = jobs.find((each) => started && each.export_name === started.export_name && each.id >= started.id);
+    const rows = job?.options?.keep ? await rowsWritten(this.#page, state, job) : null;
+    const fitness = verdictOfExport(jobs, version, job, rows);
+    const isMeasuring = fitness === "unmeasured" && jobs.some((each) => each.kind === "measure" && isActive(each));
+    outcome.fitness = isMeasuring ? "measuring" : fitness;
+    if (started) await this.#follow(outcome, state, job);
   }
 
-  /** @type {(outcome: Outcome, state: import("./state.js").State, jobs: Job[]) => Promise<void>} `jobs` are the version's */
-  async #follow(outcome, state, jobs) {
-    if (outcome.job === null) return;
-    const { export_name: name, id } = outcome.job;
-    const job = jobs.find((each) => each.export_name === name && each.id >= id);
+  /** @type {(outcome: Outcome, state: import("./state.js").State, job: Job | undefined) => Promise<void>} */
+  async #follow(outcome, state, job) {
     const wasRunning = outcome.phase === "running";
     Object.assign(outcome, { job: job ?? outcome.job }, standingOf(state, job));
     this.#showOverride();
@@ -161,12 +163,6 @@ export class Delivery {
       reasonForm(`reason-${job.id}`, (/** @type {string} */ reason) => this.#repeat(outcome, { reason })),
     ));
   }
-}
-
-/** @type {(jobs: Job[], version?: import("./state.js").Version) => string} */
-function fitnessOf(jobs, version) {
-  const fitness = verdictOfVersion(jobs, version);
-  return fitness === "unmeasured" && jobs.some((job) => job.kind === "measure" && isActive(job)) ? "measuring" : fitness;
 }
 
 /** Removes what the page says about the files of the last export. */

@@ -8,7 +8,7 @@ import { table } from "../ui/table.js";
 import { archiveURL, reportURL } from "../versions/addresses.js";
 import { deleteExportButton } from "../versions/delete-export.js";
 import { openLineageDialog } from "../versions/lineage-dialog.js";
-import { exportVerdict, gateVerdict, isStopped, jobState, verdictOfVersion } from "../versions/verdict.js";
+import { exportVerdict, gateVerdict, isStopped, jobState, verdictOfExport, verdictOfVersion } from "../versions/verdict.js";
 import { VersionDialog } from "../versions/version-dialog.js";
 import { describeConditions } from "./conditions.js";
 import { describeOptions } from "./format-options.js";
@@ -21,7 +21,7 @@ import { bytesOf, hasFiles, jobsOf, mayExport, rowsWritten } from "./state.js";
  *
  * @typedef {object} Entry an export, or a version that has none
  * @property {import("./state.js").Version} version
- * @property {string} fitness the version's verdict
+ * @property {string} fitness the version's verdict; its row is drawn again when that changes
  * @property {Job} [latest] the export's latest job
  * @property {Job} [done] its latest job that succeeded
  */
@@ -91,9 +91,10 @@ export class ExportTable {
   }
 
   /** @type {(state: State, entry: Entry, written: number | null | undefined) => any[]} */
-  #row(state, { version, fitness, latest, done }, written) {
+  #row(state, { version, latest, done }, written) {
     const { project } = this.#page;
     const { name } = version;
+    const fitness = verdictOfExport(jobsOf(state, name), version, done, written ?? null);
     const time = (done ?? latest ?? version).created_at;
     const marks = [version.filter && t("versions.filtered"), version.judge && t("export.with-judge"), ...version.tags].filter(Boolean);
     const bytes = done && bytesOf(state, done);

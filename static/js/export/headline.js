@@ -77,8 +77,9 @@ export function deliveryHeadline({ phase, version: name, fitness, job }, ofRepor
   // A check also passes if its problem is accepted.
   const isAccepted = job?.gate?.accepted?.length > 0 && ["pass", "small"].includes(fitness);
   const found = isAccepted ? t("report.tally.accepted") : t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });
+  const isAboutKept = job?.options?.keep && ["small", "unchecked"].includes(fitness);
   return {
-    answer: t(`fitness.${fitness}`, { name }),
+    answer: t(`fitness.${fitness}`, { name: isAboutKept ? t("export.of-version", { name }) : name }),
     sequel: fitness === "fail" ? t("download.started-flawed") : `${found} ${t("download.started")}`,
     look: fitness === "measuring" ? undefined : lookOf(fitness),
   };

@@ -12,7 +12,11 @@ import { serverMessage } from "../i18n/server-messages.js";
  */
 
 /** @type {Record<string, string>} the reasons for skipping rows that have a message of their own */
-const SKIPPED = { tie: "export.warning.ties", "no partner": "export.warning.no-partner" };
+const SKIPPED = {
+  tie: "export.warning.ties",
+  "no partner": "export.warning.no-partner",
+  "partner in another split": "export.warning.divided-pairs",
+};
 
 /**
  * What an export cut short, left out or wrote in a surprising way.

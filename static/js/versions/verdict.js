@@ -60,6 +60,29 @@ export function verdictOfVersion(jobs, version) {
   return report ? verdictOfReport(report, version) : "unmeasured";
 }
 
+/**
+ * The version's verdict, as far as it holds for an export that chose rows by their labels or wrote no labels.
+ *
+ * @param {Record<string, any>[]} jobs the version's
+ * @param {Record<string, any> | undefined} version
+ * @param {Record<string, any> | null | undefined} job the export's
+ * @param {number | null} rows how many it wrote, if that is known
+ */
+export function verdictOfExport(jobs, version, job, rows) {
+  const whole = verdictOfVersion(jobs, version);
+  if (job?.state !== "done" || !job.gate || !(job.options?.keep || job.gate.omitted)) return whole;
+  if (whole === "pass") {
+    if (!isLeakageChecked(verdictsOf(job.gate.checks))) return "unchecked";
+    return rows !== null && rows < MIN_EXAMPLES ? "small" : "pass";
+  }
+  // A label that is not written cannot leak.
+  const report = reportJobOf(jobs);
+  const verdicts = [report?.checks ?? {}, ...jobs.map((each) => verdictsOf(each.gate?.checks ?? []))];
+  const failed = verdicts.flatMap((each) => Object.keys(each).filter((id) => each[id] === "fail"));
+  if (whole !== "fail" || failed.length === 0 || failed.some((id) => !job.gate.omitted?.includes(id))) return whole;
+  return report ? "warn" : "unmeasured";
+}
+
 /** The verdict of a finished report's job. It passes only if leakage was checked, on enough examples. */
 export function verdictOfReport({ verdict: name, checks, summary }, version) {
   if (name === "fail") return name;
