@@ -11,7 +11,7 @@ from support.desk import Team
 from support.exports import LabeledProject, files_of, lineage_of, manifest_of
 from support.forms import choice
 from support.gate import sentence
-from support.graded_chats import CHAT, ONLY_TRAIN, TOOLS, VERDICT, Graded, agent_run, rows_of, turn
+from support.graded_chats import CHAT, ONLY_TRAIN, TOOLS, VERDICT, Graded, agent_run, rows_of, telltale_replies, turn
 from support.program import quorum_binary
 from support.server import wait_for
 
@@ -110,6 +110,7 @@ def test_api_offers_and_exports_kept_chats(runs):
 
     wait_for(is_done, "the export")
     assert runs.call("lead", "GET", f"{exports}/{job['export_name']}")["rows"] == 10
+    assert "notes" not in job and "verdict=pass" in runs.call("lead", "POST", exports, {"format": "chat"})["notes"][0]
     with pytest.raises(AssertionError, match="choose from pass, fail"):
         runs.call("lead", "POST", exports, {"format": "chat", "keep": ["verdict=good"]})
 
@@ -176,6 +177,19 @@ def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     assert [row["messages"] for row in rows_of(tmp_path / "chat")] == [agent_run(1, "pass")]
     assert [row["rejected"] for row in rows_of(tmp_path / "preference")] == [[turn("assistant", "fail")]]
     assert [len(row["messages"]) for row in rows_of(tmp_path / "grader")] == [3]
+    assert "--keep label=pass" in export("chat", tmp_path / "implied").stderr
+    exports = f"{team.path}/versions/v1/exports"
+    assert "label=pass" in team.call("lead", "POST", exports, {"format": "chat"})["notes"][0]
+    assert "notes" not in team.call("lead", "POST", exports, {"format": "chat", "question": "label"})
+
+
+def test_texts_that_are_no_chats_need_no_warning(site, tmp_path):
+    team = Team(site, ["ann"], 0, labels=["pass", "fail"])
+    team.import_table('{"text": "Hello", "label": "pass"}\n', "filename=a.jsonl&as=annotations&author=ann")
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": ONLY_TRAIN})
+    assert "notes" not in team.call("lead", "POST", f"{team.path}/versions/v1/exports", {"format": "chat"})
+    result = LabeledProject(site.data, str(team.id), "").export("preference", tmp_path / "p", "--keep", "label=pass")
+    assert "none of its examples is a chat" in result.stderr
 
 
 def test_each_reply_is_in_at_most_one_pair(site_on_each_database, tmp_path):
@@ -222,6 +236,36 @@ def test_pairs_need_one_split_and_two_answers(site, tmp_path):
     pairs = graded.rows("preference", tmp_path / "p", *PASSING)
     assert [(row["chosen"], row["rejected"]) for row in pairs] == [("1", "2")]
     assert (skipped(tmp_path / "p"), manifest_of(tmp_path / "p")["filtered"]) == ({"partner in another split": 2}, 1)
+
+
+@pytest.mark.parametrize("prompt, split, advice", [
+    ("A?", "test", "2 chats could be paired, but each is in another split"),
+    ("B?", "train", "must first differ in a turn of the assistant"),
+])
+def test_export_without_pairs_names_the_cause(site, tmp_path, prompt, split, advice):
+    first, second = replies([("A?", "1", "pass"), (prompt, "2", "fail")])
+    rows = [first | {"split": "train", "group": "first"}, second | {"split": split, "group": "second"}]
+    result = Graded(site, rows, TWO_TEXTS).freeze(keep_splits=True).export("preference", tmp_path / "p", *PASSING)
+    assert result.returncode != 0 and advice in result.stderr
+
+
+def test_label_leakage_stops_a_grader_and_is_shown_as_omitted_for_chats(site, tmp_path):
+    graded = Graded(site, telltale_replies(60), TWO_TEXTS).freeze()
+    assert "leakage.target" in graded.export("chat", tmp_path / "grader", "--question", "verdict").stderr
+    named = graded.export("chat", tmp_path / "named", "--style", "chats", "--fail-on", "leakage.target")
+    assert "stopped the export: leakage.target" in named.stderr and not (tmp_path / "grader").exists()
+    result = graded.export("chat", tmp_path / "chats", "--style", "chats")
+    assert result.returncode == 0 and "not run, because the rows hold no labels" in result.stderr
+    assert "leakage.target" in manifest_of(tmp_path / "chats")["gate"]["omitted"]
+    assert "did not run `leakage.index`" in (tmp_path / "chats/README.md").read_text()
+
+
+def test_gate_stops_chats_whose_prompt_is_in_two_splits(site, tmp_path):
+    rows = [
+        {"messages": agent_run(n, sentence((split, n))), "verdict": "pass", "split": split, "group": f"{split}{n}"}
+        for n in range(12) for split in ("train", "test")]
+    result = Graded(site, rows).freeze(keep_splits=True).export("chat", tmp_path / "sft", *PASSING)
+    assert "12 of 12 test prompts are also in train" in result.stderr and not (tmp_path / "sft").exists()
 
 
 def test_gate_checks_only_the_written_rows_and_fields(site, tmp_path):

@@ -10,7 +10,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from support.agent_traces import PARAMETERS, as_text, chat, otlp, run, said, span
+from support.agent_traces import PARAMETERS, TOOLS, as_text, chat, otlp, run, said, span
 from support.form_imports import EmptyForm, lines
 from support.predict import import_file
 from support.run_size import quick_or_whole
@@ -141,6 +141,15 @@ def test_an_agents_span_supplies_the_history_or_the_reply_that_a_call_lacks(form
         span(2, 1, "invoke_agent", end=9, input=[ASKED], output=[REPLY]), span(2, 2, input=[ASKED])]
     assert form.load(lines(otlp(spans)))["left_out"] == []
     assert chats_of(form) == [chat(1)[1:], [ASKED, REPLY]]
+
+
+def test_tools_and_instructions_on_another_span_are_reported(form):
+    spans = [
+        span(1, 1, "invoke_agent", end=9, input=[ASKED], output=[REPLY]), span(1, 2, input=[ASKED], tools=TOOLS),
+        span(2, 1, "invoke_agent", end=9, system_instructions="Be brief."), span(2, 2, input=[ASKED], output=[REPLY]),
+        *run(3)]
+    [line] = [line for line in form.load(lines(otlp(spans)))["left_out"] if "another span" in line]
+    assert line.startswith("2 chats without the system instructions") and line.endswith(f"trace {1:032x})")
 
 
 def test_messages_in_events_and_log_records_are_read(form):

@@ -211,3 +211,12 @@ def test_several_peoples_answers_give_labels_and_agreement(layout):
     assert [row[key] for key in ("tasks", "person", "judge", "difference")] == pytest.approx(
         [200, person, judge, judge - person])
     assert quorum_data.evaluate(data, frame[["id", "prediction"]][:200]).to_dict()["agreement"] == [row]
+
+
+def test_a_models_labels_are_no_sample(tmp_path):
+    frame = chats(300).assign(label_source=["people"] * 100 + ["model"] * 200)
+    frame.to_csv(tmp_path / "export.csv", index=False)
+    done = quorum("evaluate", tmp_path / "export.csv", "--prediction", "prediction", "--random-sample")
+    assert done.returncode == 2 and "'label_source' is 'model' in 200 of the labeled rows" in done.stderr
+    frame.loc[100:, "label"] = None
+    assert overall(corrected(frame.drop(columns="prediction"), frame[["id", "prediction"]]))["labeled"] == 100
