@@ -1020,7 +1020,8 @@ CREATE TABLE random_sample (
     deleted_drawn INTEGER NOT NULL DEFAULT 0,
     deleted_drawn_units INTEGER NOT NULL DEFAULT 0,
     deleted_units INTEGER NOT NULL DEFAULT 0,
-    is_draw_known INTEGER NOT NULL DEFAULT 1
+    is_draw_known INTEGER NOT NULL DEFAULT 1,
+    deleted_excused INTEGER NOT NULL DEFAULT 0
 );
 
 -- A prediction as it was before its label was renamed or merged, for comparing with earlier versions.

@@ -8,6 +8,7 @@ struct JudgedRows: Sendable, Hashable, Codable {
     struct Sample: Sendable, Hashable, Codable {
         let labeled: Int
         let unlabeled: Int
+        /// Those that were erased, or discarded in bulk, and count against the judge.
         let erased: Int
     }
 

@@ -134,6 +134,7 @@ struct TaskSearchController: Controller {
         let filter = try draft.validated()
         let project = try await search.store.projects.project(reader.project)
         try filter.subject(in: project)
+        try await search.store.review.requireComplete(filter, in: project.id)
         return DownloadService(
             search: search, data: data, reader: reader, project: project, filter: filter,
             isRevealing: draft.reveal == true, model: try draft.validatedModel(),

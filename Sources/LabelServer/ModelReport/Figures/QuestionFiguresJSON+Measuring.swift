@@ -80,7 +80,7 @@ private struct Figures {
 extension QuestionFiguresJSON.Sample {
     fileprivate init(_ sample: LabeledSample, _ evidence: JudgeEvidence, revised: Int) {
         self.revised = revised
-        drawn = evidence.usesNewerLabels ? evidence.newer.drawn + evidence.erased : sample.size
+        drawn = evidence.usesNewerLabels ? evidence.newer.drawn + evidence.erased : evidence.sampleSize
         labeled = evidence.labelCount
         unlabeled = drawn - labeled
         lost = evidence.drawn.count - labeled + evidence.erased

@@ -15,7 +15,8 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
     struct Sample: Codable, Sendable, NamedSchema {
         static let schemaName = "FigureSample"
 
-        /// The number of drawn tasks. After a fair test, those with older labels are left out.
+        /// The number of drawn tasks. After a fair test, those with older labels are left out. So are most of those that
+        /// were erased or discarded in bulk, together with tasks outside the sample.
         let drawn: Int
         /// How many of them have a label that counts. In an unfinished sample, labels count in its random order.
         let labeled: Int

@@ -30,7 +30,7 @@ package struct VersionDraft: Decodable, Sendable, Equatable {
     /// never take a verdict, and the project itself does not change.
     var judge: String?
 
-    /// - Throws: `DomainError` if the filter is invalid, or tests a label that the judge's tasks do not have yet.
+    /// - Throws: `DomainError` if the filter is invalid, or cannot match the judge's tasks.
     func versionFilter() throws -> VersionFilter? {
         let validated = try filter?.versionFilter()
         guard judge == nil || validated?.filter.label == nil else {
@@ -38,6 +38,12 @@ package struct VersionDraft: Decodable, Sendable, Equatable {
                 "judge",
                 "A filter by label finds no task that has only a verdict; freeze without it, and keep rows by their "
                     + "label when you export.")
+        }
+        guard judge == nil || validated?.filter.verdict?.includesUnsettled != false else {
+            throw DomainError.invalid(
+                "judge",
+                "A filter by verdict would skip the tasks that have only a verdict; add \"reveal\" to it, or freeze "
+                    + "without it and keep rows by their label when you export.")
         }
         return validated
     }

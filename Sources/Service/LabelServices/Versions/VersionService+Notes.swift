@@ -34,6 +34,11 @@ extension VersionService {
                     + "with another seed to set groups aside, and accept an offer then.")
         } else if missing > 0, lacksEvaluation || version.testOrigin == .chosen {
             notes.append("Tasks of the sample that are not in validation and test: \(missing).")
+            notes += caveats.sampleGaps.compactMap(Self.remedy)
+        } else if version.testOrigin == .chosen, draft.keepSplits != true {
+            notes.append(
+                "For a representative test, have people label a random sample of at least "
+                    + "\(2 * RandomSample.minLabels) tasks in whole groups, and freeze with another seed.")
         }
         notes += Self.notes(on: caveats) + (try await judgeNotes(on: frozen))
         if !caveats.dividesDuplicates { notes += Self.notes(on: frozen.divided) }
@@ -58,6 +63,22 @@ extension VersionService {
             notes.append("The judge has newer instructions, whose verdicts are named \"\(newest.model)\".")
         }
         return notes
+    }
+
+    /// Why some drawn tasks are not in validation and test, and what brings them there.
+    private static func remedy(for gap: SampleGap) -> Message? {
+        switch gap.reason {
+        case .train:
+            "Those in train: \(gap.count). Groups keep their earlier splits, so freeze with another seed to place them "
+                + "again. Do not test a model that learned from an earlier version on the new splits. If the tasks "
+                + "stay in train, draw whole groups and freeze without imported splits."
+        case .undecided: "Those that wait for a label: \(gap.count). Have people label them, and freeze again."
+        case .discarded: "Those that were discarded: \(gap.count). Undo that, or draw a new sample."
+        case .deleted:
+            "Those that were erased or cut again: \(gap.count). For a representative test, draw a new sample and "
+                + "freeze with another seed."
+        case .withheld, .replaced, .expired, .omitted: nil
+        }
     }
 
     private static func notes(on caveats: VersionCaveats) -> [Message] {

@@ -20,6 +20,9 @@ extension ErasureStore.Transaction {
     func erase(_ batch: ErasureBatch, of subject: ErasureSubject, under id: Int64, in project: ProjectID, at: Timestamp)
         throws(StoreError) -> [Revocation]
     {
+        if try exists("SELECT 1 FROM erasure WHERE id = $1 AND chunks = 0", id) {
+            try excuseDrawnTasks(of: subject, in: project)
+        }
         let sources = try mark(batch, of: subject, under: id, in: project)
         let whole = Set(sources.map(\.id))
         try countMarked(by: id, sources: batch.isLast ? fileCount(of: subject, in: project) : sources.count)

@@ -28,6 +28,7 @@ extension Schema {
             """,
             "ALTER TABLE model_run ADD COLUMN first_model TEXT",
             "UPDATE model_run SET first_model = model",
+            "ALTER TABLE random_sample ADD COLUMN deleted_excused \(integer) NOT NULL DEFAULT 0",
             "ALTER TABLE project ADD COLUMN prefill_is_implied \(integer) NOT NULL DEFAULT 0",
             """
             CREATE INDEX audit_event_sample ON audit_event (subject) \

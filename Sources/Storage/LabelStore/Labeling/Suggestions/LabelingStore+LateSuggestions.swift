@@ -48,7 +48,8 @@ extension LabelingStore.Transaction {
         try exists(
             """
             SELECT 1 FROM model_run r
-            WHERE r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2 AND NOT EXISTS (
+            WHERE r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2
+                AND r.scope <> '\(RunScope.labeled)' AND NOT EXISTS (
                 SELECT 1 FROM model_task m WHERE m.task = $2 AND m.model = r.model AND m.outcome <> 'sent')
             LIMIT 1
             """, task.project, task.id)

@@ -40,12 +40,24 @@ extension [WordConfidence] {
 
 extension LabelingStore.Transaction {
     /// The prediction to suggest: the latest one, but a part of the true text before any recogniser's guess.
-    func lastPrediction(of task: TaskID) throws(StoreError) -> Prediction? {
-        try fetchFirst(
+    ///
+    /// A run over labeled tasks reaches the gold tasks before the open ones. A suggestion from such a run would give a gold
+    /// task away, so it is passed over until the model has been run on the open tasks too.
+    func lastPrediction(of task: LockedTask) throws(StoreError) -> Prediction? {
+        let isAheadOfOpenTasks = """
+            (EXISTS (SELECT 1 FROM model_task m JOIN model_run r ON r.id = m.run
+                     WHERE m.task = p.task AND m.model = p.model AND r.scope = '\(RunScope.labeled)')
+             AND NOT EXISTS (SELECT 1 FROM model_run r
+                             WHERE r.project = (SELECT t.project FROM task t WHERE t.id = $1)
+                                 AND r.model = p.model AND r.first_task = 0
+                                 AND r.scope <> '\(RunScope.labeled)' AND r.predicted > 0))
+            """
+        return try fetchFirst(
             """
             SELECT \(Prediction.columns) FROM prediction p WHERE p.task = $1 AND NOT \(BuiltInModel.wrote("p"))
+                \(task.isGold ? "AND NOT \(isAheadOfOpenTasks)" : "")
             ORDER BY p.model = $2 DESC, p.id DESC LIMIT 1
-            """, task, Prediction.alignedText)
+            """, task.id, Prediction.alignedText)
     }
 
     /// Returns the prediction that an assignment's answer is prefilled with, and what other models had said by then to

@@ -17,7 +17,7 @@ extension LabelingStore.Transaction {
     ///
     /// - Returns: nil if there is no prediction, or none that could be given as an answer.
     func drawHoldout(of task: LockedTask, for annotator: LockedAnnotator) throws(StoreError) -> HoldoutDraw? {
-        guard annotator.seesPredictions, let prediction = try lastPrediction(of: task.id) else { return nil }
+        guard annotator.seesPredictions, let prediction = try lastPrediction(of: task) else { return nil }
         let labels = try annotator.hasLabels ? projectLabels(of: task.project) : ProjectLabels()
         guard labels.areCurrent(in: prediction.label, of: annotator.question) else { return nil }
         if !task.isGold, try randomSample(of: task.project) != nil {

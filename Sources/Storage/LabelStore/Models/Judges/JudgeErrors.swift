@@ -40,6 +40,9 @@ extension JudgeEvidence {
                 + "\(RandomSample.minLabels) labels."
         case .notRandom:
             "Nothing bounds the bad rows among the judge's, because the sample did not represent all tasks."
+        case .tooManyLost:
+            "Nothing bounds the bad rows among the judge's, because the sample had lost too many tasks; undo their "
+                + "discarding, or draw a new sample."
         case nil where flatters:
             "Nothing bounds the bad rows among the judge's, because it was changed after people had "
                 + "labeled the sample. A bound needs \(RandomSample.minLabels) newer labels."

@@ -19,6 +19,25 @@ extension JudgeEvidence {
         "(SELECT \(dialect.importedValue(of: column)) FROM chunk c WHERE c.id = t.chunk)"
     }
 
+    private static let maxLostShare = 0.15
+    /// Fewer lost tasks only widen the intervals.
+    private static let minLost = 10
+
+    /// Whether the sample has lost so much, as a whole or of one verdict, that the remaining labels may mislead.
+    ///
+    /// The intervals allow for any labels of the lost tasks, but an estimate takes them to be like the others.
+    fileprivate func hasLostTooMany(_ lost: Set<TaskID>) -> Bool {
+        func lostCount(in tasks: [Drawn]) -> Int { tasks.count { $0.task.map(lost.contains) == true } }
+        let count = lostCount(in: drawn)
+        guard count + erased >= Self.minLost else { return false }
+        let share = Double(count) / Double(max(drawn.count, 1)) + Double(erased) / Double(sampleSize)
+        return share > Self.maxLostShare
+            || Dictionary(grouping: drawn, by: \.verdict).contains { verdict, tasks in
+                let count = lostCount(in: tasks)
+                return verdict != nil && count >= Self.minLost && 2 * count > tasks.count
+            }
+    }
+
     fileprivate mutating func add(_ counts: UndrawnTasks.Counts, changedAt: Timestamp?, question: any Question) {
         for (group, verdicts) in counts {
             let label = group.source == .people ? group.label : nil
@@ -70,13 +89,17 @@ extension ProjectReading {
         .counts(by: models, in: self)
         let sample = try labeledSample(of: project.id)
         let slices = try sampleSlices(by: column, in: project.id)
+        var discards = BulkDiscards()
+        if let sample { discards = try bulkDiscards(from: sample, in: project.id) }
         var all: [JudgeEvidence] = []
         for model in models {
             var evidence = JudgeEvidence()
             let changedAt = changes[model]
             evidence.add(undrawn[model] ?? [:], changedAt: changedAt, question: project.question)
             if let sample {
-                try add(sample, slices: slices, judgedBy: model, changedAt: changedAt, in: project, to: &evidence)
+                try add(
+                    sample, without: discards, slices: slices, judgedBy: model, changedAt: changedAt, in: project,
+                    to: &evidence)
             } else {
                 evidence.problem = .noSample
             }
@@ -86,7 +109,8 @@ extension ProjectReading {
     }
 
     private func add(
-        _ sample: LabeledSample, slices: [TaskID: String], judgedBy model: String, changedAt: Timestamp?,
+        _ sample: LabeledSample, without discards: BulkDiscards, slices: [TaskID: String], judgedBy model: String,
+        changedAt: Timestamp?,
         in project: Project, to evidence: inout JudgeEvidence
     ) throws(StoreError) {
         let question = project.question
@@ -98,14 +122,15 @@ extension ProjectReading {
         evidence.flatters = part.counted.contains { $0.label != nil && part.older.contains($0.task) }
         evidence.mayKnowLabels = changedAt == nil && predictions.mayKnowLabels
         evidence.newer = JudgeEvidence.Newer(
-            drawn: part.newer.count, labeled: part.newer.count { $0.label != nil },
+            drawn: part.newer.count { !discards.tasks.contains($0.task) },
+            labeled: part.newer.count { $0.label != nil },
             waiting: part.newer.count { $0.gap == .undecided && !$0.isReached })
 
         let revised = try revisedTasks(after: model, in: project.id)
         let newer = Set(part.newer.map(\.task))
         var units: [String: Int] = [:]
         let counted = Set(part.counted.map(\.task))
-        for member in sample.members {
+        for member in sample.members where !discards.tasks.contains(member.task) {
             let (verdict, label) = (predictions.latest[member.task]?.key, member.label)
             if counted.contains(member.task) {
                 let unit = units[member.unit] ?? units.count
@@ -123,11 +148,16 @@ extension ProjectReading {
                 evidence.others[tally, default: 0] += 1
             }
         }
-        evidence.erased = sample.settings.deleted.drawn
+        let deleted = sample.settings.deleted
+        evidence.erased = max(0, deleted.drawn - deleted.excused) + discards.lost
+        evidence.sampleSize = sample.members.count - discards.tasks.count + evidence.erased
+        let lost = Set(sample.members.filter(\.isLost).map(\.task))
         // Missing labels widen the intervals, so they do not count against the sample here. Labeling cannot mend a sample
         // that is not random, so that problem comes first.
         if sample.members.count >= RandomSample.minLabels, !sample.isUnbiased(sample.size, of: sample.size) {
             evidence.problem = .notRandom
+        } else if evidence.hasLostTooMany(lost) {
+            evidence.problem = .tooManyLost
         } else if evidence.labelCount < RandomSample.minLabels {
             evidence.problem = .tooFewLabels
         }

@@ -8,6 +8,7 @@ package struct JudgeEvidence: Sendable {
         case noSample = "no_sample"
         case tooFewLabels = "too_few_labels"
         case notRandom = "not_random"
+        case tooManyLost = "too_many_lost"
     }
 
     /// Who gave a label.
@@ -76,8 +77,10 @@ package struct JudgeEvidence: Sendable {
     /// The tasks of the sample that count. Those that wait at the end of its random order do not, and neither do the
     /// labels that are older than the judge's instructions, once there are enough newer ones.
     package internal(set) var drawn: [Drawn] = []
-    /// The number of tasks that were drawn and then deleted.
+    /// The number of tasks that were drawn, were then deleted or discarded in bulk, and count against the judge.
     package internal(set) var erased = 0
+    /// The number of tasks that were drawn, without those that a `BulkRemoval` excuses. A version does not keep it.
+    package internal(set) var sampleSize = 0
     /// The number of tasks of each sort that are not among `drawn`, without gold and discarded ones.
     package internal(set) var others: [Tally: Int] = [:]
     package internal(set) var problem: Problem?

@@ -9,14 +9,16 @@ package struct DeletedTasks: Sendable, Hashable {
     /// The number of units that lost tasks, drawn or not. A group that went in several batches counts for each, which
     /// makes the bound more cautious.
     package let units: Int
+    /// How many of the drawn tasks do not count against a judge (see `BulkRemoval`). An error budget counts them all.
+    let excused: Int
 }
 
 extension DeletedTasks: RowRecord {
     /// Columns of `random_sample r`.
-    static let columns: ColumnList = "r.deleted_drawn, r.deleted_drawn_units, r.deleted_units"
+    static let columns: ColumnList = "r.deleted_drawn, r.deleted_drawn_units, r.deleted_units, r.deleted_excused"
 
     init(row: inout Row) throws(StoreError) {
-        try self.init(drawn: row.next(), drawnUnits: row.next(), units: row.next())
+        try self.init(drawn: row.next(), drawnUnits: row.next(), units: row.next(), excused: row.next())
     }
 }
 

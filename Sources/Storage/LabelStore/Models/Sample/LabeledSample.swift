@@ -16,7 +16,7 @@ package struct LabeledSample: Sendable {
         /// Its place in that order.
         let position: Int64
 
-        fileprivate var isLost: Bool { gap != nil && gap != .undecided }
+        var isLost: Bool { gap != nil && gap != .undecided }
     }
 
     private static let minGroups = 20.0

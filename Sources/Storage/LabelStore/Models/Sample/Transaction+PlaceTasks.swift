@@ -64,7 +64,8 @@ extension ProjectStore {
                 try db.run(
                     """
                     UPDATE random_sample
-                    SET deleted_drawn = 0, deleted_drawn_units = 0, deleted_units = 0, is_draw_known = 1
+                    SET deleted_drawn = 0, deleted_drawn_units = 0, deleted_units = 0, deleted_excused = 0,
+                        is_draw_known = 1
                     WHERE project = $1
                     """, project.id)
             }

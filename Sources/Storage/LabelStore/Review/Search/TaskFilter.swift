@@ -30,7 +30,7 @@ package struct TaskFilter: Sendable, Hashable {
         let value: String
         /// Whether tasks without a label can match. Those of the random sample never do, because a task's absence from
         /// the matches would give its verdict away.
-        let includesUnsettled: Bool
+        package let includesUnsettled: Bool
 
         package init(_ value: String, by model: String, includesUnsettled: Bool) {
             self.model = model

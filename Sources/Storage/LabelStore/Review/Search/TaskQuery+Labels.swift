@@ -24,7 +24,7 @@ extension TaskQuery {
 
     mutating func requireVerdict(_ verdict: TaskFilter.Verdict, on question: QuestionSettings) {
         require("t.gold = 0")
-        require(verdict.includesUnsettled ? Self.isOpenToVerdicts : "t.state = 'settled'")
+        require(verdict.testsTask)
         let prediction = JudgeEvidence.latest("label", by: bind(verdict.model))
         require(answer(prediction, gives: verdict.value, to: question))
     }
@@ -70,6 +70,11 @@ extension TaskQuery {
     private mutating func differs(_ key: String, in question: QuestionSettings) -> String {
         member(question, of: "d.answer_key") + " <> " + member(question, of: key)
     }
+}
+
+extension TaskFilter.Verdict {
+    /// SQL condition: the verdict on `task t` is not hidden from this condition.
+    var testsTask: String { includesUnsettled ? TaskQuery.isOpenToVerdicts : "t.state = 'settled'" }
 }
 
 extension ValueType {

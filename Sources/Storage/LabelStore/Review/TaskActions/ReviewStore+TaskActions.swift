@@ -7,10 +7,12 @@ private let selectionSize = 2000
 extension ReviewStore {
     /// Records an action with the tasks that match its filter now. `OperationStore` then applies it.
     ///
-    /// - Throws: `.invalid` for a label that the project does not have, or a spelling if it has no transcripts.
+    /// - Throws: `.invalid` for a label that the project does not have, a spelling if it has no transcripts, or a filter
+    ///   that would skip tasks.
     package func beginTaskAction(
         _ request: TaskActionRequest, in id: ProjectID, by expert: UserID, at: Timestamp
     ) async throws(StoreError) -> TaskActionID {
+        try await requireComplete(request.filter, in: id)
         let (project, action) = try await write { (db) throws(StoreError) -> (Project, TaskActionID) in
             let project = try db.project(id)
             // Spans are checked against each task's text.
