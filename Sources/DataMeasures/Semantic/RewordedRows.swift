@@ -17,17 +17,21 @@ struct RewordedRows {
     let rows: [Row]
     /// Those of `other`, unless that is the same table.
     let twins: [Row]
+    /// The number of distinct texts besides one of each cluster. Texts that are equally near have more pairs than that.
+    let surplus: Int
 
     init(_ pairs: [Rewordings.Pair], of split: Int, in other: Int) {
         (self.pairs, self.split, self.other) = (pairs, split, other)
         var clusters = UnionFind(count: pairs.count)
         // The most similar pair comes first.
         var firstPairs: [Int: [Int: Int]] = [:]
+        var texts = 0
         for (index, pair) in pairs.enumerated() {
             for (table, rows) in [(split, pair.rows), (other, pair.twins)] {
                 if let first = firstPairs[table]?[rows[0]] {
                     clusters.union(Int32(first), Int32(index))
                 } else {
+                    texts += 1
                     for row in rows { firstPairs[table, default: [:]][row] = index }
                 }
             }
@@ -38,6 +42,7 @@ struct RewordedRows {
             }
         }
         (self.rows, twins) = (rows(of: split), split == other ? [] : rows(of: other))
+        surplus = texts - Set(self.rows.map(\.cluster)).count
     }
 
     /// - Parameter scope: Tells the groups apart from those of other tables.

@@ -39,7 +39,7 @@ struct SemanticDuplicates: InMemoryCheck {
         }
         let findings = ranked.map {
             data.finding(
-                Verdict(warns: $0.pairs.count > 1 && share($0, data) >= data[Self.warnSurplus]), rows: $0.pairs.count,
+                Verdict(warns: $0.surplus > 1 && share($0, data) >= data[Self.warnSurplus]), rows: $0.surplus,
                 in: [$0.split], statement: statement($0, data)
             ).with(examples: examples($0, limit: Finding.maxQuotedRows))
         }
@@ -69,13 +69,12 @@ struct SemanticDuplicates: InMemoryCheck {
             .marking(found.flagged(found.rows, in: found.split, like: nil, scope: found.split))
     }
 
-    /// Each pair links a text to its nearest neighbour, so each makes one text redundant.
     private func share(_ found: RewordedRows, _ data: MeasuredData) -> Double {
-        Double(found.pairs.count) / Double(data.splits[found.split].rowCount)
+        Double(found.surplus) / Double(data.splits[found.split].rowCount)
     }
 
     private func statement(_ found: RewordedRows, _ data: MeasuredData) -> Message {
-        let (split, rows) = (data.splits[found.split], found.pairs.count)
+        let (split, rows) = (data.splits[found.split], found.surplus)
         return "\(count: rows) of \(count: split.rowCount) row\(plural: split.rowCount) in \(split.name) "
             + "\(rows == 1 ? "seems" : "seem") to paraphrase another"
     }
@@ -84,8 +83,8 @@ struct SemanticDuplicates: InMemoryCheck {
         [
             .text("split", heading: "Split") { data.splits[$0.split].name },
             .count("rows", heading: "Rows") { $0.rows.count },
-            .count("surplus_rows", heading: "Redundant rows") { $0.pairs.count },
-            .proportion("surplus_interval", heading: "Share") { ($0.pairs.count, of: data.splits[$0.split].rowCount) },
+            .count("surplus_rows", heading: "Redundant rows") { $0.surplus },
+            .proportion("surplus_interval", heading: "Share") { ($0.surplus, of: data.splits[$0.split].rowCount) },
         ]
     }
 }

@@ -59,7 +59,9 @@ struct DamagedTexts: Check {
         for (column, name, isAnswer) in columns(sample.data) {
             let texts = sample.texts(column)
             for case let damage? in [cut(texts, name, sample), isAnswer ? repeated(texts, name, sample) : nil] {
-                findings.append(makeFinding(damage, texts, name, sample))
+                let finding = makeFinding(damage, texts, name, sample)
+                // Several parts of one column, such as a chat, can have the same fault.
+                if !findings.contains(where: { $0.statement == finding.statement }) { findings.append(finding) }
                 // On one machine, the sample's data has all rows.
                 rowLists.append { [splits = sample.data.splits] in Self.flaggedRows(damage, column, name, in: splits) }
             }

@@ -90,8 +90,9 @@ struct CorrectedFigures {
         guard let values = rows.cells(column).map(EvaluatedRows.binned) else {
             throw DatasetError(
                 "no_column", path,
-                "\(option: .slice): there is no column '\(column)' for all judged rows; check its name, or add it to this "
-                    + "file")
+                "\(option: .slice): there is no column '\(column)' for all judged rows; check its name. To take it "
+                    + "from the file of all rows, give that file as the data, with people's labels in a column that is "
+                    + "empty outside the sample, and name that column with \(option: .label)")
         }
         guard Set(values).count <= maxSlices else {
             throw DatasetError(
