@@ -9,6 +9,8 @@ package struct ExportResult: Sendable {
     let version: DatasetVersion
     /// The examples that were written.
     let examples: OrdinalSet
+    /// Warnings that the manifest lacks.
+    package var notices: [String] = []
 
     /// The database record through which `quorum lineage` finds the export.
     package func record(destination: String) throws(ExportError) -> NewExport {

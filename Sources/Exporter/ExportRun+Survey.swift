@@ -56,6 +56,7 @@ extension ExportRun {
                 let featureSize = Int64(example.audio.flatMap { options.features?.byteCount(for: $0) } ?? 0)
                 let ownSize = example.utterance?.share(of: size) ?? size
                 survey.add(example, mediaSize: ownSize + fileSize + featureSize)
+                checkArguments(of: example, in: &survey)
                 planner.add(
                     example, mediaSize: size + fileSize,
                     footprint: footprint(of: example, in: page, mediaSize: ownSize + fileSize, extras: extras)
@@ -84,6 +85,17 @@ extension ExportRun {
         }
         for caveat in findings.caveats { survey.caveats[caveat, default: 0] += 1 }
         return true
+    }
+
+    private func checkArguments(of example: Example, in survey: inout ExportSurvey) {
+        guard survey.content.turnMembers.contains("tool_calls"), options.styles?.contains(.stringArguments) != true,
+            let caveat = format.implementation.turns(of: example).caveatOnNumbers
+        else { return }
+        if view.subject.chats == nil {
+            survey.notices[caveat, default: 0] += 1
+        } else {
+            survey.caveats[caveat, default: 0] += 1
+        }
     }
 
     private func skipReason(of example: Example) -> Message? {

@@ -87,7 +87,7 @@ struct ExportRun {
 
         try await publish(staging, removing: journal)
         let examples = OrdinalSet(selection.indices.lazy.filter { selection[$0] != nil })
-        return ExportResult(manifest: manifest, version: version, examples: examples)
+        return ExportResult(manifest: manifest, version: version, examples: examples, notices: survey.noticeTexts)
     }
 
     private func omittedModelLabels() async throws(ExportError) -> Int {
@@ -100,8 +100,7 @@ struct ExportRun {
 
     private func judgedRows(among selection: [Split?]) async throws(ExportError) -> JudgedRows? {
         do {
-            return try await JudgedRows(
-                of: version, form: view.form, keeping: view.subject.keep, selection: selection, in: store)
+            return try await JudgedRows(of: version, view: view, selection: selection, in: store)
         } catch {
             throw ExportError(store: error)
         }

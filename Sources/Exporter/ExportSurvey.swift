@@ -66,6 +66,8 @@ struct ExportSurvey: Sendable {
     var tooLong = 0
     /// The number of examples with each of the format's caveats.
     var caveats: [Message: Int] = [:]
+    /// Caveats that are newer than their format. They stay out of the export's files, whose bytes must not change.
+    var notices: [Message: Int] = [:]
 
     /// - Parameter examples: The number of examples when the version was frozen.
     init(examples: Int) {
@@ -74,7 +76,13 @@ struct ExportSurvey: Sendable {
 
     var rows: Int { splits.values.reduce(0) { $0 + $1.rows } }
 
-    var warnings: [String] { caveats.map { "In \($0.value) of the rows, \($0.key)." }.sorted() }
+    var warnings: [String] { Self.sentences(caveats) }
+
+    var noticeTexts: [String] { Self.sentences(notices) }
+
+    private static func sentences(_ counts: [Message: Int]) -> [String] {
+        counts.map { "In \($0.value) of the rows, \($0.key)." }.sorted()
+    }
 
     var nonEmptySplits: [Split] { Split.allCases.filter { splits[$0] != nil } }
 

@@ -36,6 +36,9 @@ protocol DatasetFormat: Sendable {
     /// The same, for a format that can have several to report.
     static func caveats(for example: Example) -> [Message?]
 
+    /// The messages that it writes for a trainer, whose tool calls have objects as arguments. The default is none.
+    static func turns(of example: Example) -> [ChatMessage]
+
     /// Whether it writes times within transcripts. By default, it does in the column for them.
     static func usesWordTimes(with options: ExportOptions) -> Bool
 
@@ -86,6 +89,8 @@ extension DatasetFormat {
     static func caveat(for example: Example) -> Message? { nil }
 
     static func caveats(for example: Example) -> [Message?] { [caveat(for: example)] }
+
+    static func turns(of example: Example) -> [ChatMessage] { [] }
 
     static func usesWordTimes(with options: ExportOptions) -> Bool { options.columns.contains(.wordTimes) }
 

@@ -148,9 +148,12 @@ struct ExportCommand: AsyncParsableCommand {
         return try await Publisher.runCommand(plan, showsProgress: !json && !progress) { publisher in
             try await publisher.export(identity) { folder in
                 try await addWordTimes(to: frozen, in: store, media: media)
-                return try await Exporter.export(
+                let result = try await Exporter.export(
                     frozen.id, from: store, media: recordings, format: format, to: folder, options: resolved,
                     threads: threads.count, gate: gate, progress: progressLine.show)
+                progressLine.clear()
+                Self.warn(result.notices)
+                return result
             } onArrival: { result, location in
                 try await record.save(result.record(destination: location.address), in: store)
             }
@@ -184,12 +187,14 @@ struct ExportCommand: AsyncParsableCommand {
         }
     }
 
+    private static func warn(_ warnings: [String]) {
+        for warning in warnings { FileHandle.standardError.write(Data("warning: \(warning)\n".utf8)) }
+    }
+
     private func show(_ publication: Publication) throws {
         let manifest = publication.manifest
         let truncation = FeatureOptions.truncationWarning(count: manifest.truncated ?? 0)
-        for warning in [truncation].compactMap(\.self) + (manifest.warnings ?? []) {
-            FileHandle.standardError.write(Data("warning: \(warning)\n".utf8))
-        }
+        Self.warn([truncation].compactMap(\.self) + (manifest.warnings ?? []))
         if json {
             FileHandle.standardOutput.write(Data(try manifest.json()))
             return
@@ -205,6 +210,7 @@ struct ExportCommand: AsyncParsableCommand {
         if let filtered = manifest.filtered { print("Filtered out: \(filtered)") }
         for skipped in manifest.skipped ?? [] { print("Skipped (\(skipped.reason)): \(skipped.rows)") }
         if let tags = manifest.removedTags { print("Tags removed: \(tags)") }
+        if let judge = manifest.judgeSummary { print(TerminalText.plain("Judge: \(judge)")) }
         publishing.show(publication)
         if let usageSummary = memory.usageSummary { print(usageSummary) }
     }

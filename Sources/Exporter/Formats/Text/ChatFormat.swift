@@ -36,6 +36,8 @@ struct ChatFormat: FineTuningFormat {
             + "text should replace the last reply, import the chat without that reply"
     }
 
+    static func turns(of example: Example) -> [ChatMessage] { messages(of: example, guidelines: "") }
+
     init(_ context: ExportContext) {
         let project = context.project
         let meaning =

@@ -16,9 +16,11 @@ struct GradedChatFormat: FineTuningFormat {
             + "others, unless assistant_only_loss is set. Trainers that need a reply at the end may refuse the row"
         return [
             ChatFormat.caveat(onWeightsOf: turns), turns.last?.role == "assistant" ? nil : ending,
-            example.task.view.promptCaveat,
+            example.task.view.promptCaveat, turns.caveatOnPlaceholders, turns.caveatOnEmptyReplies,
         ]
     }
+
+    static func turns(of example: Example) -> [ChatMessage] { example.task.gradedChat }
 
     init(_ context: ExportContext) {
         let type = ChatMessage.trainingType(context)

@@ -18,8 +18,14 @@ struct GradedPairFormat: FineTuningFormat {
         let warning: Message =
             "the chats go on after they first differ, so the replies include turns of the user or of tools. TRL's DPO "
             + "scores those turns too"
-        return [goesOn ? warning : nil, example.task.view.promptCaveat]
+        return [
+            goesOn ? warning : nil, example.task.view.promptCaveat,
+            pair.flatMap { ($0.prompt + $0.chosen + $0.rejected).caveatOnPlaceholders },
+            example.task.gradedChat.caveatOnEmptyReplies,
+        ]
     }
+
+    static func turns(of example: Example) -> [ChatMessage] { PreferenceFormat.turns(of: example) }
 
     init(_ context: ExportContext) {
         let partner = ExportColumn("rejected_id", .string, "the ID of the example that `rejected` comes from") {

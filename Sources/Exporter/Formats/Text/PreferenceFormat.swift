@@ -24,6 +24,10 @@ struct PreferenceFormat: FineTuningFormat {
 
     static func caveat(for example: Example) -> Message? { example.task.view.promptCaveat }
 
+    static func turns(of example: Example) -> [ChatMessage] {
+        PreferencePair(trainedOn: example).map(\.messages).map { $0.prompt + $0.chosen + $0.rejected } ?? []
+    }
+
     static func obstacle(to question: QuestionSettings) -> Message? {
         if question.kind == .text { return question.prefill == nil ? Message("it corrects no field") : nil }
         return question.ordersOptions ? nil : "it ranks labels, which are no responses"
