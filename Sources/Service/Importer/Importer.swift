@@ -73,9 +73,10 @@ package struct Importer: Sendable {
         var bytes = 0
         var rows = 0
         var seenItems = SeenItems()
+        var rowsWithOtherTools: [Int] = []
         var ambiguousID: (id: TaskID, number: Int)?
         var (account, header, isTable) = try await forEachBatch(of: input, format, .check) { items in
-            try await store.sources.check(items, into: project, &seenItems)
+            rowsWithOtherTools += try await store.sources.check(items, into: project, &seenItems)
             if ambiguousID == nil { ambiguousID = try await store.sources.ambiguousTaskID(in: items, of: project.id) }
             try await checkTypes(of: items.flatMap { $0.content?.files ?? [] }, in: input.path)
             rows += items.count
@@ -87,18 +88,28 @@ package struct Importer: Sendable {
             throw ImportError(
                 "empty", input.path, ([Message("there are no rows to import")] + account.leftOutLines).joined(by: "; "))
         }
-        let idNote = ambiguousID.map(Self.note(onAmbiguous:))
-        if let idNote { account.note(idNote) }
+        let notes = [ambiguousID.map(Self.note(onAmbiguous:)), Self.note(onOtherTools: rowsWithOtherTools)].compactMap {
+            $0
+        }
+        for note in notes { account.note(note) }
         // Other formats, and predictions for recordings, also change the project while they are read for the second pass.
         let batches = isTable && settings.subject != .predictions ? kept : nil
         return ImportCheck(
             rows: rows, account: account, header: header, batches: batches,
-            areAllNew: isTable && seenItems.count == rows, idNote: idNote)
+            areAllNew: isTable && seenItems.count == rows, notes: notes)
     }
 
     private static func note(onAmbiguous task: (id: TaskID, number: Int)) -> Message {
         "tasks were matched by their IDs, so \(task.id) is the task that the pages show as #\(task.number), not "
             + "#\(task.id); if the column has the numbers that the pages show, name it \"task_number\""
+    }
+
+    private static func note(onOtherTools rows: [Int]) -> Message? {
+        guard let first = rows.first else { return nil }
+        return
+            "rows that differ from an item only in \"tools\" count as that item, and their tools are not kept (rows: "
+            + "\(rows.count), the first is row \(first + 1)); to keep them apart, add a text field \"tools\" to the "
+            + "project and import the file again, or import those rows with IDs of their own"
     }
 
     /// Validates every row, then imports them.
@@ -148,7 +159,7 @@ package struct Importer: Sendable {
             } else {
                 (account, _, _) = try await forEachBatch(of: input, account.format, .add(actor: actor, at: now()), add)
             }
-            if let note = check.idNote { account.note(note) }
+            for note in check.notes { account.note(note) }
             counts += account.stored
             account.addNotes(on: counts, in: project)
             return ImportOutcome(counts: counts, account: account)
@@ -231,8 +242,8 @@ package struct ImportCheck: Sendable {
     var batches: [[ImportedItem]]?
     /// Whether every row has an item of its own that the project lacks.
     var areAllNew = false
-    /// Says that a task ID of the file is also another task's number.
-    var idNote: Message?
+    /// What only this pass finds out, by comparing the rows with each other and with the project.
+    var notes: [Message] = []
 }
 
 /// The result of importing a file.

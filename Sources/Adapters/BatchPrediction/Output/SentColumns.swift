@@ -26,8 +26,11 @@ struct SentColumns: Sendable, Encodable {
             let more = names.count - listed.count
             return listed.joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
         }
+        let tools =
+            ". The model does not see the tools that the chats could call; to send them, give --data and --project of a "
+            + "project with a field 'tools'"
         note =
             "Guessed for \(path): the model gets \(list(sent))" + (leftOut.isEmpty ? "" : ", but not \(list(leftOut))")
-            + "; if that is wrong, choose one column with \(option: .text)"
+            + "; if that is wrong, choose one column with \(option: .text)" + (leftOut.contains("tools") ? tools : "")
     }
 }

@@ -8,8 +8,11 @@ extension ItemColumns {
         "spans", "entities", "annotation", "annotations", "answers", "responses", "judgment", "judgement", "gold",
     ]
 
+    /// Names that can have the role of the label, but more often sort the rows by their subject.
+    private static let subjectNames: Set = ["topic", "category", "tag"]
+
     /// Records what the columns of a plain table are taken as, and which look like answers but are not taken.
-    func addUses(in table: Table, for subject: ImportSubject, to account: inout ImportAccount) {
+    func addUses(in table: Table, for subject: ImportSubject, of form: Form, to account: inout ImportAccount) {
         var uses: [(Column?, Message)] = [
             (id, "IDs"), (text, "texts"), (group, "groups"), (a, "first texts"), (b, "second texts"),
         ]
@@ -27,9 +30,15 @@ extension ItemColumns {
         let others = (["label"] + Self.answerNames).compactMap {
             ColumnLookup.find($0, in: table).flatMap { table[$0] }
         }
-        for column in named + others where column.hasValues {
+        for column in named + others where column.hasValues && !Self.namesSubjects(column, in: form) {
             account.leaveOut(field: column.name, advice(on: column, in: table, subject))
         }
+    }
+
+    /// Returns whether a column with one of the `subjectNames` answers none of the form's questions.
+    private static func namesSubjects(_ column: Column, in form: Form) -> Bool {
+        subjectNames.contains(ColumnName.snakeCased(column.name))
+            && !form.questions.contains { AskedAnswers($0).fill(rows: column.count, cell: column.cell) }
     }
 
     private func advice(on column: Column, in table: Table, _ subject: ImportSubject) -> Message {

@@ -183,7 +183,7 @@ final class TableItemReader: SynchronousItemReader {
         if row == 0 { try check(form, table) }
         if subject == .annotations, let at = columns.at { times.study(at) }
         form.addUses(answersAs: columns.label == nil || form.form.mainQuestion != nil ? subject.use : nil, to: &account)
-        columns.addUses(in: table, for: subject, to: &account)
+        columns.addUses(in: table, for: subject, of: form.form, to: &account)
         for note in table.notes
         where [.part, .skippedLines].contains(note.code) && !account.leftOut.notes.contains(note.reason) {
             account.leftOut.notes.append(note.reason)

@@ -5,6 +5,9 @@ package struct SeenItems: Sendable {
     /// Maps the hash of a reference to the hash of its content.
     private var contents: [Int: Int] = [:]
 
+    /// The same for `ChatTools`, of those items in `contents` that have any.
+    private var tools: [Int: Int] = [:]
+
     /// The same for the latest items. Hashing a text is slow, so it waits until they take too much memory.
     private var recent: [Int: ImportedContent] = [:]
 
@@ -28,11 +31,20 @@ package struct SeenItems: Sendable {
         return item.content.map(Self.hash) ?? earlier == earlier ? .repeated : .contradicting
     }
 
+    /// Returns the hash of the tools in the row that introduced an item.
+    func tools(of item: ImportedItem) -> Int? {
+        let key = item.reference.hashValue
+        return tools[key] ?? ChatTools.hash(in: recent[key]?.metadata)
+    }
+
     /// Returns the entries that `items` refer to.
     func subset(for items: [ImportedItem]) -> SeenItems {
         var subset = SeenItems()
-        for key in items.lazy.map(\.reference.hashValue) {
-            if let hash = contents[key] ?? recent[key].map(Self.hash) { subset.contents[key] = hash }
+        for item in items {
+            let key = item.reference.hashValue
+            guard let hash = contents[key] ?? recent[key].map(Self.hash) else { continue }
+            subset.contents[key] = hash
+            subset.tools[key] = tools(of: item)
         }
         return subset
     }
@@ -43,7 +55,10 @@ package struct SeenItems: Sendable {
         guard recentBytes > Self.maxRecentBytes || more.recent.values.contains(where: { !$0.files.isEmpty }) else {
             return
         }
-        for (key, content) in recent { contents[key] = Self.hash(content) }
+        for (key, content) in recent {
+            contents[key] = Self.hash(content)
+            tools[key] = ChatTools.hash(in: content.metadata)
+        }
         recent = [:]
         recentBytes = 0
     }

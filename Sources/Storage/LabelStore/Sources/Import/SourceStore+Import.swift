@@ -4,18 +4,21 @@ extension SourceStore {
     /// Validates imported rows against the database without changing it.
     ///
     /// - Parameter seenItems: The new items from earlier rows. New items from these rows are added.
+    /// - Returns: The rows that repeat an item with other values in the column `tools`, which the import would not keep.
     /// - Throws: `.invalid` or `.conflict` with the row and, if known, the field.
+    @discardableResult
     package func check(
         _ items: [ImportedItem], into project: Project, _ seenItems: inout SeenItems
-    ) async throws(StoreError) {
+    ) async throws(StoreError) -> [Int] {
         let earlier = seenItems.subset(for: items)
-        seenItems.add(
-            try await read { (db) throws(StoreError) in
-                var seenItems = earlier
-                _ = try db.validated(items, in: project, &seenItems)
-                _ = try db.accounts(of: items.annotators, in: project.id)
-                return seenItems
-            })
+        let (seen, rows) = try await read { (db) throws(StoreError) -> (SeenItems, [Int]) in
+            var seenItems = earlier
+            let validated = try db.validated(items, in: project, &seenItems)
+            _ = try db.accounts(of: items.annotators, in: project.id)
+            return (seenItems, validated.filter(\.hasOtherTools).map(\.row))
+        }
+        seenItems.add(seen)
+        return rows
     }
 
     /// Imports rows in one transaction. Existing data is left unchanged, so it is safe to import a file again, or an

@@ -22,6 +22,18 @@ extension ImportedItem {
     }
 }
 
+extension ItemReference {
+    /// Says that the project lacks the item, and what to do.
+    fileprivate var absence: Message {
+        guard case .item(let name) = self, name.hasPrefix(Self.derivedPrefix) else {
+            return "There is no \(self) in the project; import the items first."
+        }
+        return "There is no \(self) in the project. Such an ID is derived from a row without one, and depends on the "
+            + "project's fields. If quorum predict wrote it, predict again with --data and --project; otherwise, import "
+            + "the items first."
+    }
+}
+
 extension ExistingItem: RowRecord {
     /// Columns of `task t` and `chunk c`.
     static let columns: ColumnList = "t.id, t.number, \(AnswerContext.columns)"
@@ -69,17 +81,21 @@ extension PredictionWriting {
             let isNew = sighting == .first
             if isNew {
                 guard item.content != nil, case .item = item.reference else {
-                    throw StoreError(
-                        .invalid, "There is no \(item.reference) in the project; import the items first.", field: "id",
-                        row: item.row)
+                    throw StoreError(.invalid, item.reference.absence, field: "id", row: item.row)
                 }
             }
-            checked.append(
-                try ValidatedItem(
-                    item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text,
-                    metadata: stored?.metadata ?? item.content?.metadata, pair: stored?.pair ?? item.content?.pair,
-                    duration: stored?.duration, in: project,
-                    labels: labels))
+            var valid = try ValidatedItem(
+                item, task: stored?.task, isNew: isNew, of: item.content?.text ?? stored?.text,
+                metadata: stored?.metadata ?? item.content?.metadata, pair: stored?.pair ?? item.content?.pair,
+                duration: stored?.duration, in: project, labels: labels)
+            if !isNew, let content = item.content, stored == nil || stored?.metadata != content.metadata {
+                let own = ChatTools.hash(in: content.metadata)
+                // A file of answers need not repeat the tools.
+                valid.hasOtherTools =
+                    (own != nil || valid.hasNoLabels)
+                    && own != (stored == nil ? seenItems.tools(of: item) : ChatTools.hash(in: stored?.metadata))
+            }
+            checked.append(valid)
         }
         return checked
     }

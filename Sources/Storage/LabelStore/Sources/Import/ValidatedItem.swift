@@ -20,6 +20,9 @@ struct ValidatedItem {
     let annotations: [Answer]
     let gold: (answer: String, key: String)?
 
+    /// Whether the row repeats an item, but with other `ChatTools`, which are not stored.
+    var hasOtherTools = false
+
     /// Whether the row has no predictions, answers or gold.
     var hasNoLabels: Bool { predictions.isEmpty && annotations.isEmpty && gold == nil }
 }
