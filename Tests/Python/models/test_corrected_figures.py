@@ -166,6 +166,83 @@ def test_discarded_and_erased_errors_widen_the_interval(service):
     assert figures["kept"][0]["max_bad"] >= whole["kept"][0]["max_bad"]
 
 
+def discard(project: Graded, **selection) -> dict:
+    return project.call("POST", "task-actions", {"action": "discard"} | selection)
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("removal", ["erase", "discard"])
+def test_a_file_that_leaves_is_no_loss_and_hides_none(service, removal):
+    rows = [row | {"group": row["id"]} for row in replies(1000)]
+    project = Graded(service, f"File to {removal}", rows[:700], model=None)
+    project.add(rows[700:])
+    project.judge("judge")
+    project.label(drawn := project.draw(0.25))
+    remaining = [row["id"] for row in rows[:700]]
+    gone = len(set(drawn) - set(remaining))
+    source = project.search.row("r999")["chunk"]["source"]
+    if removal == "erase":
+        service.erase(project.root, source=source)
+    else:
+        discard(project, filter={"source": source})
+    rest = project.figures()
+
+    assert (rest["problem"], rest["tasks"]) == (None, 700) and 0 < rest["sample"]["lost"] < gone / 4
+    assert rest["sample"]["drawn"] == rest["sample"]["labeled"] + rest["sample"]["lost"]
+    assert pass_rate(rest)["value"] == pytest.approx(stratified(project, set(drawn) & set(remaining), remaining))
+    assert covers(pass_rate(rest), project.share("truth", items=remaining)) and width(pass_rate(rest)) < 0.2
+    notes = " ".join(project.call("POST", "versions", {"judge": "judge"})["notes"])
+    assert f"were {'erased or cut again' if removal == 'erase' else 'discarded'}: {gone}." in notes
+
+    wrong = project.tasks(sample=True, label="fail", model="judge", verdict="pass")[:10]
+    if removal == "erase":
+        for task in wrong:
+            service.erase(project.root, speaker=task["item"])
+    else:
+        discard(project, tasks=[task["id"] for task in wrong])
+    after = project.figures()
+    assert after["sample"]["lost"] == rest["sample"]["lost"] + 10
+    assert after["kept"][0]["max_bad"] >= rest["kept"][0]["max_bad"]
+
+    project.call("DELETE", "sample")
+    project.label(project.draw(0.25))
+    assert project.figures()["sample"]["lost"] == 0
+
+
+def test_sample_that_has_lost_a_verdict_gives_no_figure(service):
+    project = Graded(service, "Lost verdict", replies(600))
+    project.label(project.draw(0.2))
+    before = project.figures()
+    failed = {"model": "judge", "verdict": "fail"}
+    action = discard(project, filter=failed | {"state": "settled"})
+    figures = project.figures()
+    assert (figures["problem"], pass_rate(figures), figures["kept"][0]["bad"]) == ("too_many_lost", UNKNOWN, None)
+    assert "draw a new sample" in " ".join(project.call("POST", "versions", {"judge": "judge"})["notes"])
+
+    project.call("DELETE", f"task-actions/{action['id']}")
+    assert pass_rate(project.figures()) == pass_rate(before)
+    discard(project, filter=failed | {"reveal": True})
+    passed = [item for item, row in project.rows.items() if row["verdict"]["label"] == "pass"]
+    assert covers(pass_rate(project.figures()), project.share("truth", items=passed))
+
+
+def test_freezing_after_the_sample_has_grown_names_a_remedy_that_works(service):
+    project = Graded(service, "Grown", [row | {"group": row["id"]} for row in replies(400)])
+
+    def freeze(**options) -> tuple[str, str]:
+        version = project.call("POST", "versions", {"judge": "judge"} | options)
+        return version["test_origin"], " ".join(version["notes"])
+
+    project.label(project.draw(0.25))
+    assert freeze()[0] == "sample"
+    added = project.draw(0.4)
+    assert f"wait for a label: {len(added)}. Have people label them" in freeze()[1]
+    project.label(added)
+    origin, notes = freeze()
+    assert origin == "chosen" and f"in train: {len(added)}." in notes and "another seed" in notes
+    assert freeze(seed=1)[0] == "sample"
+
+
 def test_whole_groups_widen_the_interval(service):
     rows = [row | {"id": f"{row['id']}x{copy}", "group": row["id"]} for row in replies(150) for copy in range(6)]
     estimates = {}
@@ -267,9 +344,14 @@ def test_tuned_instructions_flatter_under_any_name_and_the_first_under_none(serv
         project.run_judge(server, "Be exact.")
         project.label(project.draw(0.5))
         project.run_judge(server, "Be exact about refunds.", name="tuned")
+        project.run_judge(server, "Be exact about refunds.", name="tuned", version="b")
+        project.run_judge(server, "Be exact about refunds.", name="other")
         project.run_judge(server, "Be exact.", name="larger")
-    figures = [project.figures(model=model) for model in ("tuned", "larger")]
-    assert [(each["flatters"], each["may_know_labels"]) for each in figures] == [(True, False), (False, True)]
+    for model in ("tuned", "tuned@b", "other"):
+        figures = project.figures(model=model)
+        assert (figures["flatters"], figures["may_know_labels"], figures["kept"][0]["max_bad"]) == (True, False, None)
+    first = project.figures(model="larger")
+    assert (first["flatters"], first["may_know_labels"]) == (False, True)
 
 
 def tune(project: Graded, items) -> None:

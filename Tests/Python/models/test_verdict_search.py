@@ -7,6 +7,7 @@ import pytest
 
 from support.erasure import deployment
 from support.graded_replies import Graded, replies
+from support.models import ModelServer
 
 
 @pytest.fixture(scope="module", params=["sqlite", "postgres"])
@@ -57,6 +58,57 @@ def test_filter_by_verdict_tells_nothing_about_the_waiting_sample(service):
     assert still_asked(project) == set(drawn[4:])
     with pytest.raises(AssertionError, match="422.*name the model"):
         project.items(verdict="pass")
+
+
+@pytest.mark.both_databases
+def test_nothing_acts_on_a_part_of_a_verdict(service):
+    project = Graded(service, "Partial", replies(30))
+    drawn = project.draw(0.4)
+    project.label(drawn[:4])
+    query = {"model": "judge", "verdict": "pass"}
+    passed = {item for item, row in project.rows.items() if row["verdict"]["label"] == "pass"}
+
+    def discard(**more) -> int:
+        return project.call("POST", "task-actions", {"action": "discard", "filter": query | more})["changed"]
+
+    # The numbers do not depend on the verdicts, so they give none away.
+    for more, message in [({}, r"422.*tasks \(26\).*reveal"), ({"reveal": True}, rf"422.*\({len(drawn) - 4}\)")]:
+        with pytest.raises(AssertionError, match=message):
+            discard(**more)
+        with pytest.raises(AssertionError, match=message):
+            project.call("GET", "task-search/download", **query, **dict.fromkeys(more, "true"))
+    with pytest.raises(AssertionError, match="422.*only a verdict"):
+        project.call("POST", "versions", {"judge": "judge", "filter": query})
+    assert project.items(state="discarded") == []
+
+    assert len(project.search.download(**query, label="pass", format="jsonl").splitlines()) == len(
+        project.items(**query, label="pass"))
+    assert discard(state="settled") == len(passed & set(drawn[:4]))
+    assert discard(reveal=True, sample=False) == len(passed - set(drawn))
+
+
+@pytest.mark.both_databases
+def test_run_over_labeled_tasks_does_not_give_gold_away(service):
+    settings = {"policy": "2/2", "dispatch": {"prefill": True}, "gold": {"rate": 0.5}}
+    project = Graded(service, "Gold", replies(6), model=None, **settings)
+    gold = [{"id": f"r{n}", "truth": {"label": "pass"}, "verdict": {"label": "pass"}} for n in range(6, 12)]
+    project.rows |= {row["id"]: row for row in gold}
+    known = [{"id": row["id"], "text": f"Reply {row['id']}", "label": "pass"} for row in gold]
+    service.load(project.root, known, content="gold")
+
+    def prefilled(by: str) -> dict[bool, set[bool]]:
+        """Whether the gold tasks and the others came with a suggestion."""
+        found = {True: set(), False: set()}
+        for task in project.serve(12, by):
+            found[int(task["chunk"]["text"].split()[1][1:]) >= 6].add("suggestion" in task)
+        return found
+
+    with ModelServer(project.answer_as_judge) as server:
+        project.run_judge(server, "Be exact.", tasks="labeled")
+        assert prefilled("ann") == {True: {False}, False: {False}}
+        project.run_judge(server, "Be exact.", tasks="all")
+        # A few tasks of either kind are held out.
+        assert all(True in found for found in prefilled("ben").values())
 
 
 def test_download_has_the_verdict_and_the_reason(service):

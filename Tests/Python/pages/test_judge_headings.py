@@ -41,12 +41,16 @@ def test_headline_says_what_the_figure_rests_on():
         figures(),
         figures(basis="all_labeled", shares=[share(0.72, 0.72, 0.72)]),
         figures(basis=None, problem="not_random", judged=3000, shares=[share(None)]),
+        figures(basis=None, problem="too_many_lost", judged=3000, shares=[share(None)]),
         figures(answers=["toxic", "fine"], shares=[share(answer="toxic", judge=None)]),
     ]) == [
         ["About 72% of the 4,000 tasks pass.", "Very likely between 67% and 77%. The judge alone says 81%."],
         ["72% of the 4,000 tasks pass.", "People labeled all of them. The judge alone says 81%."],
         ["The judge alone passes 81% of 3,000 tasks.",
          "This figure is not corrected, because the labeled tasks are no random sample. It can be far off."],
+        ["The judge alone passes 81% of 3,000 tasks.",
+         "This figure is not corrected, because too many tasks of the sample were discarded, erased or flagged as "
+         "private. Undo that, or draw a new sample."],
         ["About 72% of the 4,000 tasks are “toxic”.", "Very likely between 67% and 77%."],
     ]
 

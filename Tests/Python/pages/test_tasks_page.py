@@ -300,9 +300,18 @@ def test_a_link_filters_by_verdict_but_never_reveals_one(site, new_page):
     page.get_by_role("dialog").get_by_label("Verdict", exact=True).select_option("ham")
     page.get_by_role("button", name="Apply").click()
     expect_rows(page, "ac")
+    more_actions(page, "Export")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("button", name="Export").click()
+    expect(dialog).to_contain_text("would skip the unsettled tasks (1)")
+    dialog.get_by_role("button", name="Cancel").click()
     more_actions(page, "Show answers")
     page.get_by_role("button", name="Show the answers").click()
     expect_rows(page, "acg")
+    more_actions(page, "Export")
+    with page.expect_download() as download:
+        dialog.get_by_role("button", name="Export").click()
+    assert len(download.value.path().read_text().splitlines()) == 4
     expect(page.locator("#range")).to_have_text("3 tasks")
 
     page.goto(f"{site.base}/projects/{tasks.id}/quality")

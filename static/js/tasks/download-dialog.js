@@ -20,9 +20,12 @@ export function openDownloadDialog({ api, path, may }, address, counts) {
     title: count === null ? t("tasks.download.title") : t("tasks.download.title-count", { count }),
     content,
     action: t("tasks.download.open"),
-    submit(form) {
+    async submit(form) {
       const options = { ...(may("label") && { reveal: "" }), ...Object.fromEntries(new FormData(form)) };
-      saveFile(api.url(`${path}/task-search/download?${address.query(options)}`));
+      const url = api.url(`${path}/task-search/download?${address.query(options)}`);
+      // The server refuses a filter by verdict that would skip tasks, and the browser would not show why.
+      if (address.filter.verdict) await (await api.file(url)).body?.cancel();
+      saveFile(url);
     },
   });
 }

@@ -1528,7 +1528,7 @@ class QuestionFigures(TypedDict):
     model: str
     narrowing: Narrowing | None
     older_labels: int
-    problem: Literal["no_sample", "too_few_labels", "not_random"] | None
+    problem: Literal["no_sample", "too_few_labels", "not_random", "too_many_lost"] | None
     question: str
     sample: FigureSample | None
     shares: list[CorrectedShare]
@@ -2445,7 +2445,7 @@ class VersionPreviewKept(TypedDict):
     good_left_out: int | None
     left_out: int
     max_bad: int | None
-    problem: Literal["no_sample", "too_few_labels", "not_random"] | None
+    problem: Literal["no_sample", "too_few_labels", "not_random", "too_many_lost"] | None
     splits: dict[str, int]
 
 

@@ -35,6 +35,11 @@ export function judgeLeads({ project, model, figures, sample, counts, classifier
   return holdsChats(project.form) || (!project.dispatch.prefill && (!offersBuiltIn || plannedSample(counts) === null));
 }
 
+/** @type {(figures: any) => boolean} whether more labels of the present sample would still give no figure */
+export function needsNewSample({ problem }) {
+  return problem === "not_random" || problem === "too_many_lost";
+}
+
 /**
  * Returns the tasks that people are to label before there is a figure: the sample's, or all of a small project.
  *
@@ -42,7 +47,7 @@ export function judgeLeads({ project, model, figures, sample, counts, classifier
  */
 export function awaitedTasks({ figures, sample, counts }) {
   if (figures === null) return sample ?? counts;
-  if (figures.basis !== null || figures.problem === "not_random") return null;
+  if (figures.basis !== null || needsNewSample(figures)) return null;
   return sample?.is_complete === false ? sample : null;
 }
 

@@ -10,6 +10,7 @@ import { line } from "../../ui/section.js";
 import { gapList } from "../sample-gaps.js";
 import { labelingLinks } from "../test-steps.js";
 import { hasGroups } from "./headings.js";
+import { needsNewSample } from "./judge-standing.js";
 import { MAX_SHARE, plannedSample } from "./sample-plan.js";
 
 /**
@@ -107,7 +108,7 @@ function gradingLine({ subject, figures: { tasks, judged }, actions, mayGrade, i
 /** @type {(summary: Summary) => HTMLElement | null} the next thing that people can do for the figure */
 function labelingLine(summary) {
   const { project, subject, figures, sample, actions } = summary;
-  if (sample?.is_complete === false && figures.problem !== "not_random") {
+  if (sample?.is_complete === false && !needsNewSample(figures)) {
     const rest = subject.counted(sample.open + sample.contested);
     return line(t("judge.finish-sample"), t("judge.finish-sample.rest", { tasks: rest }), labelingLinks(project, sample, "button small"));
   }
@@ -143,7 +144,7 @@ function sampleRemedy({ project, subject, figures, sample, counts, actions }) {
   if (plan && !hasExcluded) {
     const text = t("judge.draw.effect", { tasks: subject.counted(plan.tasks) });
     if (sample === null) return line(t("judge.draw"), text, button(t("sample.draw"), () => actions?.startTest()));
-    if (figures.problem === "not_random") return line(t("judge.draw"), text, button(t("judge.draw-new"), () => actions?.replaceSample()));
+    if (needsNewSample(figures)) return line(t("judge.draw"), text, button(t("judge.draw-new"), () => actions?.replaceSample()));
     const share = Math.min(MAX_SHARE, Math.max(plan.share, 2 * sample.share));
     if (share > sample.share) return line(t("judge.enlarge"), t("judge.enlarge.effect"), button(t("judge.enlarge.draw"), () => actions?.enlargeSample(sample, share)));
   }
