@@ -11,7 +11,7 @@ import { t } from "./i18n/messages.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { lacksRecordings, readFiles } from "./new/dropped-files.js";
 import { propose } from "./new/proposal.js";
-import { proposeForm, templateFor } from "./new/proposed-form.js";
+import { proposeForm, templateFor, withTools } from "./new/proposed-form.js";
 import { keepChoices, keepFiles, keptSetup } from "./new/setup-draft.js";
 import { SetupForm } from "./new/setup-form.js";
 import { ALONE } from "./projects/quorums.js";
@@ -110,7 +110,7 @@ async function readData(files) {
 async function openTemplate(template, dropped = null, kept = {}) {
   const wasChoosing = document.activeElement?.matches("[name='template']");
   /** @type {Start} */
-  const start = template ? await loadTemplate(template) : proposeForm(dropped);
+  const start = template ? withTools(await loadTemplate(template), dropped) : proposeForm(dropped);
   await showSetup(dropped, { ...start, ...kept, values: { ...start.values, ...kept.values } });
   if (wasChoosing) document.getElementsByName("template")[0].focus();
 }

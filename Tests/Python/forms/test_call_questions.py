@@ -9,6 +9,8 @@ from support.agent_traces import chat, otlp, run, span
 from support.browser import log_in
 from support.form_imports import EmptyForm, fields_of, lines
 from support.forms import FormTeam, choice
+from support.graded_chats import TOOLS as OFFERED_TOOLS
+from support.graded_chats import agent_run
 
 RIGHT = choice("right", each="messages", calls=True)
 FIELDS = fields_of(messages="chat")
@@ -96,3 +98,17 @@ def test_dropped_traces_start_a_project_that_checks_an_agent(site, new_page):
     page.goto(f"/projects/{project['id']}/tasks")
     for request in ("Is it dry in town 1?", "Hi · Where is parcel 2?", "Hi · Where is parcel 3?"):
         expect(page.locator("main tbody").first).to_contain_text(request)
+
+
+def test_template_for_agents_shows_a_tables_tools_as_one_text(site, new_page):
+    rows = [{"messages": agent_run(order, "It has shipped."), "tools": OFFERED_TOOLS} for order in range(8)]
+    page = new_page(site.base)
+    log_in(page, "lead", "/new")
+    file = {"name": "offered.jsonl", "mimeType": "text/plain", "buffer": lines(*rows).encode()}
+    page.locator(".drop:visible input").set_input_files(file)
+    expect(page.get_by_role("group", name="What to show").get_by_role("checkbox", name="tools")).to_be_checked()
+    page.get_by_role("button", name="Start labeling").click()
+    page.wait_for_url("**/projects/**")
+    [project] = [each for each in site.lead.call("GET", "/api/v1/projects")["projects"] if each["name"] == "offered"]
+    tools = project["form"]["fields"][1]
+    assert (tools["name"], tools["type"], tools.get("list", False)) == ("tools", "text", False)

@@ -36,6 +36,17 @@ export function templateFor({ files, companions, previews: [preview] }) {
 }
 
 /**
+ * Adds a table's column `tools` to the template for agents, since a call is right only among the tools that were offered.
+ *
+ * @type {(start: import("../builder/gallery.js").Start, dropped: Dropped | null) => import("../builder/gallery.js").Start}
+ */
+export function withTools(start, dropped) {
+  const tools = dropped?.previews[0]?.form?.fields.find(({ name }) => name === "tools");
+  if (start.template !== "check-agent" || !tools) return start;
+  return { ...start, form: { ...start.form, fields: [...start.form.fields, { ...tools }] } };
+}
+
+/**
  * Whether a table holds one chat with tool calls in each row, and neither labels nor replies to compare.
  *
  * @param {import("./dropped-files.js").TablePreview | undefined} preview

@@ -47,7 +47,12 @@ struct FormProposal: Encodable, Sendable {
         let detected = DetectedFields(in: table)
         let reserved = Form(fields: [], questions: []).columns
         let main = recording.map { [FormField($0, .audio)] } ?? []
-        let shown = main + detected.shown.filter { !reserved.contains($0.name) && $0.name != recording }
+        let hasChat = detected.shown.contains { $0.type == .chat }
+        // Exports write a chat's tools as they were imported only if the field is one text.
+        func proposed(_ field: FormField) -> FormField {
+            hasChat && field.name == "tools" && field.type.isText ? FormField(field.name, .text) : field
+        }
+        let shown = main + detected.shown.filter { !reserved.contains($0.name) && $0.name != recording }.map(proposed)
         fields = shown.prefix(Form.maxFields).map { Field(name: $0.name, type: $0.type, list: $0.isList) }
         let rest = shown.dropFirst(shown.first?.type == .audio ? 1 : 0)
         let isPair = table["a"] != nil && table["b"] != nil
@@ -57,7 +62,7 @@ struct FormProposal: Encodable, Sendable {
         let chats = shown.filter { $0.type == .chat }.compactMap { table[$0.name] }
         if chats.contains(where: Self.hasCalls) { calls = true }
         guard let row = (0..<table.rowCount).first(where: { !table.isEmpty(row: $0) }) else { return }
-        for field in detected.all {
+        for field in detected.all.map(proposed) {
             let cell = field.type.isFile ? nil : table[field.name]?.cell(row).map(JSONTree.string)
             let value = try? field.value(of: cell ?? .null, file: { (cell) throws(CellError) in cell })
             first[field.name] = Sample(value: value ?? .null, room: Self.sampleRoom / detected.all.count)
