@@ -220,3 +220,22 @@ def test_a_models_labels_are_no_sample(tmp_path):
     assert done.returncode == 2 and "'label_source' is 'model' in 200 of the labeled rows" in done.stderr
     frame.loc[100:, "label"] = None
     assert overall(corrected(frame.drop(columns="prediction"), frame[["id", "prediction"]]))["labeled"] == 100
+
+
+def test_one_table_can_hold_the_labels_and_the_verdicts():
+    frame = chats()
+    table = frame.assign(human=frame.label[:200]).drop(columns="label").rename(columns={"prediction": "verdict"})
+    result = quorum_data.evaluate(table, label="human", prediction="verdict", random_sample=True, slice="topic")
+    assert overall(result)["value"] == pytest.approx(stratified_mean(frame, frame.label == "pass"), abs=1e-4)
+    with pytest.raises(TypeError, match="pass the predictions"):
+        quorum_data.evaluate(table, label="human")
+
+
+def test_slice_that_the_verdicts_lack_comes_from_the_file_of_all_rows():
+    frame = chats()
+    verdicts = frame[["id", "prediction"]]
+    with pytest.raises(quorum_data.CommandError, match="the file of all rows"):
+        corrected(frame[["id", "label"]][:200], verdicts, slice="topic")
+    whole = frame[["id", "topic"]].assign(human=frame.label[:200])
+    figures = corrected(whole, verdicts, label="human", slice="topic").to_dict()["figures"]
+    assert {row["column"] for row in figures} == {None, "topic"}

@@ -132,7 +132,7 @@ class Evaluation(Generic[FrameT]):
 
 def evaluate(
     data: Data[FrameT],
-    predictions: object,
+    predictions: object = None,
     *,
     on: str | None = None,
     question: str | None = None,
@@ -166,7 +166,8 @@ def evaluate(
     Args:
         data: The dataset. Include its training split to get the scores without leaked rows.
         predictions: A table, a path, or one answer for each row in order. For several models, a mapping of their
-            names to these, with the baseline first.
+            names to these, with the baseline first. Leave it out if `data` is one table that holds the
+            predictions too, and name their column with `prediction`.
         on: The split to score. The default is test, or else validation.
         question: The question to score, if the data is the export of a form.
         kind: What the answers are. By default it is detected.
@@ -187,6 +188,10 @@ def evaluate(
         >>> quorum_data.evaluate(test, {"mine": [1, 0, 0, 0]})
         mine: accuracy 75.0 %
     """
+    if predictions is None:
+        if prediction is None or isinstance(data, Mapping):
+            raise TypeError("pass the predictions, or one table as the data and its column of them as `prediction`")
+        predictions = {prediction: data}
     models = predictions if isinstance(predictions, Mapping) else {"model": predictions}
     inputs = Inputs(data)
     with Command("evaluate", temporary) as command:
