@@ -138,3 +138,13 @@ def test_the_approximate_search_finds_planted_pairs(check):
 def test_a_table_without_texts_is_measured_without_the_model(tmp_path):
     (tmp_path / "a.csv").write_text("x,y\n1,2\n3,4\n")
     assert "--embed is not used" in run(tmp_path / "a.csv", "--embed", "some/model").stderr
+
+
+def test_texts_that_are_equally_alike_count_once_each(check):
+    vectors = numpy.random.default_rng(3).normal(size=(300, 64))
+    for family in range(10):
+        # The corners of a simplex have six pairs, all of them nearest neighbours.
+        rows = slice(4 * family, 4 * family + 4)
+        vectors[rows] = numpy.eye(64)[40 + family] * 4 + numpy.eye(64)[rows]
+    found = check(name="duplicates.semantic", train={"x": range(300)}, vectors=vectors)
+    assert len(pairs(found)) == 60 and "30 of 300 rows" in found["summary"]

@@ -32,7 +32,7 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
     lines.map(([key, count]) => [element("dt", {}, t(`export.count.${key}`)), element("dd", {}, formatCount(count))]));
   const kept = rows?.kept?.by_judge ? rows.kept : null;
   renderIfChanged(byId("card-remarks"), [kept, choice.isPairs], () =>
-    kept && [badRows(page.project, kept), choice.isPairs && caption(t("export.bad.pairs"))]);
+    kept && [badRows(page.project, kept, choice.isPairs), choice.isPairs && caption(t("export.bad.pairs"))]);
   // Rows that conditions choose have no verdict before the gate has seen them.
   const version = choice.request?.keep ? undefined : state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
@@ -73,12 +73,17 @@ function withoutZeros(first, ...others) {
   return [first, ...others.filter(([, count]) => count > 0)];
 }
 
-/** @type {(project: any, kept: import("./row-preview.js").Kept) => HTMLElement} how many of the judge's rows are wrong */
-function badRows(project, { bad, max_bad: bound, flatters, problem }) {
+/**
+ * How many of the judge's rows are wrong. Pairs are no random subset of those rows, so only the bound holds for them.
+ *
+ * @type {(project: any, kept: import("./row-preview.js").Kept, isPairs: boolean) => HTMLElement}
+ */
+function badRows(project, { bad, max_bad: bound, flatters, problem }, isPairs) {
   const why = element("a", { href: pageURL(project, "model") }, t("export.bad.why"));
   if (flatters || bad === null || bound === null) {
     return element("p", {}, t(flatters ? "export.bad.flatters" : `export.bad.${problem ?? "no_sample"}`), " ", why);
   }
+  if (isPairs) return element("p", {}, tNodes("export.bad.bound", { bound: element("b", {}, formatCount(bound)) }), " ", why);
   return element("p", {}, tNodes("export.bad", { bad: element("b", {}, formatCount(bad)), bound }), " ", why);
 }
 
