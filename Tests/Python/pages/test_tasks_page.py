@@ -286,6 +286,7 @@ def test_a_link_filters_by_verdict_but_never_reveals_one(site, new_page):
     verdicts = [{"id": item, "model": "judge", "label": "ham", "reason": f"Why {item}"} for item in "acg"]
     tasks.add("predictions", verdicts)
     page = open_tasks(site, new_page, tasks.id, "?sample=false&model=judge&verdict=ham&reveal=true")
+    page.expected.append("422")
     expect_rows(page, "ac")
     expect(page.locator("#chips button")).to_have_text(["Judged by: judge", "Verdict: ham", "Not in the random sample"])
     expect(page.locator("#panel")).to_contain_text("Why a")
