@@ -108,8 +108,8 @@ package struct Importer: Sendable {
         guard let first = rows.first else { return nil }
         return
             "rows that differ from an item only in \"tools\" count as that item, and their tools are not kept (rows: "
-            + "\(rows.count), the first is row \(first + 1)); to keep them apart, add a text field \"tools\" to the "
-            + "project and import the file again, or import those rows with IDs of their own"
+            + "\(rows.count), the first is row \(first + 1)); to keep them apart, import the file into a "
+            + "new project with a text field \"tools\", or import those rows with IDs of their own"
     }
 
     /// Validates every row, then imports them.
