@@ -89,7 +89,8 @@ def test_a_partial_prediction_or_gold_answer_is_scored_but_is_no_label(site_on_e
     assert post(team, "/acceptances", model="m", threshold=0.5, checked_share=0)["accepted"] == 1
     version = post(team, "/versions", include_gold=True)
     assert version["examples"] == 2
-    origin, gold = version["notes"]
+    origin, remedy, gold = version["notes"]
+    assert "random sample" in remedy
     assert origin.startswith("Validation and test are not representative")
     assert gold == "Gold tasks that were left out because they do not answer every question: 1."
 
