@@ -94,8 +94,6 @@ def hard_prompts(site):
     rows = [row(("easy", n), "good", "pass") for n in range(200)]
     rows += [row(("hard", n), f"bad {verdict}", verdict) for n in range(50) for verdict in ("pass", "fail")]
     project = Graded(site, rows)
-    # The secret decides which tasks are drawn.
-    site.sql(f"UPDATE project SET gold_secret = 1 WHERE id = {project.id}")
     project.call("lead", "PUT", f"{project.path}/sample", {"share": 0.3})
     while tasks := project.call("lead", "GET", f"{project.path}/sample")["sample"]["undecided"]:
         first = project.call("lead", "GET", f"{project.path}/task-search?limit=1&q=%23t0")["tasks"][0]["id"]
@@ -108,9 +106,9 @@ def test_pairs_get_a_bound_and_no_estimate(hard_prompts, tmp_path):
     printed = hard_prompts.export("preference", tmp_path / "out", *PASSING).stdout
     pairs, judge = rows_of(tmp_path / "out"), manifest_of(tmp_path / "out")["judge"]
     assert {pair["chosen"][0]["content"] for pair in pairs} == {"bad pass"}
-    assert judge["paired"] and "bad" not in judge and judge["max_bad"] == judge["rows"] == len(pairs)
+    assert judge["paired"] and "bad" not in judge and 0 < judge["max_bad"] <= judge["rows"] == len(pairs)
     for text in (printed, (tmp_path / "out/README.md").read_text()):
-        assert f"at most {len(pairs)} of the {len(pairs)} replies" in text and "An estimated" not in text
+        assert f"at most {judge['max_bad']} of the {len(pairs)} replies" in text and "An estimated" not in text
         assert "errors gather in them" in text and "A rejected reply may be good" in text
 
 

@@ -1,6 +1,7 @@
 """A question with `calls` is asked about each tool call of a chat."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -108,7 +109,7 @@ def test_template_for_agents_shows_a_tables_tools_as_one_text(site, new_page):
     page.locator(".drop:visible input").set_input_files(file)
     expect(page.get_by_role("group", name="What to show").get_by_role("checkbox", name="tools")).to_be_checked()
     page.get_by_role("button", name="Start labeling").click()
-    page.wait_for_url("**/projects/**")
+    expect(page).not_to_have_url(re.compile("/new"))
     [project] = [each for each in site.lead.call("GET", "/api/v1/projects")["projects"] if each["name"] == "offered"]
     tools = project["form"]["fields"][1]
     assert (tools["name"], tools["type"], tools.get("list", False)) == ("tools", "text", False)

@@ -18,6 +18,13 @@ def with_tool(name: str) -> dict:
     return {"messages": CHAT, "tools": [{"name": name, "parameters": {"zeta": {}, "alpha": {}}}]}
 
 
+def approve(request) -> dict:
+    def fill(schema: dict):
+        return {name: fill(each) for name, each in schema["properties"].items()} if "properties" in schema else "yes"
+
+    return chat_answer(**fill(request.json["response_format"]["json_schema"]["schema"]))
+
+
 def imported(form: EmptyForm, path, rows, *options: str) -> str:
     path.write_text(lines(*rows))
     return form.run("import", path, *options)
@@ -34,8 +41,10 @@ def test_rows_that_differ_only_in_tools_are_reported_and_a_field_keeps_them(site
     answers = [{"messages": CHAT, "good": "yes", "annotator": "ann"}]
     assert "tools" not in imported(form, tmp_path / "answers.jsonl", answers, "--as", "annotations", "--dry-run")
 
-    form.edit(messages="chat", tools="text")
-    assert "1 item added, 2 already present" in imported(form, path, rows)
+    assert "1 item added" in imported(form, tmp_path / "named.jsonl", [rows[2] | {"id": "second"}])
+
+    form = EmptyForm(site, messages="chat", tools="text")
+    assert "2 items added, 1 already present" in imported(form, path, rows)
     assert [json.loads(fields["tools"])[0]["name"] for fields in form.fields()] == ["get_weather", "book_flight"]
 
 
@@ -57,10 +66,11 @@ def test_predictions_for_rows_without_ids_need_the_project(site, tmp_path):
     form, path = EmptyForm(site, messages="chat"), tmp_path / "chats.jsonl"
     imported(form, path, [with_tool("book_flight")])
     project = ["--data", site.data, "--project", form.id, *site.options]
-    with ModelServer(lambda _: chat_answer(label="yes", good="yes", reason="Fine.")) as model:
+    with ModelServer(approve) as model:
         predict = ["predict", path, "--endpoint", model.url, "--model", "judge", "--out"]
         alone = quorum(*predict, tmp_path / "alone.jsonl", "--labels", "yes,no")
-        quorum(*predict, tmp_path / "fitting.jsonl", *project)
+        fitting = quorum(*predict, tmp_path / "fitting.jsonl", *project)
+    assert fitting.returncode == 0, fitting.stdout + fitting.stderr
     assert "does not see the tools" in alone.stdout + alone.stderr
     refused = quorum("import", tmp_path / "alone.jsonl", "--as", "predictions", *project)
     assert "predict again with --data and --project" in refused.stderr

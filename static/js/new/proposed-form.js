@@ -41,9 +41,8 @@ export function templateFor({ files, companions, previews: [preview] }) {
  * @type {(start: import("../builder/gallery.js").Start, dropped: Dropped | null) => import("../builder/gallery.js").Start}
  */
 export function withTools(start, dropped) {
-  const tools = dropped?.previews[0]?.form?.fields.find(({ name }) => name === "tools");
-  if (start.template !== "check-agent" || !tools) return start;
-  return { ...start, form: { ...start.form, fields: [...start.form.fields, { ...tools }] } };
+  if (start.template !== "check-agent" || !Object.hasOwn(dropped?.previews[0]?.form?.first ?? {}, "tools")) return start;
+  return { ...start, form: { ...start.form, fields: [...start.form.fields, textField("tools")] } };
 }
 
 /**
