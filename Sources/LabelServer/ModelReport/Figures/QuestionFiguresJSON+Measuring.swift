@@ -84,6 +84,8 @@ extension QuestionFiguresJSON.Sample {
         labeled = evidence.labelCount
         unlabeled = drawn - labeled
         lost = evidence.drawn.count - labeled + evidence.erased
+        let undecided = Set(sample.undecided)
+        begun = evidence.drawn.count { $0.task.map(undecided.contains) == true }
         unit = sample.settings.unit
         groups = Set(evidence.drawn.filter { $0.label != nil }.map(\.unit)).count
     }

@@ -24,6 +24,8 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
         let unlabeled: Int
         /// How many of the unlabeled ones widen the interval, because they were begun, discarded, withheld or erased.
         let lost: Int
+        /// How many of the lost ones can still get a label, because they were only begun, skipped or contested.
+        let begun: Int
         /// How many of the labeled ones widen the interval, because a reviewer corrected their label to the judge's verdict.
         let revised: Int
         /// Whether whole groups or single tasks are drawn.

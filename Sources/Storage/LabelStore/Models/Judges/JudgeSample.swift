@@ -86,8 +86,12 @@ extension ProjectReading {
 extension [LabeledSample.Member] {
     /// The members up to the point that people have reached in the sample's random order, which are a random sample
     /// themselves. If most labels lie beyond that point, people did not follow the order, and all members count.
+    ///
+    /// The labeling screen leases several tasks ahead. Those at the end of the order are not reached yet, or they would
+    /// widen every interval like missing labels.
     fileprivate var inRandomOrder: Self {
-        let reached = filter(\.isReached)
+        let end = lazy.filter { $0.isReached && !$0.isUnanswered }.map(\.position).max() ?? .min
+        let reached = filter { $0.isReached && $0.position <= end }
         return 2 * reached.count { $0.label != nil } >= count { $0.label != nil } ? reached : self
     }
 }

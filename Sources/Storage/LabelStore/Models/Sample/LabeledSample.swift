@@ -15,6 +15,8 @@ package struct LabeledSample: Sendable {
         package let isReached: Bool
         /// Its place in that order.
         let position: Int64
+        /// Whether it waits for answers, and nobody has answered or skipped it. It may have been leased.
+        let isUnanswered: Bool
 
         var isLost: Bool { gap != nil && gap != .undecided }
     }
@@ -127,7 +129,10 @@ extension ProjectReading {
                     WHEN t.state = 'settled' THEN NULL
                     WHEN \(VersionExample.hasContent) THEN 'undecided'
                     ELSE 'expired' END,
-                d.answer_key, t.id, \(sample.unit.column), \(LabelingTask.stateColumn), t.position
+                d.answer_key, t.id, \(sample.unit.column), \(LabelingTask.stateColumn), t.position,
+                CASE WHEN t.state <> 'open' OR t.answers > 0 THEN 0
+                    WHEN EXISTS (SELECT 1 FROM assignment a WHERE a.task = t.id AND a.state = 'skipped' \(Dialect.perRow))
+                    THEN 0 ELSE 1 END
             FROM task t CROSS JOIN chunk c CROSS JOIN source s LEFT JOIN consensus d ON d.task = t.id
             WHERE t.project = $1 AND \(RandomSample.hasTask) AND c.id = t.chunk AND s.id = c.source
             ORDER BY t.id
@@ -138,9 +143,10 @@ extension ProjectReading {
             let (task, unit, state, position) = try (
                 row.next(TaskID.self), row.next(String.self), row.next(TaskState.self), row.next(Int64.self)
             )
+            let isUnanswered: Bool = try row.next()
             return LabeledSample.Member(
                 task: task, unit: unit, state: state, gap: gap, label: gap == nil ? label : nil,
-                isReached: position < reached, position: position)
+                isReached: position < reached, position: position, isUnanswered: isUnanswered && gap == .undecided)
         }
     }
 }
