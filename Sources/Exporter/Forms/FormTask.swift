@@ -57,7 +57,10 @@ final class FormTask: Sendable {
         }
     }
 
-    private var wholeAnswer: FormAnswer { view.namesQuestions ? answer : view.form.values(in: whole.label) }
+    private var wholeAnswer: FormAnswer {
+        guard let parsedFields else { return view.form.values(in: whole.label) }
+        return EmptyLists(of: view.form, in: parsedFields).marked(in: answer, of: view.form)
+    }
 
     /// The chunk's metadata with the fields, for estimating sizes.
     var storedMetadata: String? { content.metadata }

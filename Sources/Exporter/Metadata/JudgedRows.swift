@@ -49,9 +49,10 @@ struct JudgedRows: Sendable, Hashable, Codable {
         var answered: Set<String> = []
         for first in stride(from: 0, to: version.exampleCount, by: Self.examplesPerRead) {
             let verdicts = try await store.versions.verdicts(
-                of: version.id, ordinals: first..<first + Self.examplesPerRead)
+                of: version.id, ordinals: first..<first + Self.examplesPerRead, form: form)
             for (key, ordinals) in Dictionary(grouping: verdicts.keys, by: { verdicts[$0, default: ""] }) {
-                answered.formUnion(form.values(in: key).members.keys)
+                let verdict = form.values(in: key)
+                answered.formUnion(form.questions.filter { !verdict[$0].isEmpty }.map(\.name))
                 let isKept = conditions.matches(label: key, of: form)
                 counts.add(ordinals.count { !isKept || selection[$0] != nil }, areKept: isKept)
             }

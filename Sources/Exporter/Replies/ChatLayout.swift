@@ -66,7 +66,9 @@ struct ChatLayout: Sendable {
 
 extension FormTask {
     /// The chat that was graded, turn for turn. Empty if its reply is missing, or if two texts could be that reply.
-    var gradedChat: [ChatMessage] {
+    var gradedChat: [ChatMessage] { view.subject.addsCallIDs ? importedChat.withCallIDs : importedChat }
+
+    private var importedChat: [ChatMessage] {
         guard let layout = view.subject.chats else { return [] }
         guard view.namesQuestions else { return ChatMessage.wholeTurns(in: fields.plainText(of: layout.fields)) ?? [] }
         guard let reply = layout.reply else { return dialogue }

@@ -12,6 +12,8 @@ package struct ExportSubject: Sendable {
     private(set) var keep: [KeepCondition] = []
     /// Whether each row pairs a chat that meets `keep` with one that does not.
     private(set) var pairsTasks = false
+    /// Whether the tool calls of `chats` get IDs if they were imported without.
+    private(set) var addsCallIDs = false
 
     static var remedyForUnclearChats: Message {
         "say which field the question is about and freeze a new version, or export a question's labels with "
@@ -60,6 +62,7 @@ package struct ExportSubject: Sendable {
         self.keep = keep
         chats = layout
         pairsTasks = format.pairsReplies
+        addsCallIDs = options.styles?.contains(.stringArguments) == true
     }
 }
 

@@ -111,6 +111,10 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
     let omittedModelLabels: Int
     /// The unanswered tasks that are left out because the judge has no usable verdict. 0 without a judge.
     let unjudged: Int
+    /// The tasks of the project's random sample that wait for people's label. They never take a judge's verdict.
+    let waitingInSample: Int
+    /// The examples of the random sample that are in validation and test, whatever the shares of those splits are.
+    let heldOutSample: Int
     /// What an export with the conditions in `keep` would hold. null without `keep`.
     @Nullable var kept: Kept?
     /// The difference from the last export, or else from the last version. null if there is no version.
@@ -128,6 +132,8 @@ struct VersionPreviewJSON: Codable, Sendable, NamedSchema {
         withheld = preview.withheld
         omittedModelLabels = preview.omittedModelLabels
         unjudged = preview.unjudged
+        waitingInSample = preview.waitingInSample
+        heldOutSample = preview.heldOutSample
         self.kept = kept.map(Kept.init)
         guard let baseline, let found = preview.comparison else { return }
         let cause: Cause = !baseline.hasSameSettings ? .settings : found.copies.isEmpty ? .ties : .copies

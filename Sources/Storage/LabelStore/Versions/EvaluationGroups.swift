@@ -92,9 +92,12 @@ struct EvaluationGroups {
         } ?? []
     }
 
+    /// Returns the number of the sample's examples that a plan has in validation and test.
+    func heldOutSample(in plan: SplitPlan) -> Int { sampled.count { plan.split(of: $0) != .train } }
+
     /// - Parameter total: The number of examples in validation and test.
     func origin(of total: Int, in plan: SplitPlan) -> DatasetVersion.TestOrigin {
-        let random = sampled.count { plan.split(of: $0) != .train }
+        let random = heldOutSample(in: plan)
         guard total > 0 else { return .any }
         guard let sample else { return usesModel ? .chosen : .any }
         let isFromSample = Double(total - random) <= RandomSample.tolerance * Double(total)

@@ -42,6 +42,10 @@ package struct VersionPreview: Sendable {
     package let omittedModelLabels: Int
     /// The unanswered tasks that are left out because the judge has no usable verdict.
     package let unjudged: Int
+    /// The tasks of the project's random sample that wait for a label. They never take a verdict.
+    package let waitingInSample: Int
+    /// The examples of the random sample that are in validation and test.
+    package let heldOutSample: Int
     package let comparison: Comparison?
     let form: Form
     let judge: VersionJudge?
@@ -96,11 +100,15 @@ extension VersionStore.Transaction {
         var moves: [VersionPreview.Move] = []
         var movedGroups: Set<String> = []
         var rows: [VersionPreview.RowKind: Int] = [:]
-        var choicesByKey: [String: String] = [:]
+        var choicesByKey: [EmptyLists?: [String: String]] = [:]
+        let emptyLists = try emptyLists(of: tasks.ids, in: draft.form)
         try tasks.forEachExample(from: self) { example, key, origin in
             let split = plan.splits.split(of: example)
-            let choices = choicesByKey[key] ?? draft.form.choices(in: key)
-            if choicesByKey.count < SettledTasks.pageSize { choicesByKey[key] = choices }
+            let lists = emptyLists[example.task]
+            let choices = choicesByKey[lists]?[key] ?? draft.form.choices(in: key, emptyLists: lists)
+            if choicesByKey[lists, default: [:]].count < SettledTasks.pageSize {
+                choicesByKey[lists, default: [:]][key] = choices
+            }
             rows[VersionPreview.RowKind(split: split, origin: origin, choices: choices), default: 0] += 1
             sizes[split, default: 0] += 1
             guard let before = former[example.task] else { return }
@@ -126,9 +134,15 @@ extension VersionStore.Transaction {
             let content = try FrozenContent(of: request, draft, splitBy: plan, in: self)
             existing = try version(of: request.project, digest: content.summary.digest)
         }
+        let waitingInSample: Int = try fetchOne(
+            """
+            SELECT COUNT(*) FROM task t
+            WHERE t.project = $1 AND \(RandomSample.hasTask) AND t.discarded = 0 AND t.state IN ('open', 'contested')
+            """, request.project)
         return VersionPreview(
             name: existing?.name ?? nextName, isFrozen: existing != nil, sizes: sizes, withheld: tasks.withheld,
-            omittedModelLabels: omitted, unjudged: tasks.unjudged, comparison: comparison, form: draft.form,
+            omittedModelLabels: omitted, unjudged: tasks.unjudged, waitingInSample: waitingInSample,
+            heldOutSample: tasks.evaluation.heldOutSample(in: plan.splits), comparison: comparison, form: draft.form,
             judge: draft.judge, rows: rows)
     }
 }

@@ -49,7 +49,7 @@ extension JudgeEvidence {
             for (verdict, tasks) in verdicts {
                 let tally = Tally(
                     kind: group.kind, verdict: verdict, label: label, isCorrect: question.isCorrect(verdict, label),
-                    assisted: assisted, isOlder: isOlder, slice: group.slice)
+                    assisted: assisted, isOlder: isOlder, slice: group.slice, task: group.task)
                 others[tally, default: 0] += tasks
             }
         }
@@ -74,17 +74,20 @@ extension ModelStore {
 }
 
 extension ProjectReading {
-    func judgeEvidence(of model: String, in project: Project) throws(StoreError) -> JudgeEvidence {
-        try judgeEvidence(of: [model], to: nil, slicedBy: nil, in: project).evidence[0]
+    /// - Parameter namingTasks: Whether each task gets a tally of its own.
+    func judgeEvidence(of model: String, namingTasks: Bool, in project: Project) throws(StoreError) -> JudgeEvidence {
+        try judgeEvidence(of: [model], to: nil, slicedBy: nil, namingTasks: namingTasks, in: project).evidence[0]
     }
 
     fileprivate func judgeEvidence(
-        of models: [String], to questions: [String]?, slicedBy column: String?, in project: Project
+        of models: [String], to questions: [String]?, slicedBy column: String?, namingTasks: Bool = false,
+        in project: Project
     ) throws(StoreError) -> (sample: LabeledSample?, evidence: [JudgeEvidence]) {
         var changes: [String: Timestamp] = [:]
         for model in models { changes[model] = try lastChange(of: model, in: project.id) }
         let undrawn = try UndrawnTasks(
-            project: project, times: Array(changes.values), questions: questions, column: column
+            project: project, times: Array(changes.values), questions: questions, column: column,
+            namesTasks: namingTasks
         )
         .counts(by: models, in: self)
         let sample = try labeledSample(of: project.id)
@@ -98,8 +101,8 @@ extension ProjectReading {
             evidence.add(undrawn[model] ?? [:], changedAt: changedAt, question: project.question)
             if let sample {
                 try add(
-                    sample, without: discards, slices: slices, judgedBy: model, changedAt: changedAt, in: project,
-                    to: &evidence)
+                    sample, without: discards, slices: slices, judgedBy: model, changedAt: changedAt,
+                    namingTasks: namingTasks, in: project, to: &evidence)
             } else {
                 evidence.problem = .noSample
             }
@@ -110,8 +113,7 @@ extension ProjectReading {
 
     private func add(
         _ sample: LabeledSample, without discards: BulkDiscards, slices: [TaskID: String], judgedBy model: String,
-        changedAt: Timestamp?,
-        in project: Project, to evidence: inout JudgeEvidence
+        changedAt: Timestamp?, namingTasks: Bool, in project: Project, to evidence: inout JudgeEvidence
     ) throws(StoreError) {
         let question = project.question
         let predictions = try samplePredictions(by: model, in: project, findsFirstCurrent: false)
@@ -144,7 +146,8 @@ extension ProjectReading {
             } else if member.state != .discarded {
                 let tally = JudgeEvidence.Tally(
                     kind: .other, verdict: verdict, label: label, isCorrect: question.isCorrect(verdict, label),
-                    isOlder: label != nil && !newer.contains(member.task), slice: slices[member.task])
+                    isOlder: label != nil && !newer.contains(member.task), slice: slices[member.task],
+                    task: namingTasks ? member.task : nil)
                 evidence.others[tally, default: 0] += 1
             }
         }

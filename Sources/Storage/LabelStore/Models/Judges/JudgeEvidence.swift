@@ -64,6 +64,8 @@ package struct JudgeEvidence: Sendable {
         /// Whether `label` is older than a change of the judge, or comes before such labels in the sample's order.
         package internal(set) var isOlder = false
         package internal(set) var slice: String?
+        /// The only task of the tally, if the evidence was read task by task.
+        var task: TaskID?
     }
 
     /// How many tasks of the sample can test a changed judge fairly.

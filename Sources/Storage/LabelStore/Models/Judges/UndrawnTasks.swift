@@ -11,6 +11,8 @@ struct UndrawnTasks {
         /// The first of `times` at which people had begun the task. nil for a task without a label.
         let begunBy: Timestamp?
         let slice: String?
+        /// nil unless `namesTasks` is set.
+        let task: TaskID?
     }
 
     /// For each group, the number of tasks by the key of their verdict.
@@ -23,6 +25,8 @@ struct UndrawnTasks {
     let questions: [String]?
     /// The imported column by which to divide the tasks.
     let column: String?
+    /// Whether each task is a group of its own.
+    let namesTasks: Bool
 
     /// - Complexity: Reads the tasks once, and for several models also their predictions once.
     func counts(by models: [String], in db: any Connection) throws(StoreError) -> [String: Counts] {
@@ -93,16 +97,18 @@ struct UndrawnTasks {
             return "$\(arguments.count)"
         }
         let slice = column.map { JudgeEvidence.slice(by: bind($0), in: db.dialect) } ?? "CAST(NULL AS TEXT)"
+        let task = namesTasks ? "t.id" : "CAST(NULL AS BIGINT)"
         var sql = """
             SELECT \(model) AS model, \(verdict) AS verdict, \(Self.kind) AS kind, d.answer_key AS label,
-                \(Self.source) AS source, \(begunBy) AS begun, \(slice) AS slice, COUNT(*) AS tasks
-            FROM \(tables) LEFT JOIN consensus d ON d.task = t.id WHERE \(condition) GROUP BY 1, 2, 3, 4, 5, 6, 7
+                \(Self.source) AS source, \(begunBy) AS begun, \(slice) AS slice, \(task) AS task, COUNT(*) AS tasks
+            FROM \(tables) LEFT JOIN consensus d ON d.task = t.id WHERE \(condition) GROUP BY 1, 2, 3, 4, 5, 6, 7, 8
             """
         if let names = questions?.map(bind) {
             let keys = ["g.verdict", "g.label"].map { db.dialect.object($0, reducedTo: names) }
             sql = """
-                SELECT g.model, \(keys[0]), g.kind, \(keys[1]), g.source, g.begun, g.slice, CAST(SUM(g.tasks) AS BIGINT)
-                FROM (\(sql)) g GROUP BY 1, 2, 3, 4, 5, 6, 7
+                SELECT g.model, \(keys[0]), g.kind, \(keys[1]), g.source, g.begun, g.slice, g.task,
+                    CAST(SUM(g.tasks) AS BIGINT)
+                FROM (\(sql)) g GROUP BY 1, 2, 3, 4, 5, 6, 7, 8
                 """
         }
         var counts: [String: Counts] = [:]
@@ -110,7 +116,8 @@ struct UndrawnTasks {
             let model: String = try row.next()
             let verdict: String? = try row.next()
             let group = try Group(
-                kind: row.next(), label: row.next(), source: row.next(), begunBy: row.next(), slice: row.next())
+                kind: row.next(), label: row.next(), source: row.next(), begunBy: row.next(), slice: row.next(),
+                task: row.next())
             counts[model, default: [:]][group, default: [:]][verdict, default: 0] += try row.next(Int.self)
         }
         return counts

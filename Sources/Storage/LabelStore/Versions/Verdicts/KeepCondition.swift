@@ -4,7 +4,8 @@ package import QuorumCore
 /// A condition on the label of one question, such as `verdict=pass`, `tone=4|5` or `tone>=4`.
 ///
 /// A list of labels meets the condition if it has one of the values, and a label of a tree if it is a value or lies below
-/// one. A question with `each` meets it if all of its answered elements do. A question without an answer never does.
+/// one. A question with `each` meets it if all of its answered elements do, or if the task has no elements. Any other
+/// question without an answer never does.
 package struct KeepCondition: Sendable, CustomStringConvertible {
     private enum Relation: String, CaseIterable {
         case atLeast = ">="
@@ -44,8 +45,11 @@ package struct KeepCondition: Sendable, CustomStringConvertible {
         values = [value]
     }
 
-    /// Returns whether the label of a whole task meets the condition. `Form.values(in:)` reads a stored label.
+    /// Returns whether the label of a whole task meets the condition.
+    ///
+    /// - Parameter answer: The label with the task's `EmptyLists` marked.
     package func matches(_ answer: FormAnswer) -> Bool {
+        if question.each != nil, answer.members[question.name] == .array([]) { return true }
         let given = answer[question].compactMap { $0 }
         return !given.isEmpty && given.allSatisfy(accepts)
     }
@@ -124,7 +128,7 @@ extension [KeepCondition] {
         self = try texts.map { (text) throws(StoreError) in try KeepCondition(text, in: form) }
     }
 
-    /// Returns whether the stored label of a whole task meets all conditions.
+    /// Returns whether the label of a whole task meets all conditions. `Form.choices(in:emptyLists:)` prepares the label.
     package func matches(label: String, of form: Form) -> Bool {
         guard !isEmpty else { return true }
         let answer = form.values(in: label)
@@ -133,9 +137,10 @@ extension [KeepCondition] {
 }
 
 extension Form {
-    /// Returns a key without the answers that no `KeepCondition` can test.
-    func choices(in key: String) -> String {
+    /// Returns a key with its task's empty lists marked, and without the answers that no `KeepCondition` can test.
+    func choices(in key: String, emptyLists: EmptyLists?) -> String {
         if let question = bareQuestion { return KeepCondition.choices(of: question) == nil ? "" : key }
-        return FormAnswer(key).without(questions.filter { KeepCondition.choices(of: $0) == nil }).json
+        let answer = (emptyLists ?? EmptyLists()).marked(in: FormAnswer(key), of: self)
+        return answer.without(questions.filter { KeepCondition.choices(of: $0) == nil }).json
     }
 }

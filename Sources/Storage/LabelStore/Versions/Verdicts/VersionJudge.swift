@@ -62,20 +62,25 @@ package struct VersionJudge: Sendable {
 extension VersionJudge {
     /// Reads the present evidence.
     init(_ model: String, of project: Project, in db: VersionStore.Transaction) throws(StoreError) {
-        let whole = try db.judgeEvidence(of: model, in: project)
-        let choices = project.form.choices(in:)
+        let form = project.form
+        let whole = try db.judgeEvidence(of: model, namingTasks: !form.testedListQuestions.isEmpty, in: project)
+        let emptyLists = try db.emptyLists(
+            of: whole.drawn.compactMap(\.task) + whole.others.keys.compactMap(\.task), in: form)
+        func choices(in key: String?, of task: TaskID?) -> String? {
+            key.map { form.choices(in: $0, emptyLists: task.flatMap { emptyLists[$0] }) }
+        }
         var evidence = whole
         // A task without a label counts against the judge already, and nothing must keep it from being cut again.
         evidence.drawn = whole.drawn.map {
             JudgeEvidence.Drawn(
-                task: $0.label == nil ? nil : $0.task, unit: $0.unit, verdict: $0.verdict.map(choices),
-                label: $0.label.map(choices), isCorrect: $0.isCorrect, isRevised: $0.isRevised)
+                task: $0.label == nil ? nil : $0.task, unit: $0.unit, verdict: choices(in: $0.verdict, of: $0.task),
+                label: choices(in: $0.label, of: $0.task), isCorrect: $0.isCorrect, isRevised: $0.isRevised)
         }
         evidence.others = [:]
         for (tally, tasks) in whole.others {
             let reduced = JudgeEvidence.Tally(
-                kind: tally.kind, verdict: tally.verdict.map(choices), label: tally.label.map(choices),
-                isCorrect: tally.isCorrect)
+                kind: tally.kind, verdict: choices(in: tally.verdict, of: tally.task),
+                label: choices(in: tally.label, of: tally.task), isCorrect: tally.isCorrect)
             evidence.others[reduced, default: 0] += tasks
         }
         self.init(model: model, evidence: evidence)
@@ -122,15 +127,23 @@ extension VersionStore {
         try await read { (db) throws(StoreError) in try VersionJudge(of: version, in: db) }
     }
 
-    /// Returns the key of each verdict in a range of a version's examples, by ordinal.
-    package func verdicts(of version: VersionID, ordinals: Range<Int>) async throws(StoreError) -> [Int: String] {
+    /// Returns the key of each verdict in a range of a version's examples, by ordinal, with its task's empty lists marked.
+    package func verdicts(of version: VersionID, ordinals: Range<Int>, form: Form) async throws(StoreError)
+        -> [Int: String]
+    {
         try await read { (db) throws(StoreError) in
-            try db.all(
+            let rows = try db.all(
                 """
-                SELECT ordinal, answer_key FROM version_example
+                SELECT ordinal, task, answer_key FROM version_example
                 WHERE version = $1 AND ordinal >= $2 AND ordinal < $3 AND is_verdict = 1
                 """, version, ordinals.lowerBound, ordinals.upperBound
-            ).decodeDictionary()
+            ).decodeAll { (row) throws(StoreError) in try row.decode(Int.self, TaskID.self, String.self) }
+            let emptyLists = try db.emptyLists(of: rows.map(\.1), in: form)
+            return rows.reduce(into: [Int: String]()) { verdicts, row in
+                let (ordinal, task, key) = row
+                let lists = emptyLists[task] ?? EmptyLists()
+                verdicts[ordinal] = form.answer(of: lists.marked(in: form.values(in: key), of: form))
+            }
         }
     }
 }
